@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * whole or leaves nothing running. {@link #close()} drains and ends every thread. A pool starts once. Several pools live in
  * one JVM without knowing of each other. All methods are thread-safe.
  */
+@SuppressWarnings("removal")
 public final class Pool implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Pool.class);
 

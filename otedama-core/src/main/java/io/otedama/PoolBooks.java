@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * What a pool has once, whatever it earns: the ring, its duplicate filter, and snapshots. {@link io.otedama.coin.CoinBooks} are about one
  * coin each.
  */
+@SuppressWarnings("removal")
 final class PoolBooks implements AutoCloseable {
     private static final int BOOT_BYTES = 256;
 

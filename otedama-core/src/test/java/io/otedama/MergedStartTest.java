@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What one start after another knows of coins that are mined along. */
+@SuppressWarnings("removal")
 class MergedStartTest {
     private static final Network NAMECOIN = Network.named("namecoin").orElseThrow();
     private static final String FINDER = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9.rig.NMC=N1";

@@ -41,6 +41,7 @@ import picocli.CommandLine.Option;
                     + " refuses the login.",
             "Its last line is 'mine: accepted=N refused=R hashes=H'."
         })
+@SuppressWarnings("removal")
 final class MineCommand implements Callable<Integer> {
     private static final int MAX_THREADS = 256;
     private static final int EXTRANONCE_BYTES = 4;

@@ -91,9 +91,10 @@ class PromisedApiTest {
                 "io.otedama.gateway.http.HttpLimits",
                 "io.otedama.gateway.http.PublicAccess",
                 "io.otedama.gateway.http.RequestLimit",
+                "io.otedama.gateway.notify.Notifier",
+                "io.otedama.gateway.notify.NotifyTarget",
                 "io.otedama.gateway.view.PoolCard",
                 "io.otedama.gateway.view.PoolSource"),
-        /** Not released yet: its list begins with the next release. */
         P2P(Federation.class, "io.otedama.p2p");
 
         private final Class<?> member;
@@ -125,7 +126,7 @@ class PromisedApiTest {
     @EnumSource
     void whatEmbeddersCallIsThere(Module module) throws IOException {
         CHATTER.setLevel(Level.OFF);
-        boolean first = !Files.exists(module.signatures()) && (PromisedList.isRenewed() || module == Module.P2P);
+        boolean first = !Files.exists(module.signatures()) && PromisedList.isRenewed();
         if (!first) {
             assertThat(broken(module))
                     .as("Embedders compile against this. Keep the old member, deprecated, beside the new one, and"

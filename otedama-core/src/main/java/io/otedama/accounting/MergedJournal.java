@@ -26,6 +26,7 @@ import io.otedama.spi.WorkerRecord;
  * @param chain name of the chain in {@link MergedRecord}s
  * @param ticker of the chain in the names of workers
  */
+@SuppressWarnings("removal")
 public record MergedJournal(JournalSource pool, String chain, String ticker) implements JournalSource {
     /** What a record of the pool's journal is here. */
     RecordView translate(RecordView record) {

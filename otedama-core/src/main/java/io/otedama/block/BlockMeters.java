@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** How many blocks were found, and how long they were on their way. Any thread. */
+@SuppressWarnings("removal")
 public final class BlockMeters {
     private final PoolClock clock;
     private final Counter found;

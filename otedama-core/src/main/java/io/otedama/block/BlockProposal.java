@@ -14,7 +14,12 @@ import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
 import java.nio.ByteBuffer;
 
-/** A block as the pool makes it that nobody has mined, for a node to judge (BIP 23). Pure. */
+/**
+ * A block as the pool makes it that nobody has mined, for a node to judge (BIP 23). Pure.
+ *
+ * @deprecated public for the pool's own modules alone; a pool proposes its blocks to its node by itself
+ */
+@Deprecated(forRemoval = true)
 public final class BlockProposal {
     private BlockProposal() {}
 

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
  *                                                         neither   asked again for the next job
  * </pre>
  */
+@SuppressWarnings("removal")
 public final class ScriptForms {
     /** A job waits no longer for an answer; accounts of that form are owed their part of it. */
     private static final long WAIT_MS = 500;

@@ -2,7 +2,12 @@ package io.otedama.chain;
 
 import java.util.Arrays;
 
-/** The height of a block, with which the script of its coinbase begins (BIP 34): the shortest script number, small ones as one byte. */
+/**
+ * The height of a block, with which the script of its coinbase begins (BIP 34): the shortest script number, small ones as one byte.
+ *
+ * @deprecated public for the pool's own modules alone; {@code CoinbaseBuilder} writes the height of a coinbase
+ */
+@Deprecated(forRemoval = true)
 public final class CoinbaseHeight {
     /** What {@link #read} says of a script that begins with none. */
     public static final int NONE = -1;

@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * Tells a heap that is full for a moment from one that is too small: the second fails each time that the same is tried again, and nothing
  * but a new start with more memory helps. Any thread.
+ *
+ * @deprecated public for the pool's own modules alone; catch {@link OutOfMemoryError} yourself
  */
+@Deprecated(forRemoval = true)
 public final class MemoryShortage {
     /** Failures within {@link #WINDOW_NS} that are no accident. */
     static final int MANY = 10;

@@ -5,7 +5,12 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Guesses which key was meant: the one with the fewest letters changed, added, left out or swapped. */
+/**
+ * Guesses which key was meant: the one with the fewest letters changed, added, left out or swapped.
+ *
+ * @deprecated public for the pool's own modules alone; nothing takes its place
+ */
+@Deprecated(forRemoval = true)
 public final class NearestKey {
     private NearestKey() {}
 

@@ -29,6 +29,7 @@ import java.util.Set;
  *
  * <p>A mature block is final, and so is its round. Cuts up to it are forgotten.
  */
+@SuppressWarnings("removal")
 public final class RoundRows {
     /** Blocks outside the chain that are remembered; what was mined for older ones is the next block's for good. */
     public static final int MAX_DEAD = 1_024;

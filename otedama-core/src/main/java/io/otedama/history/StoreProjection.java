@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *          \-> blocks and their credits, payments, rounds, work, workers -> StoreBatch
  * </pre>
  */
+@SuppressWarnings("removal")
 public final class StoreProjection {
     private static final int INITIAL_RECORD_BYTES = 1_024;
     private static final int STATE_FORMAT = 1;

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * Version 2, sequence and lock time are those of Bitcoin Core's own coinbase since 30 (ready for BIP 54).
  */
+@SuppressWarnings("removal")
 final class CoinbaseBuilder {
     /** Consensus: 2 to 100 bytes. */
     static final int MAX_SCRIPT_BYTES = 100;

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * is what the block is worth in the books. A block whose transactions were declared is sent by the pool as well; others
  * are assembled and sent by the miner's own node, and the pool only follows them.
  */
+@SuppressWarnings("removal")
 public final class CustomJobs {
     /** The miner's own part of the extranonce, behind the pool's: as much as clients that select work ask for. */
     public static final int EXTRANONCE2_BYTES = 16;

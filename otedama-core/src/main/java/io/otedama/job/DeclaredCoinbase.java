@@ -11,6 +11,7 @@ import java.util.Arrays;
  *   version 4 | [00 01] | 01 | 00…00 ffffffff | length | height, names … (extranonce) | sequence | outputs | [witness] | lock time
  * </pre>
  */
+@SuppressWarnings("removal")
 public final class DeclaredCoinbase {
     /** Longest extranonce that a solution can tell. */
     public static final int MAX_EXTRANONCE_BYTES = 32;

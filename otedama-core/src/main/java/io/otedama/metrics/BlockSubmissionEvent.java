@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 @Category("Otedama")
 @Enabled(false)
 @StackTrace(false)
+@SuppressWarnings("removal")
 public final class BlockSubmissionEvent extends Event {
     private static final BlockSubmissionEvent PROBE = new BlockSubmissionEvent();
 

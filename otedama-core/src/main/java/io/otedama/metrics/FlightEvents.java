@@ -5,7 +5,12 @@ import jdk.jfr.Event;
 import jdk.jfr.FlightRecorder;
 import org.jspecify.annotations.Nullable;
 
-/** Events of the JDK's Flight Recorder that have a duration. Any thread. */
+/**
+ * Events of the JDK's Flight Recorder that have a duration. Any thread.
+ *
+ * @deprecated public for the pool's own modules alone; record the events with Flight Recorder, by their names
+ */
+@Deprecated(forRemoval = true)
 public final class FlightEvents {
     private FlightEvents() {}
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 @Category("Otedama")
 @Enabled(false)
 @StackTrace(false)
+@SuppressWarnings("removal")
 public final class JournalFlushEvent extends Event {
     private static final JournalFlushEvent PROBE = new JournalFlushEvent();
 

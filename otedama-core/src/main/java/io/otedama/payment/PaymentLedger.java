@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
  * The books as payments see them. Questions and records go through the ring in the order in which they are put: who asks
  * after a record sees what became of it. Any thread; waits.
  */
+@SuppressWarnings("removal")
 record PaymentLedger(BooksGate pipeline, long waitMs) {
     /** How long the pipeline may take. */
     static final long WAIT_MS = 10_000;

@@ -11,7 +11,12 @@ import java.util.Random;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out whether an algorithm is quicker on this machine when it hashes several headers at once. */
+/**
+ * Finds out whether an algorithm is quicker on this machine when it hashes several headers at once.
+ *
+ * @deprecated public for the pool's own modules alone; the fact {@code hashedTogether} of the health of {@code pipeline} tells what it found
+ */
+@Deprecated(forRemoval = true)
 public final class HashTrial {
     private static final Logger LOG = LoggerFactory.getLogger(HashTrial.class);
 

@@ -33,6 +33,7 @@ import io.otedama.spi.WorkerRecord;
  *   event -> late records … , worker's introduction , the event's own record      all or nothing behind the last durable one
  * </pre>
  */
+@SuppressWarnings("removal")
 final class JournalStage implements Stage {
     private static final int REMEMBERED_BLOCKS = 1_024;
 

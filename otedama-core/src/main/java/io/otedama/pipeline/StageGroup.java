@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
  * Runs several stages on one thread: stage by stage over the whole batch, so that a later stage sees only events that the
  * earlier one has finished, its end of batch included. The Disruptor frees the batch's slots after the last one.
  */
+@SuppressWarnings("removal")
 final class StageGroup implements EventHandler<ShareEvent> {
     private final RingBuffer<ShareEvent> ring;
     private final List<Stage> stages;

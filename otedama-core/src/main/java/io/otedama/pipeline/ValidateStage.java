@@ -13,6 +13,7 @@ import io.otedama.spi.PoolClock;
  * once a trial has shown that this is quicker; none waits for one that is still to come. A block goes to submission from here, before
  * anything else can happen to the share.
  */
+@SuppressWarnings("removal")
 final class ValidateStage implements EventHandler<ShareEvent> {
     /** No processor has more lanes. */
     private static final int MOST = 16;

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param start {@code sd=}: difficulty to start with
  * @param minimum {@code md=}: difficulty not to go below
  * @param remark what is not understood and how to write it; empty: nothing
+ *
+ * @deprecated public for the pool's own modules alone; a pool reads the passwords of its miners by itself
  */
+@Deprecated(forRemoval = true)
 public record PasswordOptions(
         @Nullable Difficulty fixed,
         @Nullable Difficulty start,

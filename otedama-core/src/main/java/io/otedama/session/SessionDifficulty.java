@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *   a change      takes effect with the next job that is sent
  * </pre>
  */
+@SuppressWarnings("removal")
 final class SessionDifficulty {
     private final SessionTerms terms;
     private final PortDifficulty port;

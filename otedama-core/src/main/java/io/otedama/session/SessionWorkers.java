@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The workers that one connection has authorized. Event loop only. */
+@SuppressWarnings("removal")
 final class SessionWorkers {
     private final SessionTerms terms;
     private final Supplier<String> address;

@@ -20,6 +20,7 @@ import java.util.TreeSet;
  * journal's first record. Coins that were taken out of the settings are among them, since their books go on when they come back. Before
  * anything runs.
  */
+@SuppressWarnings("removal")
 public final class CoinsStart {
     private final JournalSource journal;
     private final JournalSource told;

@@ -25,7 +25,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Snapshots for a start on a machine whose journal follows that of a pool elsewhere. That pool's journal says when it took one, and what
  * the books looked like: what is recomputed here has to be the same. One thread, which may be interrupted.
+ *
+ * @deprecated public for the pool's own modules alone; a pool that has a {@code LedgerStore} takes its snapshots by itself
  */
+@Deprecated(forRemoval = true)
 public final class FollowedSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(FollowedSnapshots.class);
 

@@ -9,7 +9,10 @@ import java.util.function.LongConsumer;
 /**
  * Lets a journal drop what snapshots replace, unless coins were once mined along whose books snapshots do not have: what miners are
  * owed there must be known when the coin comes back. One thread at a time.
+ *
+ * @deprecated public for the pool's own modules alone; a pool that has a {@code LedgerStore} keeps what its merged coins need by itself
  */
+@Deprecated(forRemoval = true)
 public final class MergedRetention implements LongConsumer {
     private final ShareJournal journal;
     private final BooleanSupplier inSnapshots;

@@ -13,7 +13,11 @@ import org.slf4j.LoggerFactory;
  *
  * @param intervalNanos at least so long nobody is told anything
  * @param told the sequence that was read last
+ *
+ * @deprecated public for the pool's own modules alone; nothing takes its place
  */
+@Deprecated(forRemoval = true)
+@SuppressWarnings("removal")
 public record ProgressJournal(JournalSource journal, long intervalNanos, LongConsumer told) implements JournalSource {
     /** Records between two looks at the time. */
     static final int STEP = 1_024;

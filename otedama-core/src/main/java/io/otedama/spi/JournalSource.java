@@ -33,7 +33,10 @@ public interface JournalSource {
     /**
      * Whether jobs and shares are work on this chain, and say how high it is and how hard its blocks are. Of a chain that is mined along,
      * its own blocks and {@link TargetRecord}s do.
+     *
+     * @deprecated for the pool's own modules alone; a journal of an application leaves it as it is
      */
+    @Deprecated(forRemoval = true)
     default boolean hasTargetsInShares() {
         return true;
     }

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule 18: what miners write into the password. */
+@SuppressWarnings("removal")
 class PasswordOptionsTest {
     @Test
     void rule18_fixedStartAndMinimumAreRead() {

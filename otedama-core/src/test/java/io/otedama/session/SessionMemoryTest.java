@@ -8,6 +8,7 @@ import io.otedama.job.JobTable;
 import org.junit.jupiter.api.Test;
 
 /** What a session is made to remember or to compute has a bound. */
+@SuppressWarnings("removal")
 class SessionMemoryTest {
     @Test
     void ofALongPasswordOnlyTheBeginningIsRead() {

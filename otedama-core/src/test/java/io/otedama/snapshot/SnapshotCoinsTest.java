@@ -45,6 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Books of coins that are mined along, over starts from snapshots and a journal that loses its beginning. Every life ends by a kill. */
+@SuppressWarnings("removal")
 class SnapshotCoinsTest {
     private static final int RECORDS = 1_000;
     private static final SnapshotPolicy POLICY = new SnapshotPolicy(RECORDS, Duration.ofMinutes(10));

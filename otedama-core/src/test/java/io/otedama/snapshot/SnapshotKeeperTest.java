@@ -45,6 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** When snapshots are taken, what makes them good, and what the journal may drop then. */
+@SuppressWarnings("removal")
 class SnapshotKeeperTest {
     private static final int RECORDS = 1_500;
     private static final SnapshotPolicy POLICY = new SnapshotPolicy(RECORDS, Duration.ofMinutes(10));

@@ -14,7 +14,11 @@ import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
  * must pay, however a daemon names it.
  *
  * @param said in the daemon's words, empty when it would take the block
+ *
+ * @deprecated public for the pool's own modules alone; the command {@code check} tries a block
  */
+@Deprecated(forRemoval = true)
+@SuppressWarnings("removal")
 public record BlockTrial(Outcome outcome, String said) {
     /** Pay-to-pubkey-hash, which every chain has, to a key that nobody has. */
     private static final byte[] ANYBODY = Hex.decode("76a914" + "00".repeat(20) + "88ac");

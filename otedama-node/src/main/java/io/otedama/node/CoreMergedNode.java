@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>A daemon takes proofs only for blocks that it has made itself, so each goes to that one. Nobody else may call {@code getauxblock}
  * on it: that frees what {@code createauxblock} has made.
  */
+@SuppressWarnings("removal")
 public final class CoreMergedNode implements MergedNode {
     /** Blocks whose daemon is remembered; no chain has as many within the time that one can still be solved. */
     private static final int REMEMBERED = 4096;

@@ -4,7 +4,12 @@ import io.otedama.chain.DaemonVersion;
 import io.otedama.chain.Network;
 import io.otedama.node.rpc.CoinRpc;
 
-/** Whether a daemon knows all rules of its chain: an older one can follow a branch that others refuse, and give work on it. */
+/**
+ * Whether a daemon knows all rules of its chain: an older one can follow a branch that others refuse, and give work on it.
+ *
+ * @deprecated public for the pool's own modules alone; the health of a node names a daemon that is too old
+ */
+@Deprecated(forRemoval = true)
 public final class DaemonAge {
     private DaemonAge() {}
 

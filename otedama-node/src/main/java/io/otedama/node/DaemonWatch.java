@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
  * Asks every node again and again where it stands: reachable, on our chain, complete, how high. Leaves the result in
  * {@link CoinDaemon#probe()} for the selector and for health; hints when a node became usable. One thread.
  */
+@SuppressWarnings("removal")
 final class DaemonWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DaemonWatch.class);
     private static final String THREAD = "otedama-node-watch";

@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Before it asks for a template on a new block, it hands on one without transactions, where the chain allows that.
  */
+@SuppressWarnings("removal")
 final class TemplateFeed implements TemplateSource {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateFeed.class);
     private static final String THREAD = "otedama-node-feed";

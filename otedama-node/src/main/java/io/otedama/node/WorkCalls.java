@@ -2,7 +2,6 @@ package io.otedama.node;
 
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
-import io.otedama.node.BlockTrial.Outcome;
 import io.otedama.node.rpc.NodeTemplate;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +14,7 @@ import org.slf4j.LoggerFactory;
  * Asks daemons for work. Where a template says more than the pool understands, the daemon judges a block before miners work on one: a
  * newer daemon may only be more talkative, or want others to be paid. Feed thread.
  */
+@SuppressWarnings("removal")
 final class WorkCalls {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateFeed.class);
 
@@ -29,7 +29,7 @@ final class WorkCalls {
         Set<String> known = tried.computeIfAbsent(daemon, d -> new HashSet<>());
         if (!known.containsAll(answer.unknownFields())) {
             BlockTrial trial = daemon.ask(rpc -> BlockTrial.of(rpc, answer.template()));
-            if (trial.outcome() == Outcome.REFUSED) {
+            if (trial.outcome() == BlockTrial.Outcome.REFUSED) {
                 throw new NodeException(daemon + ": " + trial.about(answer));
             }
             LOG.warn("{}: {}", daemon, trial.about(answer));

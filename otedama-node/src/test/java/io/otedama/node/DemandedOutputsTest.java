@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** A scripted daemon demands outputs as real ones do, and reads them in the block that the pool proposes. */
+@SuppressWarnings("removal")
 class DemandedOutputsTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final long VALUE = 312_500_000L;

@@ -45,6 +45,7 @@ import picocli.CommandLine.Mixin;
                     + " change the terms of payouts in the data directory, 'check: pool …' for each member of the"
                     + " federation and 'check: algorithm=…' for scrypt, then 'check: ok' or 'check: problems=N'."
         })
+@SuppressWarnings("removal")
 public final class CheckCommand implements Callable<Integer>, ReadingCommand {
     private static final Logger LOG = LoggerFactory.getLogger(CheckCommand.class);
 

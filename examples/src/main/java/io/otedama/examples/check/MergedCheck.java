@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * @param problems that keep it from being mined
  * @param hints at what may be over by itself
  */
+@SuppressWarnings("removal")
 record MergedCheck(String key, MergedSettings coin, Problems problems, Problems hints) {
     private static final Logger LOG = LoggerFactory.getLogger(MergedCheck.class);
 

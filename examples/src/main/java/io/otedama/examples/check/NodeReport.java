@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure what keeps the pool from using it, null when nothing does
  * @param age why its version is not safe, empty when nothing is known against it
  */
+@SuppressWarnings("removal")
 record NodeReport(
         String name,
         @Nullable Network network,

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param problems that keep it from paying
  * @param hints at what may be meant
  */
+@SuppressWarnings("removal")
 record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
     private static final String WALLET = "wallet";
     private static final String PASSPHRASE = "walletPassphrase";

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Settings in the environment, as containers get them: {@code OTEDAMA_PAYMENTS_MAXFEE} is {@code payments.maxFee}, and
  * {@code OTEDAMA_PAYMENTS_MAXFEE_FILE} names a file with the value. One thread.
  */
+@SuppressWarnings("removal")
 public final class EnvironmentSettings {
     private static final String PREFIX = "OTEDAMA_";
     private static final String FILE = "_FILE";

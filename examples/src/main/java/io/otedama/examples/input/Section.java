@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * One map of the settings, read strictly: every value is the text that was written until a key says what it must be, and
  * {@link #end} reports the keys that nobody asked for. A mistake is noted and reads as "not set". One thread.
  */
+@SuppressWarnings("removal")
 public final class Section {
     private static final Set<String> YES = Set.of("true", "yes", "on");
     private static final Set<String> NO = Set.of("false", "no", "off", "none");

@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * What a machine does while another one runs the pool: it shows who does, and gets ready to take over: with snapshots of the books, a query
  * store that is up to date, and code that Java has compiled.
  */
+@SuppressWarnings("removal")
 final class FollowerWork implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FollowerWork.class);
     private static final long LOOK_S = 1;

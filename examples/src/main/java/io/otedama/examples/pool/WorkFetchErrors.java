@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What goes wrong in the threads that fetch work. Without memory for it miners would stay on an old block: then the pool ends. Any thread. */
+@SuppressWarnings("removal")
 final class WorkFetchErrors implements ErrorHandler {
     private static final Logger LOG = LoggerFactory.getLogger(PoolRun.class);
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Looks at all that a request says, in its query and its body, before anything is done. What a route does not know, or what says
  * nothing, may be what was to keep an order small, or from being carried out: half of an order is none.
  */
+@SuppressWarnings("removal")
 final class GivenKeys {
     /** Programs ask for the first page with the cursor that they have not got yet, and forms send an empty search field. */
     private static final Set<String> MAY_BE_EMPTY = Set.of("cursor", "after", "search");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Coins that no longer exist, because a reorganisation took what paid them out of the chain. */
+@SuppressWarnings("removal")
 final class LostCoins {
     /** Transactions between the coin and the one that was replaced: the memory pool knows no longer chain. */
     private static final int MAX_GENERATIONS = 25;

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** One job on its way to all loops of a protocol: measures until the last of them has written it. Any thread. */
+@SuppressWarnings("removal")
 final class JobFanOut {
     private final MiningJob job;
     private final ServerMetrics metrics;

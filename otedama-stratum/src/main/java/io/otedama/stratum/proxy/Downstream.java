@@ -22,6 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One machine that speaks Stratum V1, and its channel at a pool. Event loop of the machine. */
+@SuppressWarnings("removal")
 final class Downstream extends ChannelInboundHandlerAdapter implements LineSink, Uplink.Events {
     /** Bytes that may wait for a machine that does not read; a whole read of requests is answered before any is sent. */
     private static final WriteBufferWaterMark MAX_UNSENT = new WriteBufferWaterMark(1 << 19, 1 << 20);

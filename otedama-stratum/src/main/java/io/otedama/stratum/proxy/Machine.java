@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param hashrate hashes per second, by the difficulty that it suggested; null when it suggested none
  * @param easiest target that it wants
  */
+@SuppressWarnings("removal")
 record Machine(String userAgent, @Nullable Float hashrate, Target easiest) {
     static final Machine UNKNOWN = new Machine("", null, Target.MAX);
 

@@ -9,7 +9,7 @@ import java.util.Arrays;
  *
  * @param aux usually empty; {@code 00} at heights below 17, where the script would be too short
  */
-@SuppressWarnings("ArrayRecordComponent") // handed on, never compared
+@SuppressWarnings({"ArrayRecordComponent", "removal"}) // handed on, never compared
 record CoinbasePrefix(int height, byte[] aux) {
     /** @throws RefusedTemplateException when it does not begin with a height as consensus wants it written */
     static CoinbasePrefix read(byte[] prefix) throws RefusedTemplateException {

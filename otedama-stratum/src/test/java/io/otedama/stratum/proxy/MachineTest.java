@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a machine's login says, in the words of Stratum V2. */
+@SuppressWarnings("removal")
 class MachineTest {
     private static final String ADDRESS = "1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2";
 
