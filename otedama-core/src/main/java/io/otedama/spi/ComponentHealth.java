@@ -12,13 +12,25 @@ import java.util.Map;
  * @param detail one sentence for the operator, without secrets
  * @param facts single numbers and words for monitoring, by name, the unit last ({@code height}, {@code tipAgeSeconds}); no secrets
  * @param parts of which it consists and which may fail one by one, such as the daemons of a node
+ * @param remedy what the operator does about it, in one sentence; empty when there is nothing to do
  */
 public record ComponentHealth(
-        String component, Status status, String detail, Map<String, String> facts, List<ComponentHealth> parts) {
+        String component,
+        Status status,
+        String detail,
+        Map<String, String> facts,
+        List<ComponentHealth> parts,
+        String remedy) {
 
     public ComponentHealth {
         facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
         parts = List.copyOf(parts);
+    }
+
+    /** Without a remedy. */
+    public ComponentHealth(
+            String component, Status status, String detail, Map<String, String> facts, List<ComponentHealth> parts) {
+        this(component, status, detail, facts, parts, "");
     }
 
     /** Degraded is not dead: the component keeps what it promised but not everything it could. */
@@ -49,13 +61,18 @@ public record ComponentHealth(
     public ComponentHealth with(String fact, Object value) {
         Map<String, String> more = new LinkedHashMap<>(facts);
         more.put(fact, String.valueOf(value));
-        return new ComponentHealth(component, status, detail, more, parts);
+        return new ComponentHealth(component, status, detail, more, parts, remedy);
     }
 
     /** The same with one part more. */
     public ComponentHealth with(ComponentHealth part) {
         List<ComponentHealth> more = new ArrayList<>(parts);
         more.add(part);
-        return new ComponentHealth(component, status, detail, facts, more);
+        return new ComponentHealth(component, status, detail, facts, more, remedy);
+    }
+
+    /** The same with what the operator does about it. */
+    public ComponentHealth withRemedy(String remedy) {
+        return new ComponentHealth(component, status, detail, facts, parts, remedy);
     }
 }
