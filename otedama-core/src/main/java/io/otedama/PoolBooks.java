@@ -1,7 +1,6 @@
 package io.otedama;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.BlockWarmUp;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinBooks;
@@ -53,7 +52,6 @@ final class PoolBooks implements AutoCloseable {
     private List<MergedBooks> merged = List.of();
     private volatile LongSupplier neededByStores = () -> Long.MAX_VALUE;
     private long boot;
-    private int accounts;
 
     PoolBooks(
             PoolSettings settings,
@@ -123,7 +121,6 @@ final class PoolBooks implements AutoCloseable {
         coins.forEach(CoinBooks::read);
         // later than every number before it, also when nothing was kept of the time before
         boot = Math.max(accounting.bootNumber() + 1, now);
-        accounts = accounting.accounts().size();
         ring.start(); // from here on the books are the ring's
         ring.write(bootRecord(now));
         forgotten.forEach(ring::write);
@@ -197,11 +194,6 @@ final class PoolBooks implements AutoCloseable {
     /** Those of the pool's own coin, to be read until the ring runs. */
     Accounting accounting() {
         return accounting;
-    }
-
-    /** Gets ready for the first block. Miners that wait for this start come before it. */
-    void warmUp() {
-        BlockWarmUp.startFor(accounts);
     }
 
     /** Number of this start. */

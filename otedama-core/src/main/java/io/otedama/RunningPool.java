@@ -131,7 +131,6 @@ final class RunningPool {
         blocks.resume();
         attacks.start();
         ports.open(settings.frontEnds);
-        known.warmUp();
         earned.books().forEach(CoinBooks::pay);
     }
 

@@ -6,6 +6,7 @@ import io.otedama.chain.Amount;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.examples.check.EarlierDataCheck;
+import io.otedama.examples.check.StartCheck;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.StopSignal;
@@ -66,7 +67,7 @@ final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         PoolSettings settings = load();
-        if (replace && !Replacement.await(settings, stop)) {
+        if (replace && !Replacement.await(settings, () -> StartCheck.require(settings, options::written), stop)) {
             return ExitCode.OK;
         }
         LOG.info("nodes {}, rewards to {}", settings.nodes(), settings.address());
@@ -82,7 +83,7 @@ final class RunCommand implements Callable<Integer> {
     private int lead(PoolSettings settings, ReplicaSettings group, Path data) throws InterruptedException {
         try (PoolMember member = PoolMember.open(settings, group, data, output, stop)) {
             while (member != null) {
-                PoolAssembly pool = member.awaitLeadership();
+                PoolAssembly pool = member.awaitLeadership(() -> StartCheck.require(settings, options::written));
                 if (pool == null) {
                     break;
                 }

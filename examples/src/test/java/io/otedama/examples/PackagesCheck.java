@@ -31,7 +31,6 @@ class PackagesCheck {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
     private static final String DATA = "/var/lib/otedama";
 
-    /** Miners who only warm a pool up find no block. */
     private static final int BITS = 0x1d00ffff;
 
     @TempDir
@@ -109,7 +108,6 @@ class PackagesCheck {
                 RegtestServer.start(RegtestChain.builder().bits(BITS).build())) {
             Map<String, String> settings = new HashMap<>(settings(node));
             settings.put("OTEDAMA_PAYOUT", "pplns");
-            settings.put("JAVA_TOOL_OPTIONS", "-Dotedama.warmUpMiners=20");
             try (PoolProcess pool = start(List.of(command.split(" ")), settings)) {
                 pool.awaitPort();
                 ProcessHandle service = ProcessHandle.of(pool.pid())

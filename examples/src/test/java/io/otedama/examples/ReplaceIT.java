@@ -39,18 +39,14 @@ class ReplaceIT {
                     .as("a pool that would not start ends no other")
                     .isPresent();
 
-            System.setProperty("otedama.warmUpMiners", "20");
             try (CommandThread next =
                     CommandThread.start(run(node.url(), "--address", ADDRESS, "--http", "off", "--replace"))) {
                 int port = next.awaitPort();
                 assertThat(old.awaitExit()).as(old.err()).isZero();
-                assertThat(chain.height()).as("blocks of the warm-up").isZero();
                 try (TestMiner miner = new TestMiner(port, new Sha256dProofOfWork())) {
                     miner.start();
                     assertThat(chain.awaitHeight(1, Duration.ofMinutes(5))).isTrue();
                 }
-            } finally {
-                System.clearProperty("otedama.warmUpMiners");
             }
         }
     }

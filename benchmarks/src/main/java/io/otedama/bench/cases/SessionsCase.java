@@ -8,8 +8,6 @@ import io.otedama.chain.Network;
 import io.otedama.node.regtest.MockNodeConfig;
 import io.otedama.node.regtest.SubmitObserver;
 import io.otedama.stratum.transport.StratumLimits;
-import io.otedama.stratum.v1.LocalMiners;
-import io.otedama.stratum.v1.LocalV1FrontEnd;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;

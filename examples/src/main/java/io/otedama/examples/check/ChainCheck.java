@@ -21,7 +21,6 @@ record ChainCheck(PoolSettings settings, Problems problems) {
     /** Returns the chain that they are on; null when none has told, or they differ. */
     @Nullable
     Network check(List<NodeReport> reports) {
-        addFailures(reports, problems);
         List<Network> networks = reports.stream()
                 .map(NodeReport::network)
                 .filter(Objects::nonNull)

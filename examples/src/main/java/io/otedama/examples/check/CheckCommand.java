@@ -9,7 +9,6 @@ import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.ReadingCommand;
 import io.otedama.examples.input.EnvironmentText;
 import io.otedama.examples.input.Problems;
-import io.otedama.examples.pool.PoolAssembly;
 import io.otedama.examples.settings.FederationSettings;
 import io.otedama.examples.settings.NodeReader;
 import io.otedama.examples.settings.PoolOptions;
@@ -64,18 +63,14 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
         try {
             PoolSettings settings = load();
             Problems hints = new Problems(options::written);
-            new FilesAndPortsCheck(settings, System.getProperty("user.name"), problems, hints).check();
+            StartCheck start = new StartCheck(settings, problems, hints);
+            start.ofMachine();
             checkStore(settings.store(), problems);
-            problems.attempt(
-                    PoolSettings::key, () -> PoolAssembly.stratum(settings).build());
             List<NodeReport> reports = ask(settings.nodes());
-            Network network = new ChainCheck(settings, problems).check(reports);
-            new PoolCheck(settings, problems, hints).find(network);
-            AmountUnitsCheck.find(settings, hints);
+            ChainCheck.addFailures(reports, problems);
+            Network network = start.ofChain(reports);
             callMembers(settings.federation(), network);
-            new JournalCheck(settings, problems, hints)
-                    .check(network)
-                    .ifPresent(change -> output.contract("check: payout: " + change));
+            start.ofBooks(network).ifPresent(change -> output.contract("check: payout: " + change));
             hints.list().forEach(hint -> output.note("otedama-pool: " + hint));
             if (problems.isEmpty()) {
                 compareBranches(settings);

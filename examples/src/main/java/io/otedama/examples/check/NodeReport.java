@@ -161,12 +161,16 @@ record NodeReport(
         }
     }
 
+    boolean givesWork() {
+        return work.none() == null && failure == null;
+    }
+
     /** For scripts. */
     String line() {
         return name + " chain=" + (network == null ? "?" : network.name()) + " height=" + height + " synced=" + synced
                 + " peers=" + (peers < 0 ? "?" : peers) + " algorithm="
                 + (network == null ? "?" : network.algorithm()) + " rules=" + String.join(",", work.rules()) + " work="
-                + (work.none() == null && failure == null ? "yes" : "no") + " block="
+                + (givesWork() ? "yes" : "no") + " block="
                 + (work.block() == null ? "?" : work.block().name().toLowerCase(Locale.ROOT));
     }
 }

@@ -95,8 +95,7 @@ public final class DemoMember {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", // several members start on the processors of one machine
                 "--add-opens=java.base/java.nio=ALL-UNNAMED",
-                "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-                "-Dotedama.warmUpMiners=" + Integer.getInteger("otedama.warmUpMiners", 100)));
+                "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
         command.addAll(List.of(options));
         command.addAll(List.of(
                 "-cp",

@@ -3,7 +3,6 @@ package io.otedama.examples.pool;
 import io.otedama.StoreProjector;
 import io.otedama.error.PoolException;
 import io.otedama.examples.console.CommandOutput;
-import io.otedama.examples.console.ThreadBreak;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.store.CoinStore;
@@ -21,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a machine does while another one runs the pool: it shows who does, and gets ready to take over: with snapshots of the books, a query
- * store that is up to date, and code that Java has compiled.
+ * What a machine does while another one runs the pool: it shows who does, and gets ready to take over: with snapshots of the books and a
+ * query store that is up to date. It says so when its settings could not start a pool.
  */
 @SuppressWarnings("removal")
 final class FollowerWork implements AutoCloseable {
@@ -30,7 +29,6 @@ final class FollowerWork implements AutoCloseable {
     private static final long LOOK_S = 1;
     private static final long RETRY_S = 60;
 
-    private final PoolSettings settings;
     private final Path data;
     private final ShareJournal journal;
     private final Supplier<ComponentHealth> member;
@@ -38,21 +36,24 @@ final class FollowerWork implements AutoCloseable {
     private final @Nullable StoreProjector projector;
     private final GatewayRun http;
     private final CountDownLatch end = new CountDownLatch(1);
-    private volatile Runnable warmUpBreak = () -> {};
-    private boolean isWarm;
+    private final Runnable startCheck;
+    private boolean couldStart;
 
     /**
      * @param journal of this machine
      * @param member who leads
-     * @param isWarm whether a pool has run in this process
+     * @param startCheck throws a {@link PoolException} when no pool could start here
      */
     FollowerWork(
-            PoolSettings settings, Path data, ShareJournal journal, Supplier<ComponentHealth> member, boolean isWarm) {
-        this.settings = settings;
+            PoolSettings settings,
+            Path data,
+            ShareJournal journal,
+            Supplier<ComponentHealth> member,
+            Runnable startCheck) {
         this.data = data;
         this.journal = journal;
         this.member = member;
-        this.isWarm = isWarm;
+        this.startCheck = startCheck;
         store = settings.store() == null ? CoinStore.ofPool(data, null).open() : null; // a server has one for all
         projector = store == null ? null : new StoreProjector(journal, store);
         http = new GatewayRun(settings);
@@ -72,7 +73,7 @@ final class FollowerWork implements AutoCloseable {
         thread.start();
     }
 
-    /** No interrupt but in the warm-up: it would close the files of a journal that is in use. */
+    /** Never interrupted: that would close the files of a journal that is in use. */
     private void getReady() {
         FollowedSnapshots snapshots =
                 new FollowedSnapshots(journal, FileLedgerStore.open(DataDirectory.snapshots(data)));
@@ -82,28 +83,23 @@ final class FollowerWork implements AutoCloseable {
                 wait = LOOK_S;
                 if (PoolMember.follows(member.get())) { // before that, this one may have to begin at once
                     try {
-                        warmUp();
                         var unused = snapshots.take();
+                        checkStart();
                     } catch (PoolException | IllegalStateException e) {
-                        LOG.warn("not ready to take over at once, tried again: {}", e.getMessage());
+                        LOG.warn("not ready to take over, tried again: {}", e.getMessage());
                         wait = RETRY_S;
                     }
                 }
             }
         } catch (InterruptedException e) {
-            LOG.debug("takes over before it was ready");
+            Thread.currentThread().interrupt();
         }
     }
 
-    private void warmUp() throws InterruptedException {
-        if (!isWarm) {
-            try (ThreadBreak breakOff = new ThreadBreak()) {
-                warmUpBreak = breakOff;
-                if (end.getCount() > 0) {
-                    WarmUp.run(settings);
-                }
-            }
-            isWarm = true;
+    private void checkStart() {
+        if (!couldStart && end.getCount() > 0) {
+            startCheck.run();
+            couldStart = true;
             LOG.info("ready to take over");
         }
     }
@@ -111,7 +107,6 @@ final class FollowerWork implements AutoCloseable {
     @Override
     public void close() {
         end.countDown();
-        warmUpBreak.run();
         http.close();
         if (projector != null && store != null) {
             projector.close();

@@ -171,16 +171,6 @@ public record PoolAssembly(
         }
     }
 
-    /** A pool that finds no blocks, for miners at these front ends. It owns them. */
-    static Pool forWarmUp(PoolSettings settings, FrontEnd miners, FrontEnd more) {
-        FileJournal journal = journal(settings);
-        PoolBuilder builder = builder(settings, new ReadOnlyNode(source(settings, new WorkFetchErrors())), miners)
-                .frontEnd(more);
-        configure(builder, settings, journal);
-        http(settings, builder); // counts, and is never opened
-        return builder.build();
-    }
-
     private static GatewayRun http(PoolSettings settings, PoolBuilder builder) {
         GatewayRun http = new GatewayRun(settings);
         if (http.metrics() != null) {

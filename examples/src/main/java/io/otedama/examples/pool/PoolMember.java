@@ -42,7 +42,6 @@ public final class PoolMember implements AutoCloseable {
     private final FileJournal journal;
     private final Replica replica;
     private final Path data;
-    private boolean isWarm;
 
     private PoolMember(PoolSettings settings, Path data, ReplicaConfig config, CommandOutput output, StopSignal stop) {
         this.settings = settings;
@@ -113,17 +112,17 @@ public final class PoolMember implements AutoCloseable {
     /**
      * Waits until this machine leads.
      *
+     * @param startCheck throws a {@link PoolException} when no pool could start here; asked while another machine leads
      * @return a pool that has not started; null when a stop signal came before
      */
-    public @Nullable PoolAssembly awaitLeadership() {
+    public @Nullable PoolAssembly awaitLeadership(Runnable startCheck) {
         output.contract("replica: " + name + " follows");
         ReplicatedJournal leading;
         try (ThreadBreak breakOff = new ThreadBreak();
-                FollowerWork meanwhile = new FollowerWork(settings, data, journal, this::health, isWarm)) {
+                FollowerWork meanwhile = new FollowerWork(settings, data, journal, this::health, startCheck)) {
             var unused = stop.requested().thenRun(breakOff);
             meanwhile.start(output);
             leading = replica.awaitLeadership();
-            isWarm = true; // by what it does now
         } catch (InterruptedException e) {
             return null;
         }

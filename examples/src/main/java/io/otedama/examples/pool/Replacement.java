@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   that one   serves --------------------------------&gt; SIGTERM, drains, ends
- *   this one   checks its settings, warms up, is ready --/              \--&gt; opens the data, serves
+ *   this one   checks that it could start, is ready -----/              \--&gt; opens the data, serves
  * </pre>
  */
 public final class Replacement {
@@ -30,10 +30,12 @@ public final class Replacement {
     /**
      * Returns when the data is free; at once when it was.
      *
+     * @param startCheck throws a {@link PoolException} when this one would not start
      * @return false when a stop signal came before
-     * @throws io.otedama.error.PoolException when this one would not start; the other goes on
+     * @throws PoolException when this one would not start; the other goes on
      */
-    public static boolean await(PoolSettings settings, StopSignal stop) throws InterruptedException {
+    public static boolean await(PoolSettings settings, Runnable startCheck, StopSignal stop)
+            throws InterruptedException {
         if (settings.data() == null) {
             throw new ConfigurationException("--replace", "needs the directory that both pools share", "Name data");
         }
@@ -44,9 +46,10 @@ public final class Replacement {
         LOG.info("another pool uses {}: gets ready to replace it", settings.data());
         try (ThreadBreak breakOff = new ThreadBreak()) {
             var unused = stop.requested().thenRun(breakOff);
-            WarmUp.run(settings);
-        } catch (InterruptedException | PoolException e) {
+            startCheck.run();
+        } catch (PoolException e) {
             if (!stop.isRequested()) {
+                LOG.warn("the pool that runs goes on, as this one would not start");
                 throw e;
             }
         }

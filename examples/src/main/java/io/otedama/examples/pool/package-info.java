@@ -4,7 +4,7 @@
  * <pre>
  *   PoolSettings --PoolAssembly--&gt; Pool + StratumServer + GatewayRun + federation --PoolRun--&gt; exit code
  *   with replica:  PoolMember --each time it leads--&gt; PoolAssembly; FollowerPage meanwhile
- *   run --replace: Replacement --WarmUp--&gt; a pool of its own on a ReadOnlyNode; then the one before is told to stop
+ *   run --replace: Replacement: when this pool could start, the one before is told to stop
  * </pre>
  */
 @NullMarked

@@ -3,7 +3,6 @@ package io.otedama.examples.settings;
 import io.otedama.chain.Difficulty;
 import io.otedama.examples.input.ListenAddress;
 import io.otedama.examples.input.Problems;
-import io.otedama.examples.input.RecordCopy;
 import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payout.PayoutTerms;
@@ -19,7 +18,6 @@ import io.otedama.stratum.transport.StratumLimits;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +82,6 @@ public record PoolSettings(
         @Nullable ReplicaSettings replica,
         List<NotifyTarget> news) {
     private static final int MAX_SECONDS = 86_400;
-    private static final Difficulty EVERY_HASH = Difficulty.of("0.0000000001");
     static final String DEFAULT_LISTEN = "127.0.0.1:3333";
 
     public PoolSettings {
@@ -135,30 +132,6 @@ public record PoolSettings(
                 null,
                 null,
                 List.of());
-    }
-
-    /**
-     * The same nodes, address and payout, in another directory; every hash is a share, and nobody else hears of it: what is not
-     * named here is as in a pool without settings.
-     */
-    public PoolSettings forWarmUp(Path directory) {
-        Map<String, @Nullable Object> same = new HashMap<>();
-        same.put("nodes", nodes);
-        same.put("address", address);
-        same.put("listen", listen);
-        same.put("http", http);
-        same.put("algorithm", algorithm);
-        same.put("difficulty", ShareDifficulty.fixed(EVERY_HASH));
-        same.put("data", directory);
-        same.put("durability", durability);
-        same.put("maturity", maturity);
-        same.put("payout", payout);
-        same.put("coinbaseTag", coinbaseTag);
-        same.put("startTimeout", startTimeout);
-        same.put("workTimeout", workTimeout);
-        same.put("emptyBlocks", emptyBlocks);
-        same.put("pipeline", pipeline);
-        return RecordCopy.of(defaults(), same);
     }
 
     /** Every port for Stratum V1, that of {@code listen} first. */

@@ -11,9 +11,6 @@
  *   job thread -&gt; EncodedJob (once per variant) -&gt; V1Loop -&gt; V1Session.onJob -&gt; V1Outbound
  * </pre>
  *
- * <p>{@link io.otedama.stratum.v1.LocalV1FrontEnd} serves {@link io.otedama.stratum.v1.LocalMiners}, which are in the same process: to
- * measure sessions, and to warm a pool up.
- *
  * <p>Per event loop: one {@code V1Loop} with what decoding reuses. Per connection: one {@code V1Connection}, used by its
  * event loop only. From a submit's bytes to its answer's nothing is allocated in the steady state.
  */

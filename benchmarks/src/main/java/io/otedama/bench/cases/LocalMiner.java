@@ -1,4 +1,4 @@
-package io.otedama.stratum.v1;
+package io.otedama.bench.cases;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

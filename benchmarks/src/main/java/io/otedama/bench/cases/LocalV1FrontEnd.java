@@ -1,4 +1,4 @@
-package io.otedama.stratum.v1;
+package io.otedama.bench.cases;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -17,6 +17,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.transport.StratumLimits;
+import io.otedama.stratum.v1.V1Service;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The server's connections and event loops over Netty's local transport: everything that a session costs, but the socket.
  * Every connection counts as coming from an address of its own. Attach, start, close as any front end.
  */
-public final class LocalV1FrontEnd implements FrontEnd {
+final class LocalV1FrontEnd implements FrontEnd {
     private static final String NAME = "stratum-local";
     private static final long CLOSE_SECONDS = 20;
 
@@ -45,7 +46,7 @@ public final class LocalV1FrontEnd implements FrontEnd {
     /**
      * @param threads that serve connections
      */
-    public LocalV1FrontEnd(StratumLimits limits, int threads) {
+    LocalV1FrontEnd(StratumLimits limits, int threads) {
         this.limits = limits;
         this.gate = new ConnectionGate(limits, List.of());
         this.group = new MultiThreadIoEventLoopGroup(
@@ -58,12 +59,12 @@ public final class LocalV1FrontEnd implements FrontEnd {
     }
 
     /** Where clients of the local transport connect to. */
-    public LocalAddress address() {
+    LocalAddress address() {
         return address;
     }
 
     /** Connections open now. */
-    public int connections() {
+    int connections() {
         return gate.open();
     }
 

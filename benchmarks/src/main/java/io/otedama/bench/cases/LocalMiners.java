@@ -1,12 +1,10 @@
-package io.otedama.stratum.v1;
+package io.otedama.bench.cases;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.local.LocalAddress;
 import io.netty.channel.local.LocalChannel;
 import io.netty.channel.local.LocalIoHandler;
@@ -17,9 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Machines in this process that mine at a {@link LocalV1FrontEnd}, which ends their connections and is closed before them. For one thread. */
-public final class LocalMiners implements AutoCloseable {
+final class LocalMiners implements AutoCloseable {
     /** So many shake hands at the same time. */
-    public static final int AT_ONCE = 500;
+    static final int AT_ONCE = 500;
 
     private static final long WAIT_SECONDS = 60;
 
@@ -28,12 +26,10 @@ public final class LocalMiners implements AutoCloseable {
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("local-miners", true), LocalIoHandler.newFactory());
 
-    private final ChannelGroup connections = new DefaultChannelGroup(group.next());
-
     /**
      * @param address that they mine for
      */
-    public LocalMiners(LocalV1FrontEnd pool, String address) {
+    LocalMiners(LocalV1FrontEnd pool, String address) {
         this.pool = pool;
         this.address = address;
     }
@@ -44,7 +40,7 @@ public final class LocalMiners implements AutoCloseable {
      * @param shares of each, 1 to 9
      * @return the first thing that the pool refused; empty when it accepted all
      */
-    public String open(int from, int to, int shares) throws InterruptedException {
+    String open(int from, int to, int shares) throws InterruptedException {
         Semaphore places = new Semaphore(AT_ONCE);
         AtomicReference<String> trouble = new AtomicReference<>("");
         AtomicInteger number = new AtomicInteger(from);
@@ -54,7 +50,6 @@ public final class LocalMiners implements AutoCloseable {
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        connections.add(channel);
                         String worker = address + ".rig" + number.getAndIncrement();
                         channel.pipeline().addLast(new LocalMiner(worker, shares, problem -> {
                             trouble.compareAndSet("", problem);
@@ -77,11 +72,6 @@ public final class LocalMiners implements AutoCloseable {
             trouble.compareAndSet("", "no answer for " + WAIT_SECONDS + " s");
         }
         return String.valueOf(trouble.get());
-    }
-
-    /** Ends all connections, and waits. */
-    public void leave() {
-        connections.close().awaitUninterruptibly(WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override

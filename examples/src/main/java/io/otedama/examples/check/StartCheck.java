@@ -1,0 +1,60 @@
+package io.otedama.examples.check;
+
+import io.otedama.chain.Network;
+import io.otedama.examples.input.Problems;
+import io.otedama.examples.pool.PoolAssembly;
+import io.otedama.examples.settings.PoolSettings;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks whether a pool with these settings could start and pay: for {@code check}, before a running pool is replaced, and on a machine that
+ * may have to take over. Starts nothing. For one thread; blocks up to the time-outs of the daemons.
+ */
+public record StartCheck(PoolSettings settings, Problems problems, Problems hints) {
+    /**
+     * Asks what {@code check} asks, but for what a pool does without: spare daemons, newer versions of them, and the store.
+     *
+     * @param keyNames how the user wrote a key
+     * @throws io.otedama.error.ConfigurationException with every problem
+     */
+    public static void require(PoolSettings settings, UnaryOperator<String> keyNames) {
+        Problems problems = new Problems(keyNames);
+        StartCheck check = new StartCheck(settings, problems, new Problems(keyNames));
+        check.ofMachine();
+        List<NodeReport> reports =
+                settings.nodes().stream().map(NodeReport::ask).toList();
+        if (reports.stream().noneMatch(NodeReport::givesWork)) {
+            ChainCheck.addFailures(reports, problems);
+            reports.stream()
+                    .map(report -> report.work().none())
+                    .filter(Objects::nonNull)
+                    .forEach(why -> problems.add("nodes", "no work yet: " + why, "Try again when there is some"));
+        }
+        var unused = check.ofBooks(check.ofChain(reports));
+        problems.throwIfAny();
+    }
+
+    /** Files and ports. */
+    void ofMachine() {
+        new FilesAndPortsCheck(settings, System.getProperty("user.name"), problems, hints).check();
+        problems.attempt(PoolSettings::key, () -> PoolAssembly.stratum(settings).build());
+    }
+
+    /** Addresses, wallets and merged coins. Returns the chain that the daemons are on; null when none has told, or they differ. */
+    @Nullable
+    Network ofChain(List<NodeReport> reports) {
+        Network network = new ChainCheck(settings, problems).check(reports);
+        new PoolCheck(settings, problems, hints).find(network);
+        AmountUnitsCheck.find(settings, hints);
+        return network;
+    }
+
+    /** Returns what the start would do to work that is not paid for; empty when nothing. */
+    Optional<String> ofBooks(@Nullable Network network) {
+        return new JournalCheck(settings, problems, hints).check(network);
+    }
+}
