@@ -12,6 +12,7 @@ import io.otedama.spi.BootRecord;
  *   3   from there on shares outlive a change of terms, and accounts can be one
  *   4   from the first BOOT of format 2 on a block is weighed when it is found, and only the round of an orphan counts for another one
  *   5   from the first BOOT of format 3 on an orphan that lies deep leaves, once its round cannot count any more
+ *   6   from the first BOOT of format 4 on the books recall payments that are over, and what operators said about transactions
  * </pre>
  */
 final class BookRules {
@@ -19,7 +20,8 @@ final class BookRules {
     static final int KEEP_WORK = 3;
     static final int WEIGH_WHEN_FOUND = 4;
     static final int FORGET_ORPHANS = 5;
-    static final int NEWEST = FORGET_ORPHANS;
+    static final int RECALL = 6;
+    static final int NEWEST = RECALL;
 
     private int number = OLDEST;
 
@@ -33,7 +35,9 @@ final class BookRules {
             throw new JournalException("from record " + start.sequence()
                     + " on the books go by rules of a newer version of Otedama: start that one");
         }
-        if (start.forgetsOrphans()) {
+        if (start.recalls()) {
+            begin(RECALL);
+        } else if (start.forgetsOrphans()) {
             begin(FORGET_ORPHANS);
         } else if (start.weighsWhenFound()) {
             begin(WEIGH_WHEN_FOUND);
@@ -55,5 +59,9 @@ final class BookRules {
 
     boolean forgetOrphans() {
         return number >= FORGET_ORPHANS;
+    }
+
+    boolean recall() {
+        return number >= RECALL;
     }
 }

@@ -22,9 +22,10 @@ public final class BootRecord extends RecordView {
     private static final int NAME_OFFSET = 66;
     private static final byte WEIGH_WHEN_FOUND = 2;
     private static final byte FORGET_ORPHANS = 3;
+    private static final byte RECALL = 4;
 
     /** The newest format that this version writes and reads. */
-    public static final int NEWEST = FORGET_ORPHANS;
+    public static final int NEWEST = RECALL;
 
     public BootRecord() {}
 
@@ -64,6 +65,11 @@ public final class BootRecord extends RecordView {
     /** Whether the books let go of orphans that lie deep from here on. */
     public boolean forgetsOrphans() {
         return format() >= FORGET_ORPHANS;
+    }
+
+    /** Whether the books recall from here on what may be asked after it is over. */
+    public boolean recalls() {
+        return format() >= RECALL;
     }
 
     public long bootNumber() {
