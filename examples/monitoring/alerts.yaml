@@ -15,17 +15,17 @@ groups:
         annotations:
           summary: Miners should go elsewhere; /health/ready of {{ $labels.instance }} says why.
       - alert: ComponentIsDown
-        expr: otedama_component_status == 0
-        for: 2m
+        expr: otedama_trouble == 1
+        for: 1m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.component }} of {{ $labels.instance }} is down."
+          summary: "{{ $labels.instance }}: {{ $labels.cause }}. {{ $labels.remedy }}"
       - alert: ComponentIsDegraded
-        expr: otedama_component_status == 0.5
-        for: 15m
+        expr: otedama_trouble == 0.5
+        for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.component }} of {{ $labels.instance }} is degraded."
+          summary: "{{ $labels.instance }}: {{ $labels.cause }}. {{ $labels.remedy }}"
       - alert: BlockWasRefused
         expr: increase(otedama_block_submissions_total{outcome="refused"}[10m]) > 0
         labels: { severity: page }

@@ -11,12 +11,15 @@ import io.otedama.internal.Threads;
 import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
 import io.otedama.spi.BackupPool;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +40,7 @@ public final class Pool implements AutoCloseable {
     private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
     private final MemoryShortage memory = new MemoryShortage();
     private final Object lifecycle = new Object();
+    private final List<Supplier<@Nullable ComponentHealth>> beside = new CopyOnWriteArrayList<>();
     private volatile @Nullable RunningPool starting;
     private volatile @Nullable RunningPool running;
     private volatile PoolState state = PoolState.NEW;
@@ -76,7 +80,7 @@ public final class Pool implements AutoCloseable {
         moveTo(PoolState.STARTING);
         RunningPool pool = null;
         try {
-            pool = new RunningPool(settings, events, failFast());
+            pool = new RunningPool(settings, events, failFast(), beside);
             starting = pool;
             pool.start();
         } catch (RuntimeException | Error e) {
@@ -143,6 +147,15 @@ public final class Pool implements AutoCloseable {
         RunningPool started = running;
         RunningPool pool = started == null ? starting : started;
         return pool == null ? PoolHealth.of(state, false, List.of(), List.of()) : pool.health(state, started != null);
+    }
+
+    /**
+     * Shows a part that runs beside the pool in its health, and so on the page, in metrics and in news. Any thread, at any time.
+     *
+     * @param part asked by any thread, and never waits; gives null while there is nothing to say
+     */
+    public void addHealth(Supplier<@Nullable ComponentHealth> part) {
+        beside.add(part);
     }
 
     /** What an operator may do to the pool; empty before it has started. Any thread. */

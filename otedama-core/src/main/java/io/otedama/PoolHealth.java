@@ -2,7 +2,9 @@ package io.otedama;
 
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.watch.WorkWatch;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How a pool is, as an orchestrator asks it. Immutable.
@@ -44,6 +46,24 @@ public record PoolHealth(
         boolean running = state == PoolState.RUNNING;
         List<String> why = running ? reasons : List.of("the pool is " + state);
         return new PoolHealth(state, started, live, running && reasons.isEmpty(), why, components);
+    }
+
+    /** What is wrong, one for each cause, the worst first. */
+    public List<Trouble> troubles() {
+        return Trouble.of(components);
+    }
+
+    /** Whether miners get work that is probably not lost. */
+    public boolean hasWork() {
+        return state == PoolState.RUNNING
+                && work().filter(work -> work.status() == Status.UP).isPresent();
+    }
+
+    /** The component that says what miners work on. */
+    public Optional<ComponentHealth> work() {
+        return components.stream()
+                .filter(c -> c.component().equals(WorkWatch.WORK))
+                .findFirst();
     }
 
     /** UP when everything is well, DOWN when the pool does not live, else DEGRADED. */

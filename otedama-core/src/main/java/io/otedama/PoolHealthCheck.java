@@ -1,5 +1,7 @@
 package io.otedama;
 
+import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Threads;
 import io.otedama.job.JobTable;
 import io.otedama.metrics.FreeSpace;
 import io.otedama.pipeline.PipelineIngress;
@@ -9,6 +11,7 @@ import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.PoolClock;
+import io.otedama.watch.TroubleTimes;
 import io.otedama.watch.WorkWatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,26 +20,38 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks every part of a pool how it is. Any thread. */
-final class PoolHealthCheck {
+final class PoolHealthCheck implements AutoCloseable {
     /** A batch that is being written for longer than this, milliseconds, is on a disk that hangs. */
     static final long MAX_COMMIT_MS = 2_000;
 
     private static final String PIPELINE = "pipeline";
+    private static final long LOOK_MS = 1_000;
+    private static final long CLOSE_MS = 1_000;
 
     private final PoolSettings settings;
     private final JobTable jobs;
     private final WorkWatch work;
+    private final List<Supplier<@Nullable ComponentHealth>> beside;
     private final List<Supplier<@Nullable ComponentHealth>> more = new CopyOnWriteArrayList<>();
     private final @Nullable FreeSpace blockDisk;
+    private final TroubleTimes times = new TroubleTimes();
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-health");
     private volatile @Nullable SharePipeline ring;
     private volatile @Nullable PipelineIngress miners;
 
-    PoolHealthCheck(PoolSettings settings, JobTable jobs, WorkWatch work) {
+    /**
+     * @param beside parts that are not the pool's own; more may come
+     */
+    PoolHealthCheck(
+            PoolSettings settings, JobTable jobs, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> beside) {
+        this.beside = beside;
         this.settings = settings;
         this.jobs = jobs;
         this.work = work;
@@ -63,6 +78,27 @@ final class PoolHealthCheck {
     void attach(SharePipeline pipeline, PipelineIngress ingress) {
         ring = pipeline;
         miners = ingress;
+    }
+
+    /** Looks once a second from now on, so that the begin of a trouble is known even when nobody asks. */
+    void start(ErrorHandler errors) {
+        var unused = thread.scheduleWithFixedDelay(
+                () -> {
+                    try {
+                        components();
+                    } catch (RuntimeException e) {
+                        errors.onError("health", e, false);
+                        throw e; // said once: from here on, times are those of the callers' looks
+                    }
+                },
+                LOOK_MS,
+                LOOK_MS,
+                TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void close() {
+        Threads.finish(thread, CLOSE_MS);
     }
 
     /** Miners can be given work that is probably not lost, when work of a node in trouble counts for so long. */
@@ -109,23 +145,35 @@ final class PoolHealthCheck {
     private List<ComponentHealth> components(ComponentHealth node, ComponentHealth journal) {
         List<ComponentHealth> all = new ArrayList<>();
         all.add(node);
-        all.add(work.work(jobs, node.status()));
+        ComponentHealth mined = work.work(jobs, node, settings.workTimeout.toSeconds());
+        all.add(mined);
         all.add(work.clock());
-        all.add(journal.with("durableSequence", settings.journal.durableSequence())
-                .with("commitMillis", commitMillis()));
+        ComponentHealth kept = isCommitStuck() && journal.status() != Status.DOWN
+                ? hanging(journal.saying(
+                        Status.DOWN, "a batch of records has waited for " + commitMillis() / 1_000 + " s"))
+                : journal;
+        all.add(kept.with("durableSequence", settings.journal.durableSequence()).with("commitMillis", commitMillis()));
         addPipeline(all);
         Optional.ofNullable(reserve()).ifPresent(all::add);
-        settings.frontEnds.forEach(frontEnd -> all.add(frontEnd.health()));
+        for (FrontEnd frontEnd : settings.frontEnds) {
+            ComponentHealth ports = frontEnd.health();
+            boolean waitsForWork = ports.status() == Status.DOWN && mined.status() == Status.DOWN;
+            all.add(waitsForWork ? ports.because(mined.cause(), mined.remedy()) : ports);
+        }
         if (blockDisk != null) {
             all.add(blockDisk.health("disk"));
         }
-        for (Supplier<@Nullable ComponentHealth> part : more) {
-            ComponentHealth health = part.get();
-            if (health != null) {
-                all.add(health);
-            }
-        }
-        return all;
+        Stream.concat(more.stream(), beside.stream())
+                .map(Supplier::get)
+                .filter(Objects::nonNull)
+                .forEach(all::add);
+        return times.stamp(all, settings.clock.epochMillis());
+    }
+
+    private static ComponentHealth hanging(ComponentHealth health) {
+        return health.because(
+                "the journal's disk hangs",
+                "Look at the disk or the volume of the data directory; shares wait until it answers.");
     }
 
     /** Null when shares are not paid from one. */
@@ -143,12 +191,15 @@ final class PoolHealthCheck {
         long used = pipeline.ringUsed();
         ComponentHealth health;
         if (isCommitStuck()) {
-            health = ComponentHealth.degraded(PIPELINE, "waits for the journal's disk");
+            health = hanging(ComponentHealth.degraded(PIPELINE, "waits for the journal's disk"));
         } else if (used >= pipeline.ringSize()) {
-            health = ComponentHealth.degraded(PIPELINE, "the ring is full: miners wait");
+            health = ComponentHealth.degraded(PIPELINE, "the ring is full: miners wait")
+                    .because(
+                            "shares come faster than they are booked",
+                            "Raise the difficulty, or give the pool a faster disk or more cores.");
         } else if (pipeline.refusals().isFilterFull()) {
-            health = ComponentHealth.degraded(
-                    PIPELINE, "too many shares on this block: all are refused until the next. Raise the difficulty");
+            health = ComponentHealth.degraded(PIPELINE, "too many shares on this block: all are refused until the next")
+                    .because("too many shares on this block", "Raise the difficulty.");
         } else {
             health = ComponentHealth.up(PIPELINE, "takes shares");
         }

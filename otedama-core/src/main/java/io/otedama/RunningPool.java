@@ -30,6 +30,7 @@ import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
 import io.otedama.watch.PortWatch;
 import io.otedama.watch.StartPatience;
@@ -39,6 +40,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +77,11 @@ final class RunningPool {
     private @Nullable BlockSubmission submission;
     private @Nullable TemplateFollower follower;
 
-    RunningPool(PoolSettings settings, EventBus events, ErrorHandler errors) {
+    RunningPool(
+            PoolSettings settings,
+            EventBus events,
+            ErrorHandler errors,
+            List<Supplier<@Nullable ComponentHealth>> beside) {
         this.settings = settings;
         this.events = events;
         this.errors = errors;
@@ -86,7 +92,7 @@ final class RunningPool {
                 : new SessionKeeper(settings.sessionStore, workers, settings.clock);
         this.meters = new PoolMeters(settings.metrics, errors);
         this.work = new WorkWatch(settings.clock);
-        this.health = new PoolHealthCheck(settings, jobs, work);
+        this.health = new PoolHealthCheck(settings, jobs, work, beside);
         this.guard = new Guard(settings.guard, settings.clock, meters.sink(), events::publish);
         this.guardKeeper = settings.guardStore == null ? null : new GuardKeeper(guard, settings.guardStore);
         this.attacks = new AttackWatch(settings, meters.sink(), workers, events, errors);
@@ -131,6 +137,7 @@ final class RunningPool {
         blocks.resume();
         attacks.start();
         ports.open(settings.frontEnds);
+        health.start(errors);
         earned.books().forEach(CoinBooks::pay);
     }
 
@@ -261,6 +268,7 @@ final class RunningPool {
             ingress.stopAccepting();
         }
         SafeClose.close(attacks);
+        SafeClose.close(health);
         meters.close();
         if (coins != null) {
             coins.stopPaying();

@@ -126,6 +126,42 @@ class PoolHealthTest {
     }
 
     @Test
+    void aDeadNodeIsOneTroubleWithItsBeginAndEndsWorkWhenThePortsClose() {
+        VirtualClock clock = new VirtualClock(1_700_000_100);
+        try (Pool pool = builder(journal)
+                .clock(clock)
+                .workTimeout(Duration.ofSeconds(20))
+                .build()) {
+            pool.start();
+            long began = clock.epochMillis();
+            node.health = ComponentHealth.degraded("node", "10.0.0.1 is away").because("no work", "Start it.");
+            assertThat(pool.health().hasWork()).isTrue();
+
+            clock.advance(Duration.ofSeconds(21));
+
+            assertThat(pool.health().hasWork()).isFalse();
+            assertThat(pool.health().troubles())
+                    .filteredOn(trouble -> !trouble.component().equals("clock"))
+                    .containsExactly(
+                            new Trouble("node", Status.DOWN, "no work", "Start it.", "node: 10.0.0.1 is away", began));
+        }
+    }
+
+    @Test
+    void aPartInTroubleIsToldUnderTheNameOfItsComponent() {
+        try (Pool pool = builder(journal).build()) {
+            pool.addHealth(() -> ComponentHealth.up("mine", "").with(ComponentHealth.down("10.0.0.1", "away")));
+            pool.start();
+
+            Trouble worst = pool.health().troubles().get(0);
+
+            assertThat(worst.cause()).isEqualTo("mine is down");
+            assertThat(worst.detail()).isEqualTo("10.0.0.1: away");
+            assertThat(worst.withoutDetail().toString()).doesNotContain("10.0.0.1");
+        }
+    }
+
+    @Test
     void rule31_aFailingJournalIsSeenInHealthAndMetricsAndThePoolResumes() throws InterruptedException {
         Remembered host = new Remembered();
         try (Pool pool = builder(journal).metrics(host).build()) {

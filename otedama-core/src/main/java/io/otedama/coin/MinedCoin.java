@@ -39,8 +39,6 @@ public record MinedCoin(
 
     @Nullable
     public ComponentHealth part(@Nullable ComponentHealth its) {
-        return its == null || ticker.isEmpty()
-                ? its
-                : new ComponentHealth(part(its.component()), its.status(), its.detail(), its.facts(), its.parts());
+        return its == null || ticker.isEmpty() ? its : its.named(part(its.component()));
     }
 }

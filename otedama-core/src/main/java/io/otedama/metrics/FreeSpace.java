@@ -61,6 +61,14 @@ public final class FreeSpace {
         return free >= 0 && free < LOW_BYTES;
     }
 
+    /** A component whose disk {@link #isLow}. */
+    public static ComponentHealth nearlyFull(String component, String detail) {
+        return ComponentHealth.degraded(component, detail)
+                .because(
+                        "the disk is nearly full",
+                        "Make room or enlarge the disk, and never delete segments of the journal.");
+    }
+
     /**
      * As a component of its own.
      *
@@ -69,10 +77,13 @@ public final class FreeSpace {
     public ComponentHealth health(String component) {
         long free = bytes();
         if (free < 0) {
-            return ComponentHealth.degraded(component, "free space is unknown");
+            return ComponentHealth.degraded(component, "free space is unknown")
+                    .because(
+                            "the disk does not say how full it is",
+                            "See whether the data directory is still there and may be read.");
         }
         ComponentHealth health = free < LOW_BYTES
-                ? ComponentHealth.degraded(component, (free >> 20) + " MiB are free: make room")
+                ? nearlyFull(component, (free >> 20) + " MiB are free")
                 : ComponentHealth.up(component, (free >> 20) + " MiB are free");
         return health.with("freeBytes", free);
     }

@@ -180,30 +180,33 @@ public final class TlsKeeper implements AutoCloseable {
         Instant now = now();
         String why = trouble;
         String detail = "valid until " + material.expiresAt();
-        Status status = Status.UP;
+        String cause = "";
         if (why != null) {
             detail = "the old certificate stays, " + detail + ": " + why;
-            status = Status.DEGRADED;
+            cause = "the new TLS certificate cannot be used";
         } else if (!material.isValidAt(now)) {
             detail = "the certificate is not valid now: " + material;
-            status = Status.DEGRADED;
+            cause = "the TLS certificate is not valid";
         } else if (expiresSoon(material, now)) {
             detail = "the certificate expires soon, " + detail;
-            status = Status.DEGRADED;
+            cause = "the TLS certificate expires soon";
         }
-        return ComponentHealth.of(NAME, status, detail).with(EXPIRES_FACT, material.expiresAt());
+        ComponentHealth health = cause.isEmpty()
+                ? ComponentHealth.up(NAME, detail)
+                : ComponentHealth.degraded(NAME, detail)
+                        .because(
+                                cause,
+                                "Put a new certificate and its key into the files; they are read without a restart.");
+        return health.with(EXPIRES_FACT, material.expiresAt());
     }
 
     /** The health of the server that uses the certificate, with the certificate's joined to it: degraded when either is. */
     public ComponentHealth joinedTo(ComponentHealth server) {
         ComponentHealth own = health();
         boolean well = own.status() == Status.UP;
-        return new ComponentHealth(
-                        server.component(),
+        return server.saying(
                         well || server.status() == Status.DOWN ? server.status() : Status.DEGRADED,
-                        well ? server.detail() : server.detail() + "; TLS: " + own.detail(),
-                        server.facts(),
-                        server.parts())
+                        well ? server.detail() : server.detail() + "; TLS: " + own.detail())
                 .with(EXPIRES_FACT, own.facts().getOrDefault(EXPIRES_FACT, ""))
                 .with(own);
     }

@@ -18,7 +18,9 @@ public final class WorkWatch {
     /** Clocks further apart than this, seconds, are worth a look. Nodes allow each other 70 minutes, headers two hours. */
     public static final long MAX_SKEW_SECONDS = 30;
 
-    private static final String WORK = "work";
+    /** Name of the component. */
+    public static final String WORK = "work";
+
     private static final String CLOCK = "clock";
 
     private final PoolClock clock;
@@ -84,17 +86,36 @@ public final class WorkWatch {
                 : node;
     }
 
-    public ComponentHealth work(JobTable jobs, Status node) {
+    /**
+     * Without work, it names the node's cause where that has one.
+     *
+     * @param portSeconds after so long without work the miners' ports are closed; 0: never
+     */
+    public ComponentHealth work(JobTable jobs, ComponentHealth node, long portSeconds) {
         MiningJob job = jobs.newest();
         if (job == null) {
-            return ComponentHealth.down(WORK, "no job yet");
+            return withCause(ComponentHealth.down(WORK, "no job yet"), node);
         }
-        ComponentHealth health = isFresh(jobs, node)
-                ? ComponentHealth.up(WORK, "mining at height " + job.height())
-                : ComponentHealth.degraded(
-                        WORK,
-                        reason(jobs, "no node has had good work for long") + ": what is mined may be lost already");
+        ComponentHealth health = ComponentHealth.up(WORK, "mining at height " + job.height());
+        if (portSeconds > 0 && !isFresh(jobs, node.status(), portSeconds)) {
+            health = withCause(
+                    ComponentHealth.down(
+                            WORK, reason(jobs, "no node has had good work for long") + ": miners are sent away"),
+                    node);
+        } else if (!isFresh(jobs, node.status())) {
+            health = withCause(
+                    ComponentHealth.degraded(
+                            WORK,
+                            reason(jobs, "no node has had good work for long") + ": what is mined may be lost already"),
+                    node);
+        }
         return health.with("height", job.height()).with("templateAgeSeconds", templateAgeSeconds());
+    }
+
+    private static ComponentHealth withCause(ComponentHealth work, ComponentHealth node) {
+        return node.cause().isEmpty()
+                ? work.because("miners have no work", "See in the log why no job is made of the node's templates.")
+                : work.because(node.cause(), node.remedy());
     }
 
     public ComponentHealth clock() {
@@ -105,7 +126,8 @@ public final class WorkWatch {
         ComponentHealth health = Math.abs(skew) <= MAX_SKEW_SECONDS
                 ? ComponentHealth.up(CLOCK, "agrees with the node's")
                 : ComponentHealth.degraded(
-                        CLOCK, "differs from the node's by " + Math.abs(skew) + " s: one of the two is wrong");
+                                CLOCK, "differs from the node's by " + Math.abs(skew) + " s: one of the two is wrong")
+                        .because("the clocks of pool and node differ", "Let both machines set their time by NTP.");
         return health.with("skewSeconds", skew);
     }
 }

@@ -45,29 +45,63 @@ final class NodeHealth {
             String why = known.isEmpty() ? "the first answer is not there yet" : known;
             long idleNs = nowNs - feed.fetchedNs();
             if (feed.height() == 0 || idleNs > GRACE_NS) {
-                return ComponentHealth.down(component, "no node gives work: " + why);
+                return withoutWork(ComponentHealth.down(component, "no node gives work: " + why));
             }
-            return ComponentHealth.degraded(
+            return withoutWork(ComponentHealth.degraded(
                     component,
                     "no node has given work for " + TimeUnit.NANOSECONDS.toSeconds(idleNs)
-                            + " s, miners go on with height " + feed.height() + ": " + why);
+                            + " s, miners go on with height " + feed.height() + ": " + why));
         }
         String work = "work for height " + feed.height() + " comes from " + active.name();
         if (!feed.trouble().isEmpty() || !troubles.isEmpty()) {
-            return ComponentHealth.degraded(component, work + "; " + joined(feed.trouble(), troubles));
+            ComponentHealth health =
+                    ComponentHealth.degraded(component, work + "; " + joined(feed.trouble(), troubles));
+            return troubles.isEmpty()
+                    ? late(health)
+                    : withCause(health, daemons.stream().map(CoinDaemon::probe).toList());
         }
         if (nowNs - feed.fetchedNs() > MAX_AGE_NS) {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNs - feed.fetchedNs());
-            return ComponentHealth.degraded(component, work + ", but the last template is " + seconds + " s old");
+            return late(ComponentHealth.degraded(component, work + ", but the last template is " + seconds + " s old"));
         }
         CoinDaemon preferred = daemons.get(0);
         if (active != preferred) {
             String why = preferred.failure(nowNs);
-            return ComponentHealth.degraded(
+            return oneAway(ComponentHealth.degraded(
                     component,
-                    work + ", not from the preferred " + preferred.name() + (why.isEmpty() ? "" : ": " + why));
+                    work + ", not from the preferred " + preferred.name() + (why.isEmpty() ? "" : ": " + why)));
         }
         return ComponentHealth.up(component, work);
+    }
+
+    private static ComponentHealth withoutWork(ComponentHealth health) {
+        return health.because(
+                "no node gives work",
+                "Start the coin daemon, and see that the pool reaches it and that it has peers and the whole chain.");
+    }
+
+    private static ComponentHealth late(ComponentHealth health) {
+        return health.because(
+                "the node gives no new work",
+                "See whether the coin daemon is overloaded, has peers and has the whole chain.");
+    }
+
+    private static ComponentHealth oneAway(ComponentHealth health) {
+        return health.because(
+                "one of the nodes is of no use",
+                "Start that coin daemon or let it catch up; another one gives work meanwhile.");
+    }
+
+    /** The worst that is known of any daemon. */
+    private static ComponentHealth withCause(ComponentHealth health, List<Probe> probes) {
+        if (probes.stream().anyMatch(probe -> !probe.branch().isEmpty())) {
+            return health.because(
+                    "a node may be on another chain",
+                    "Compare its best block with a block explorer, and update or mend the daemon that differs.");
+        }
+        return probes.stream().anyMatch(probe -> !probe.age().isEmpty())
+                ? health.because("a node is too old for its network", "Update the coin daemon.")
+                : oneAway(health);
     }
 
     private static String trouble(CoinDaemon daemon) {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.otedama.Trouble;
 import io.otedama.gateway.auth.ApiKey;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
@@ -35,6 +36,7 @@ public final class Json {
             .addMixIn(PoolControl.StandingEvent.class, Moments.class)
             .addMixIn(PoolControl.Alarm.class, Moments.class)
             .addMixIn(BackupPool.class, Moments.class)
+            .addMixIn(Trouble.class, Moments.class)
             .addMixIn(ApiKey.class, Named.class);
 
     /** Of the engine's records that go out as they are: {@code untilMillis} is {@code untilAt} here, {@code epochMillis} is {@code at}. */

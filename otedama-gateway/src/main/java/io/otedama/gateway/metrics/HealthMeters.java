@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   otedama_pool_live  _ready  _started        1 or 0
  *   otedama_component_status{component}        1 up, 0.5 degraded, 0 down
  *   otedama_component_fact{component,fact}     freeBytes, height, tipAgeSeconds, ...
+ *   otedama_trouble{component,cause,remedy}    1 down, 0.5 degraded; one row of 0 without labels when nothing is wrong
  * </pre>
  */
 final class HealthMeters {
@@ -32,6 +33,7 @@ final class HealthMeters {
     private final MultiGauge pool;
     private final MultiGauge status;
     private final MultiGauge facts;
+    private final MultiGauge troubles;
     private volatile @Nullable Supplier<PoolHealth> source;
 
     /** One for each registry: a second one's rows would not replace those of the first. */
@@ -44,6 +46,9 @@ final class HealthMeters {
                 .register(registry);
         this.facts = MultiGauge.builder("otedama.component.fact")
                 .description("numbers that components tell of themselves; the unit ends the fact's name")
+                .register(registry);
+        this.troubles = MultiGauge.builder("otedama.trouble")
+                .description("what is wrong, and what to do: 1 down, 0.5 degraded, 0 nothing")
                 .register(registry);
     }
 
@@ -68,6 +73,16 @@ final class HealthMeters {
                 .forEach(component -> add(component.component(), component, statuses, numbers));
         status.register(statuses, true);
         facts.register(numbers, true);
+        List<MultiGauge.Row<?>> wrong = new ArrayList<>();
+        health.troubles().stream()
+                .limit(MAX_COMPONENTS)
+                .forEach(one -> wrong.add(row(one.component(), one.cause(), one.remedy(), 1 - value(one.status()))));
+        troubles.register(wrong.isEmpty() ? List.of(row("", "", "", 0)) : wrong, true);
+    }
+
+    private static MultiGauge.Row<?> row(String component, String cause, String remedy, double weight) {
+        return MultiGauge.Row.of(
+                Tags.of("component", component.toLowerCase(Locale.ROOT), "cause", cause, "remedy", remedy), weight);
     }
 
     private static MultiGauge.Row<?> row(String probe, boolean holds) {

@@ -15,7 +15,6 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.ComponentHealth;
-import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
@@ -44,6 +43,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     /** A pool that has said nothing for so long is not there. */
     private static final long SILENT_MS = 10_000;
 
+    private static final String REPORT = "report";
     private static final PoolCard UNKNOWN = PoolCard.of("otedama");
 
     private final QueryStore store;
@@ -130,27 +130,31 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     public PoolHealth health() {
         PoolReport report = now;
         if (report == null) {
-            ComponentHealth none = part(Status.DOWN, "no pool has told of itself yet", Map.of());
+            ComponentHealth none = unheard("no pool has told of itself yet");
             return new PoolHealth(PoolState.NEW, true, true, false, List.of(none.detail()), List.of(none));
         }
         long age = Math.max(0, System.currentTimeMillis() - report.at());
         boolean silent = age > SILENT_MS;
         PoolHealth health = report.health();
-        ComponentHealth part = part(
-                silent ? Status.DOWN : Status.UP,
-                silent ? "the pool has said nothing for " + age / 1_000 + " seconds" : "",
-                Map.of("ageMillis", Long.toString(age)));
+        ComponentHealth part = silent
+                ? unheard("the pool has said nothing for " + age / 1_000 + " seconds")
+                        .with(ComponentHealth.SINCE, report.at())
+                : ComponentHealth.up(REPORT, "");
         List<ComponentHealth> components = new ArrayList<>(health.components());
-        components.add(part);
+        components.add(part.with("ageMillis", age));
         List<String> reasons = new ArrayList<>(health.reasons());
         if (silent) {
             reasons.add(part.detail());
+            health.work().ifPresent(work -> components.set(components.indexOf(work), part.named(work.component())));
         }
         return new PoolHealth(health.state(), true, true, health.ready() && !silent, reasons, components);
     }
 
-    private static ComponentHealth part(Status status, String detail, Map<String, String> facts) {
-        return new ComponentHealth("report", status, detail, facts, List.of());
+    private static ComponentHealth unheard(String detail) {
+        return ComponentHealth.down(REPORT, detail)
+                .because(
+                        "this gateway hears nothing of the pool",
+                        "See whether the pool and the database run, and whether both name the same store.");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.otedama.gateway.route;
 
 import io.otedama.PoolHealth;
+import io.otedama.Trouble;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PublicHealth;
 import io.otedama.spi.ComponentHealth;
@@ -53,8 +54,15 @@ public final class HealthProbe {
      * @param status UP, DEGRADED or DOWN
      * @param reasons why it is DOWN, one sentence each
      * @param components with their parts
+     * @param hasWork whether miners have work
+     * @param troubles the worst first
      */
-    public record Report(String status, List<String> reasons, List<ComponentHealth> components) {
+    public record Report(
+            String status,
+            List<String> reasons,
+            List<ComponentHealth> components,
+            boolean hasWork,
+            List<Trouble> troubles) {
         boolean isGood() {
             return !status.equals(Status.DOWN.name());
         }
@@ -69,12 +77,17 @@ public final class HealthProbe {
                             .filter(part -> part.status() == Status.DOWN)
                             .map(part -> part.component() + " is down")
                             .toList();
-            return new Report(status, down, told);
+            return new Report(
+                    status,
+                    down,
+                    told,
+                    hasWork,
+                    troubles.stream().map(Trouble::withoutDetail).toList());
         }
 
         /** For those who may not look into the pool. */
         Report withoutDetail() {
-            return new Report(status, List.of(), List.of());
+            return new Report(status, List.of(), List.of(), hasWork, List.of());
         }
     }
 
@@ -98,6 +111,10 @@ public final class HealthProbe {
 
     private static Report report(boolean good, Status status, PoolHealth health) {
         return new Report(
-                (good ? status : Status.DOWN).name(), good ? List.of() : health.reasons(), health.components());
+                (good ? status : Status.DOWN).name(),
+                good ? List.of() : health.reasons(),
+                health.components(),
+                health.hasWork(),
+                health.troubles());
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.gateway.view;
 
 import io.otedama.LedgerCorrections;
 import io.otedama.OfflineCoin;
+import io.otedama.PoolHealth;
 import io.otedama.chain.Hash256;
 import io.otedama.error.StoreException;
 import io.otedama.ledger.BlockBook;
@@ -42,6 +43,11 @@ public final class CoinViews {
     public PoolPicture picture() {
         PoolPicture own = pictures.current();
         return merged == null ? own : own.ofCoin(merged.ticker(), pool::merged);
+    }
+
+    /** Of the whole pool, and of this moment: a picture stands still while the disk hangs. */
+    PoolHealth health() {
+        return pool.health();
     }
 
     public Optional<PoolQuery> query() {

@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import io.otedama.Trouble;
 import io.otedama.metrics.HashrateSnapshot;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param blocks those in the chain
  * @param orphans those that the chain has left aside
  * @param connectedMiners accounts with a worker that is connected
+ * @param workAgeSeconds of the newest template; a job is younger when old work is announced again
+ * @param troubles without their details
  */
 public record PoolView(
         String name,
@@ -38,7 +41,10 @@ public record PoolView(
         List<String> stratum,
         int orphans,
         int connectedWorkers,
-        int connectedMiners) {
+        int connectedMiners,
+        boolean hasWork,
+        @Nullable Long workAgeSeconds,
+        List<Trouble> troubles) {
     /**
      * @param blocks rounds that it is over
      * @param percent above 100 is lucky; null without rounds

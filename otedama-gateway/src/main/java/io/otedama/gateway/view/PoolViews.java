@@ -1,6 +1,8 @@
 package io.otedama.gateway.view;
 
+import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
+import io.otedama.Trouble;
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
@@ -28,6 +30,7 @@ public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.A
         MiningJob job = s.job();
         PoolSource.About self = about.get();
         PoolCard card = self.card();
+        PoolHealth health = coin.health();
         return new PoolView(
                 card.name(),
                 s.state().name(),
@@ -57,7 +60,13 @@ public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.A
                         .sum(),
                 (int) picture.miners().values().stream()
                         .filter(miner -> miner.connected() > 0)
-                        .count());
+                        .count(),
+                health.hasWork(),
+                health.work()
+                        .map(work -> work.facts().get("templateAgeSeconds"))
+                        .map(Long::valueOf)
+                        .orElse(null),
+                health.troubles().stream().map(Trouble::withoutDetail).toList());
     }
 
     private static @Nullable String coinUnit(PoolCard card, String chain) {

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * What those without a credential are told of a component: which part is how, and its figures. What it says in words may be of
+ * What those without a credential are told of a component: which part is how, its figures, and the fixed words of cause and remedy. What else it says may be of
  * addresses, paths and the operator's reasons.
  */
 public final class PublicHealth {
@@ -31,6 +31,6 @@ public final class PublicHealth {
             boolean named = NAME.matcher(part.component()).matches();
             inside.add(of(part, named ? part.component() : name + " " + (inside.size() + 1)));
         }
-        return new ComponentHealth(name, health.status(), "", figures, inside);
+        return new ComponentHealth(name, health.status(), "", figures, inside, health.cause(), health.remedy());
     }
 }

@@ -226,9 +226,10 @@ public final class FileJournal implements ShareJournal {
         String detail = durableSequence() + " records in " + disk.describe("") + ", " + durability;
         ComponentHealth health;
         if (sentence != null) {
-            health = ComponentHealth.down("journal", sentence);
+            health = ComponentHealth.down("journal", sentence)
+                    .because("the disk takes no shares", "Make room or mend the disk; the pool resumes by itself.");
         } else if (space.isLow()) {
-            health = ComponentHealth.degraded("journal", detail + "; the disk is nearly full: make room");
+            health = FreeSpace.nearlyFull("journal", detail + "; the disk is nearly full");
         } else {
             health = ComponentHealth.up("journal", detail);
         }

@@ -152,14 +152,15 @@ public final class TemplateProviderNode implements CoinNode {
         String trouble = relay.trouble();
         if (trouble.isEmpty()) {
             String work = "work of height " + relay.height() + " from " + config.name() + "; ";
-            return with(inner, inner.status(), work + inner.detail());
+            return inner.saying(inner.status(), work + inner.detail());
         }
-        Status status = inner.status() == Status.DOWN ? Status.DOWN : Status.DEGRADED;
-        return with(inner, status, trouble + "; " + inner.detail());
-    }
-
-    private static ComponentHealth with(ComponentHealth inner, Status status, String detail) {
-        return new ComponentHealth(inner.component(), status, detail, inner.facts(), inner.parts());
+        String detail = trouble + "; " + inner.detail();
+        return inner.status() != Status.UP
+                ? inner.saying(inner.status(), detail)
+                : inner.saying(Status.DEGRADED, detail)
+                        .because(
+                                "the template provider gives no work",
+                                "Start it, and check its address and key; the node gives work meanwhile.");
     }
 
     @Override
