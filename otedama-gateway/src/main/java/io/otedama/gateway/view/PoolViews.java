@@ -11,6 +11,7 @@ import io.otedama.error.StoreException;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.MiningJob;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,7 @@ public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.A
         PoolSource.About self = about.get();
         PoolCard card = self.card();
         PoolHealth health = coin.health();
+        Collection<MinerTotals> miners = picture.miners().values();
         return new PoolView(
                 card.name(),
                 s.state().name(),
@@ -55,18 +57,18 @@ public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.A
                 card.version(),
                 card.stratum(),
                 count(s, EnumSet.of(BlockRecord.Status.ORPHANED)),
-                picture.miners().values().stream()
-                        .mapToInt(MinerTotals::connected)
-                        .sum(),
-                (int) picture.miners().values().stream()
-                        .filter(miner -> miner.connected() > 0)
-                        .count(),
+                miners.stream().mapToInt(MinerTotals::connected).sum(),
+                (int) miners.stream().filter(miner -> miner.connected() > 0).count(),
                 health.hasWork(),
-                health.work()
-                        .map(work -> work.facts().get("templateAgeSeconds"))
-                        .map(Long::valueOf)
-                        .orElse(null),
+                workAgeSeconds(health),
                 health.troubles().stream().map(Trouble::withoutDetail).toList());
+    }
+
+    private static @Nullable Long workAgeSeconds(PoolHealth health) {
+        return health.work()
+                .map(work -> work.facts().get("templateAgeSeconds"))
+                .map(Long::valueOf)
+                .orElse(null);
     }
 
     private static @Nullable String coinUnit(PoolCard card, String chain) {
