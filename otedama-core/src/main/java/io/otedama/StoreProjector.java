@@ -6,6 +6,7 @@ import io.otedama.history.StoreProjection;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.NamedThreadFactory;
 import io.otedama.internal.SafeClose;
+import io.otedama.internal.StoreFailure;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
@@ -71,6 +72,7 @@ public final class StoreProjector implements AutoCloseable {
     public StoreProjector(JournalSource journal, QueryStore store) {
         this.journal = journal;
         this.store = store;
+        store.belongTo(journal);
         this.thread = new NamedThreadFactory("otedama-store").newThread(this::follow);
     }
 
@@ -156,7 +158,7 @@ public final class StoreProjector implements AutoCloseable {
         try {
             catchUp();
             if (!isStillThere()) {
-                health = ComponentHealth.degraded(NAME, "is filled again: somebody else has changed or removed it");
+                health = filling("is filled again: somebody else has changed or removed it");
                 catchUp();
             }
             if (logged) {
@@ -167,10 +169,22 @@ public final class StoreProjector implements AutoCloseable {
             health = stop.getCount() == 0 ? health : ComponentHealth.up(NAME, "follows the journal");
             return true;
         } catch (RuntimeException | Error e) { // either would end the thread
-            health = ComponentHealth.degraded(NAME, "answers are old: " + e.getMessage());
+            health = failed(e);
             complain(e);
             return false;
         }
+    }
+
+    private static ComponentHealth filling(String detail) {
+        return ComponentHealth.degraded(NAME, detail)
+                .because("the query store is being filled from the journal", "Wait; the pool mines on meanwhile.");
+    }
+
+    private static ComponentHealth failed(Throwable e) {
+        ComponentHealth old = ComponentHealth.degraded(NAME, "answers are old: " + e.getMessage());
+        return e instanceof StoreFailure known
+                ? old.because(known.problem(), known.remedy())
+                : old.because("the query store cannot be filled", "See in the log why; the pool mines on meanwhile.");
     }
 
     /** Asked from time to time, so that a store that was emptied is filled again before the next record comes. */
@@ -285,7 +299,7 @@ public final class StoreProjector implements AutoCloseable {
         appliedSequence = position.sequence();
         StoreProjection books = restored(position);
         long first = books == null ? 1 : books.position().sequence() + 1;
-        health = ComponentHealth.degraded(NAME, "answers are old: reads the journal from record " + first + " on");
+        health = filling("answers are old: reads the journal from record " + first + " on");
         if (books == null) {
             requireWhole(journal);
             books = new StoreProjection(journal);

@@ -134,6 +134,21 @@ class GatewayCommandIT {
         }
     }
 
+    private void checkThatAnotherPoolIsRefused(RegtestServer node, String store) throws InterruptedException {
+        List<String> command = new ArrayList<>(pool(node, store));
+        command.set(0, "check");
+        assertThat(CommandRun.of(command.toArray(String[]::new)).out()).contains("check: ok");
+        command.set(command.indexOf(data.toString()), data.resolve("other").toString());
+        assertThat(CommandRun.of(command.toArray(String[]::new)).err()).contains("--store: ", "currentSchema=NAME");
+        command.set(0, "run");
+        try (RunningCommand other = start(command)) {
+            String health = http(other) + "/health/live";
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(ask(health).path("troubles").toString())
+                            .contains("has the history of another pool", "currentSchema=NAME"));
+        }
+    }
+
     private void checkThatTheStoreIsThatOfTheJournal(String store) {
         String[] verify = {"ledger", "verify", "--data", data.toString(), "--store", store};
         CommandRun equal = CommandRun.of(verify);
@@ -226,6 +241,7 @@ class GatewayCommandIT {
             } finally {
                 gateways.forEach(RunningCommand::close);
             }
+            checkThatAnotherPoolIsRefused(node, store);
             checkThatTheStoreIsThatOfTheJournal(store);
         }
     }

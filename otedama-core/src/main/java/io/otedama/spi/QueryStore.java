@@ -8,6 +8,12 @@ import java.util.Optional;
  * {@link io.otedama.error.StoreException} when the store is locked, slow or gone; the caller tries again.
  */
 public interface QueryStore extends AutoCloseable {
+    /**
+     * Names the journal that this store is a copy of, before it is filled; returns at once. A store that other pools can reach refuses
+     * every call from then on while it has the rows of another journal. Any other store is emptied and filled again in that case.
+     */
+    default void belongTo(JournalSource journal) {}
+
     /** What the store has applied, {@link StorePosition#NONE} when it is empty. */
     StorePosition position();
 

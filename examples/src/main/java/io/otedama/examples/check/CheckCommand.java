@@ -3,7 +3,6 @@ package io.otedama.examples.check;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
-import io.otedama.error.StoreException;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.ReadingCommand;
@@ -13,7 +12,6 @@ import io.otedama.examples.settings.FederationSettings;
 import io.otedama.examples.settings.NodeReader;
 import io.otedama.examples.settings.PoolOptions;
 import io.otedama.examples.settings.PoolSettings;
-import io.otedama.examples.settings.StoreServer;
 import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.p2p.Federation;
@@ -21,7 +19,6 @@ import io.otedama.pipeline.HashTrial;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWork.CostClass;
 import io.otedama.pow.ProofOfWorks;
-import io.otedama.storage.jdbc.PostgresStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +62,7 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
             Problems hints = new Problems(options::written);
             StartCheck start = new StartCheck(settings, problems, hints);
             start.ofMachine();
-            checkStore(settings.store(), problems);
+            new StoreCheck(settings, problems).check();
             List<NodeReport> reports = ask(settings.nodes());
             ChainCheck.addFailures(reports, problems);
             Network network = start.ofChain(reports);
@@ -88,19 +85,6 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
         }
         output.contract("check: ok");
         return ExitCode.OK;
-    }
-
-    private static void checkStore(@Nullable StoreServer server, Problems problems) {
-        if (server != null) {
-            try (PostgresStore store = server.open()) {
-                store.tryToWrite();
-            } catch (StoreException e) {
-                problems.add(
-                        "store",
-                        String.valueOf(e.getMessage()),
-                        "Until then the pool mines, but its pages have no history");
-            }
-        }
     }
 
     /** An address can be wrong because its coin is unknown here: then the daemons tell what is missing. */

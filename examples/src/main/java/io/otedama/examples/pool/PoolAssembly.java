@@ -16,6 +16,7 @@ import io.otedama.security.AddressRange;
 import io.otedama.session.FrontEnd;
 import io.otedama.session.PoissonVardiff;
 import io.otedama.spi.CoinNode;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.guard.FileGuardStore;
 import io.otedama.storage.journal.FileJournal;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
  * @param federation other pools, null: none
  * @param feedErrors what went wrong with the daemons
  * @param notifier tells people what happens, null: nobody asked for it
+ * @param journal of the pool, null: in memory
  * @param leadershipEnd completes when another machine runs the pool from now on
  */
 public record PoolAssembly(
@@ -49,6 +51,7 @@ public record PoolAssembly(
         @Nullable FederationNotes federation,
         WorkFetchErrors feedErrors,
         @Nullable Notifier notifier,
+        @Nullable JournalSource journal,
         CompletableFuture<String> leadershipEnd) {
     private static final Logger LOG = LoggerFactory.getLogger(PoolAssembly.class);
 
@@ -164,6 +167,7 @@ public record PoolAssembly(
                     federation,
                     feed.errors,
                     notifier(settings, pool, journal),
+                    journal,
                     leadershipEnd);
         } catch (RuntimeException e) {
             source.close();

@@ -115,8 +115,9 @@ public final class PoolRun implements AutoCloseable {
         if (assembly.notifier() != null) {
             assembly.notifier().start();
         }
-        if (assembly.settings().store() != null) {
+        if (assembly.settings().store() != null && assembly.journal() != null) {
             reports = assembly.settings().store().open();
+            reports.belongTo(assembly.journal());
             reporter = new PoolReporter(PoolSource.of(pool()), reports, assembly.http()::about);
             reporter.start();
         }

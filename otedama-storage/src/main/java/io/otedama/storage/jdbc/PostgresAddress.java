@@ -2,12 +2,15 @@ package io.otedama.storage.jdbc;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StoreException;
+import io.otedama.internal.StoreFailure;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.Properties;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Where a store is on a PostgreSQL server. Its text has no password.
  *
  * @param url as the driver takes it, without a schema
- * @param schema holds the tables of one coin of one pool
+ * @param schema holds the tables of one coin of one pool; in small letters, as SQL reads a name without quotes
  */
 record PostgresAddress(String url, String schema) {
     /** How long a call waits for the server before it fails. */
@@ -61,7 +64,8 @@ record PostgresAddress(String url, String schema) {
                     "Use at most 40 letters, digits and _, the first of them no digit");
         }
         String rest = schema.group(3).isEmpty() ? "" : schema.group(1);
-        return new PostgresAddress(all.substring(0, schema.start()) + rest + all.substring(schema.end()), name);
+        return new PostgresAddress(
+                all.substring(0, schema.start()) + rest + all.substring(schema.end()), name.toLowerCase(Locale.ROOT));
     }
 
     private static String parameter(String before, String name, @Nullable String value) {
@@ -75,10 +79,10 @@ record PostgresAddress(String url, String schema) {
         return new PostgresAddress(url, schema + "_" + chain.replace('-', '_'));
     }
 
-    /** What holds for a connection however its transactions end. */
+    /** What holds for a connection. It keeps neither schema nor statements: behind PgBouncer each transaction has another session. */
     Properties session() {
         Properties session = new Properties();
-        session.setProperty("currentSchema", schema);
+        session.setProperty("prepareThreshold", "0");
         session.setProperty("connectTimeout", Integer.toString(CONNECT_SECONDS));
         session.setProperty("socketTimeout", Integer.toString(ANSWER_SECONDS));
         session.setProperty("tcpKeepAlive", "true");
@@ -100,15 +104,19 @@ record PostgresAddress(String url, String schema) {
     StoreException explain(SQLException e) {
         SQLException reason = e.getCause() instanceof SQLException first ? first : e; // a pool of connections hides it
         String state = reason.getSQLState() == null ? "" : reason.getSQLState();
-        String what = switch (state.length() < 2 ? "" : state.substring(0, 2)) {
-            case "08" -> " cannot be reached: see whether the server runs, and host and port of the address";
-            case "28" -> " does not let this user in: see user and password of the address";
-            case "3D" -> " is in a database that does not exist: make it, or see the name in the address";
-            case "42" -> " refuses this: see the rights of the user";
-            case "53" -> " has no room or no connection left";
-            default -> " could not be used";
+        BiFunction<String, String, StoreException> failure =
+                (problem, remedy) -> new StoreFailure(this, problem, remedy, String.valueOf(reason.getMessage()), e);
+        return switch (state.length() < 2 ? "" : state.substring(0, 2)) {
+            case "", "08", "57" -> // no answer in time, none at all, or one of a server that stops or starts
+                failure.apply("cannot be reached", "see whether the server runs, and host and port of the address");
+            case "28" -> failure.apply("does not let this user in", "see user and password of the address");
+            case "3D" ->
+                failure.apply("is in a database that does not exist", "make it, or see the name in the address");
+            case "42" -> failure.apply("refuses this", "see the rights of the user");
+            case "53" ->
+                failure.apply("has no room or no connection left", "see the server's disk and max_connections");
+            default -> failure.apply("could not be used", "see the server's log");
         };
-        return new StoreException(this + what + " (" + reason.getMessage() + ")", e);
     }
 
     @Override

@@ -1,10 +1,12 @@
 package io.otedama.storage.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.otedama.spi.JournalSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A schema of a PostgreSQL server, for one coin of one pool. Connections are made when they are needed, and again after they broke.
@@ -22,6 +24,7 @@ final class PostgresDatabase implements Database {
     private final boolean readOnly;
     private final HikariDataSource connections;
     private volatile boolean ready;
+    private volatile @Nullable SchemaOwner owner;
 
     /**
      * Connects when the first transaction asks for it.
@@ -44,6 +47,11 @@ final class PostgresDatabase implements Database {
         connections = config;
     }
 
+    /** From now on every transaction fails while the tables are another journal's. */
+    void belongTo(JournalSource journal) {
+        owner = new SchemaOwner(journal, address);
+    }
+
     @Override
     public <T> T read(Transaction<T> transaction) {
         return run("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ READ ONLY", transaction);
@@ -62,6 +70,7 @@ final class PostgresDatabase implements Database {
     private <T> T run(String begin, Transaction<T> transaction) {
         try (Connection connection = connections.getConnection()) { // its close takes back what was not committed
             if (!ready) {
+                execute(connection, searchPath());
                 if (readOnly) {
                     schema.requireReadable(connection);
                 } else {
@@ -70,13 +79,25 @@ final class PostgresDatabase implements Database {
                 connection.commit();
                 ready = true;
             }
-            execute(connection, begin);
+            begin(connection, begin);
             T result = transaction.in(connection);
             connection.commit();
             return result;
         } catch (SQLException e) {
             ready = false; // somebody may have removed the tables
             throw address.explain(e);
+        }
+    }
+
+    private String searchPath() {
+        return "SET LOCAL search_path TO " + address.quotedSchema();
+    }
+
+    private void begin(Connection connection, String sql) throws SQLException {
+        execute(connection, searchPath() + "; " + sql);
+        SchemaOwner mine = owner;
+        if (mine != null) {
+            mine.require(connection);
         }
     }
 
@@ -94,7 +115,7 @@ final class PostgresDatabase implements Database {
     void tryToWrite() {
         attempt(connection -> {
             schema.prepare(connection);
-            execute(connection, LOCK);
+            begin(connection, LOCK);
             return true;
         });
     }
@@ -102,6 +123,7 @@ final class PostgresDatabase implements Database {
     /** Takes back whatever it has done. */
     private <T> T attempt(Transaction<T> transaction) {
         try (Connection connection = connections.getConnection()) {
+            execute(connection, searchPath());
             return transaction.in(connection);
         } catch (SQLException e) {
             throw address.explain(e);

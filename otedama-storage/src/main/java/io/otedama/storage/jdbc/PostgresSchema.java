@@ -1,6 +1,7 @@
 package io.otedama.storage.jdbc;
 
 import io.otedama.error.StoreException;
+import io.otedama.internal.StoreFailure;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -64,7 +65,10 @@ record PostgresSchema(PostgresAddress address) {
             return 0;
         }
         if (number(connection, "SELECT count(to_regclass('schema_version'))") == 0) {
-            throw new StoreException(address + " has tables of another program: give the store a schema of its own");
+            throw new StoreFailure(
+                    address,
+                    "has tables of another program",
+                    "give the store a schema of its own with currentSchema=NAME in the address");
         }
         return number(connection, "SELECT number FROM schema_version");
     }

@@ -3,6 +3,7 @@ package io.otedama.storage.jdbc;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.zaxxer.hikari.HikariDataSource;
 import io.otedama.error.StoreException;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ReportStore;
@@ -60,6 +61,11 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
      */
     public static PostgresStore readOnly(String url) {
         return at(url, true);
+    }
+
+    @Override
+    public void belongTo(JournalSource journal) {
+        database.belongTo(journal);
     }
 
     /** Answers any number of questions from one moment, whoever writes meanwhile; what it is given is good for nothing afterwards. */

@@ -1,11 +1,13 @@
 package io.otedama.storage.jdbc;
 
 import io.otedama.error.StoreException;
+import io.otedama.internal.StoreFailure;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
@@ -141,19 +143,24 @@ final class SqliteConnection implements AutoCloseable {
     }
 
     private static StoreException explain(Path file, SQLException e) {
-        String what = switch (code(e)) {
-            case SQLITE_BUSY, SQLITE_LOCKED -> " is locked by another program";
-            case SQLITE_NOTADB -> " is no SQLite database: delete it to have it filled again from the journal";
-            case SQLITE_CORRUPT -> " is damaged: delete it to have it filled again from the journal";
-            case SQLITE_FULL -> " does not fit on the disk: free some space";
-            case SQLITE_CANTOPEN ->
-                " cannot be opened: its directory must exist, and this process must be allowed to write there";
-            case SQLITE_READONLY -> " cannot be written: this process must be allowed to";
-            default -> " could not be used";
-        };
         Throwable cause = e.getCause(); // the driver's own says why its native library could not be used
-        String why = cause == null ? "" : ": " + cause.getMessage();
-        return new StoreException(file + what + " (" + e.getMessage() + why + ")", e);
+        String detail = e.getMessage() + (cause == null ? "" : ": " + cause.getMessage());
+        BiFunction<String, String, StoreException> failure =
+                (problem, remedy) -> new StoreFailure(file, problem, remedy, detail, e);
+        String refill = "delete it to have it filled again from the journal";
+        return switch (code(e)) {
+            case SQLITE_BUSY, SQLITE_LOCKED ->
+                failure.apply("is locked by another program", "end that program's transaction");
+            case SQLITE_NOTADB -> failure.apply("is no SQLite database", refill);
+            case SQLITE_CORRUPT -> failure.apply("is damaged", refill);
+            case SQLITE_FULL -> failure.apply("does not fit on the disk", "free some space");
+            case SQLITE_CANTOPEN ->
+                failure.apply(
+                        "cannot be opened",
+                        "its directory must exist, and this process must be allowed to write there");
+            case SQLITE_READONLY -> failure.apply("cannot be written", "this process must be allowed to");
+            default -> failure.apply("could not be used", "see its disk, and the pool's log");
+        };
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.otedama.storage.jdbc;
 
 import io.otedama.error.StoreException;
+import io.otedama.internal.StoreFailure;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -66,7 +67,7 @@ final class SqliteSchema {
                     + SCRIPTS.size() + ": use the newer one, or delete the file to have it filled again");
         }
         if (application != APPLICATION_ID && (used || version != 0 || application != 0)) {
-            throw new StoreException(file + " is the database of another program: give the store a file of its own");
+            throw new StoreFailure(file, "is the database of another program", "give the store a file of its own");
         }
         return version < SCRIPTS.size();
     }

@@ -117,6 +117,8 @@ class LostStoreIT {
             projector.start();
             await().until(() -> projector.health().status() == Status.DEGRADED);
             assertThat(projector.health().detail()).contains("store.db is no SQLite database: delete it");
+            assertThat(projector.health().cause()).isEqualTo("the query store is no SQLite database");
+            assertThat(projector.health().remedy()).isEqualTo("Delete it to have it filled again from the journal.");
             delete("");
             await().until(() -> projector.health().status() == Status.UP);
         }

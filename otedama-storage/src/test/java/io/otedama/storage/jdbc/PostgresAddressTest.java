@@ -31,6 +31,14 @@ class PostgresAddressTest {
         assertThatThrownBy(() -> PostgresAddress.parse(written)).isInstanceOf(ConfigurationException.class);
     }
 
+    /** PgBouncer refuses a search path at the start, and gives each transaction another session. */
+    @Test
+    void nothingIsKeptInTheServersSession() {
+        assertThat(PostgresAddress.parse("postgres://db/pool").session())
+                .doesNotContainKey("currentSchema")
+                .containsEntry("prepareThreshold", "0");
+    }
+
     @Test
     void itsTextHasNoPassword() {
         PostgresAddress address = PostgresAddress.parse("postgres://a:secret@db/pool");

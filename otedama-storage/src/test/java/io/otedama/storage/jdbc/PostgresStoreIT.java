@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.StoreProjector;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
 import io.otedama.error.StoreException;
+import io.otedama.internal.LittleEndian;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.QueryStoreContract;
+import io.otedama.spi.RecordView;
 import io.otedama.spi.ReportStore.Report;
 import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
@@ -31,9 +36,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** On a server of its own. */
 class PostgresStoreIT extends QueryStoreContract {
@@ -207,6 +215,62 @@ class PostgresStoreIT extends QueryStoreContract {
         assertThatThrownBy(store::position)
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("give the store a schema of its own");
+    }
+
+    /** A pool that began then, with so many starts. */
+    private static InMemoryJournal journal(long beganMillis, int starts) {
+        InMemoryJournal journal = new InMemoryJournal(16);
+        for (int i = 0; i < starts; i++) {
+            journal.append(new BootRecord()
+                    .encode(LittleEndian.bytes(RecordView.MAX_BYTES), beganMillis + i, i + 1, Hash256.ZERO, ""));
+        }
+        journal.flush();
+        return journal;
+    }
+
+    private static void fill(InMemoryJournal journal, QueryStore into) {
+        try (StoreProjector projector = new StoreProjector(journal, into)) {
+            projector.catchUp();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 1", "2000, 5", "2000, 0"})
+    void theSchemaOfAnotherPoolIsNeitherChangedNorShown(long beganMillis, int starts) {
+        fill(journal(1_000, 3), store);
+        StorePosition filled = store.position();
+        InMemoryJournal other = journal(beganMillis, starts);
+        try (PostgresStore same = PostgresStore.at(url())) {
+            List<ThrowingCallable> uses = List.of(
+                    () -> fill(other, same),
+                    () -> StoreProjector.rebuild(other, same, sequence -> {}),
+                    () -> same.query().rounds(PoolQuery.NEWEST, 1),
+                    () -> same.report("now", new byte[1]),
+                    same::tryToWrite);
+            uses.forEach(use ->
+                    assertThatThrownBy(use).isInstanceOf(StoreException.class).hasMessageContaining("currentSchema"));
+        }
+        assertThat(store.position()).isEqualTo(filled);
+    }
+
+    @Test
+    void aRestoredBackupAndAnotherMemberGoOn() {
+        fill(journal(1_000, 3), store);
+        for (int starts : new int[] {2, 5}) {
+            try (PostgresStore same = PostgresStore.at(url())) {
+                fill(journal(1_000, starts), same);
+                assertThat(same.position().sequence()).isEqualTo(starts);
+            }
+        }
+    }
+
+    /** As SQL has it for a name without quotes. */
+    @Test
+    void capitalsInTheSchemaAreSmallLetters() {
+        try (PostgresStore capitals = PostgresStore.at(url().replace("=pool", "=Pool"))) {
+            capitals.apply(shares(0, 1));
+        }
+        assertThat(store.position().sequence()).isEqualTo(1);
     }
 
     @Test

@@ -1,0 +1,48 @@
+package io.otedama.examples.check;
+
+import io.otedama.error.JournalException;
+import io.otedama.error.StoreException;
+import io.otedama.examples.input.Problems;
+import io.otedama.examples.settings.DataDirectory;
+import io.otedama.examples.settings.PoolSettings;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.storage.jdbc.PostgresStore;
+import io.otedama.storage.journal.JournalReader;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Looks whether this pool could fill its schema of a PostgreSQL server. Leaves nothing behind. */
+record StoreCheck(PoolSettings settings, Problems problems) {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreCheck.class);
+
+    void check() {
+        if (settings.store() == null || settings.data() == null) {
+            return;
+        }
+        try (PostgresStore store = settings.store().open()) {
+            tryToWrite(store, DataDirectory.journal(settings.data()));
+        } catch (StoreException e) {
+            problems.add(
+                    "store",
+                    String.valueOf(e.getMessage()),
+                    "Until then the pool mines, but its pages have no history");
+        } catch (JournalException | IllegalArgumentException e) {
+            LOG.debug("{}", e.getMessage()); // the journal is a problem of its own
+        }
+    }
+
+    private void tryToWrite(PostgresStore store, Path journal) {
+        if (JournalCheck.hasSegments(journal)) {
+            try (JournalReader records = JournalReader.open(journal)) {
+                store.belongTo(records);
+                store.tryToWrite();
+            }
+            return;
+        }
+        if (settings.replica() == null) { // a machine that joins gets the journal of the others
+            store.belongTo(new InMemoryJournal(2));
+        }
+        store.tryToWrite();
+    }
+}
