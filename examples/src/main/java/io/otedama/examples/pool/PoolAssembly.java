@@ -41,7 +41,6 @@ import org.slf4j.LoggerFactory;
  * @param feedErrors what went wrong with the daemons
  * @param notifier tells people what happens, null: nobody asked for it
  * @param journal of the pool, null: in memory
- * @param leadershipEnd completes when another machine runs the pool from now on
  */
 public record PoolAssembly(
         Pool pool,
@@ -51,8 +50,7 @@ public record PoolAssembly(
         @Nullable FederationNotes federation,
         WorkFetchErrors feedErrors,
         @Nullable Notifier notifier,
-        @Nullable JournalSource journal,
-        CompletableFuture<String> leadershipEnd) {
+        @Nullable JournalSource journal) {
     private static final Logger LOG = LoggerFactory.getLogger(PoolAssembly.class);
 
     /**
@@ -72,7 +70,12 @@ public record PoolAssembly(
             feed.source.close();
             throw e;
         }
-        return of(settings, feed, journal, new CompletableFuture<>());
+        return of(settings, feed, journal);
+    }
+
+    /** Completes when another machine runs the pool from now on. */
+    CompletableFuture<String> leadershipEnd() {
+        return journal instanceof ReplicatedJournal shared ? shared.ended() : new CompletableFuture<>();
     }
 
     /**
@@ -107,16 +110,12 @@ public record PoolAssembly(
 
     /** For as long as this machine leads those that share the journal. */
     static PoolAssembly of(PoolSettings settings, ReplicatedJournal journal) {
-        return of(settings, null, journal, journal.ended());
+        return of(settings, null, journal);
     }
 
-    private static PoolAssembly of(
-            PoolSettings settings,
-            @Nullable Feed feed,
-            @Nullable ShareJournal journal,
-            CompletableFuture<String> leadershipEnd) {
+    private static PoolAssembly of(PoolSettings settings, @Nullable Feed feed, @Nullable ShareJournal journal) {
         try {
-            return assemble(settings, feed == null ? Feed.of(settings) : feed, journal, leadershipEnd);
+            return assemble(settings, feed == null ? Feed.of(settings) : feed, journal);
         } catch (RuntimeException e) {
             if (journal != null) {
                 journal.close();
@@ -145,8 +144,7 @@ public record PoolAssembly(
         return settings.templateProvider() == null ? core : new TemplateProviderNode(core, settings.templateProvider());
     }
 
-    private static PoolAssembly assemble(
-            PoolSettings settings, Feed feed, @Nullable ShareJournal journal, CompletableFuture<String> leadershipEnd) {
+    private static PoolAssembly assemble(PoolSettings settings, Feed feed, @Nullable ShareJournal journal) {
         CoinNode source = feed.source;
         CoinNode node = settings.algorithm() == null ? source : new AlgorithmGuard(source, settings.algorithm());
         StratumServer server = server(settings);
@@ -160,15 +158,7 @@ public record PoolAssembly(
         try {
             Pool pool = builder.build();
             return new PoolAssembly(
-                    pool,
-                    server,
-                    settings,
-                    http,
-                    federation,
-                    feed.errors,
-                    notifier(settings, pool, journal),
-                    journal,
-                    leadershipEnd);
+                    pool, server, settings, http, federation, feed.errors, notifier(settings, pool, journal), journal);
         } catch (RuntimeException e) {
             source.close();
             throw e;
