@@ -160,7 +160,7 @@ final class JobPublishing implements JobPublisher {
                     "share difficulty {} is above the network's {}: shares are worth at most a block, so {} is used",
                     vardiff.startDifficulty(),
                     network,
-                    network);
+                    Difficulty.powerOfTwoFor(job.easiestTarget(), multiplier));
         }
     }
 }

@@ -170,7 +170,7 @@ class PoolLifeTest {
             assertThat(rate.oneDay()).isPositive();
             FakeMiner back = new FakeMiner(second, "alice.1", "x");
             back.session.assign(second.ingress().currentJob());
-            assertThat(back.session.currentTarget().difficulty()).isEqualTo(hard);
+            assertThat(back.session.currentTarget().difficulty()).isEqualTo(hard.toPowerOfTwo());
         }
     }
 

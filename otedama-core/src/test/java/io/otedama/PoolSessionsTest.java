@@ -50,7 +50,7 @@ class PoolSessionsTest {
             again.start();
             FakeMiner back = new FakeMiner(second, "alice.1", "x");
             back.session.assign(second.ingress().currentJob());
-            assertThat(back.session.currentTarget().difficulty()).isEqualTo(HARD);
+            assertThat(back.session.currentTarget().difficulty()).isEqualTo(HARD.toPowerOfTwo());
             assertThat(again.snapshot().workers())
                     .singleElement()
                     .satisfies(w -> assertThat(w.acceptedShares()).isEqualTo(1));

@@ -122,13 +122,16 @@ public final class StartReport {
         MiningJob job = pool.job();
         Difficulty network = job == null
                 ? Difficulty.MAX
-                : Difficulty.ofTarget(
+                : Difficulty.of(Difficulty.exactly(
                         job.easiestTarget(),
-                        ProofOfWorks.byName(pool.algorithm()).shareMultiplier());
+                        ProofOfWorks.byName(pool.algorithm()).shareMultiplier()));
         return (difficulty.fixed() == null
                         ? "share difficulty begins at " + first + " and follows each miner"
                         : "share difficulty is " + first + " for every miner")
-                + (first.compareTo(network) > 0 ? "; as long as the network's is less, that is used: " + network : "");
+                + (first.compareTo(network) > 0
+                        ? "; as long as the network's is less, the power of two below that is used: "
+                                + network.toPowerOfTwo()
+                        : "");
     }
 
     /** In coins: the settings count base units. */

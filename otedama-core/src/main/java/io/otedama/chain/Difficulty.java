@@ -4,17 +4,19 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * A share difficulty: exactly the decimal number that the miner is sent. It is chosen first and the target derives from
- * it, so that miner and pool can never disagree by a rounding. Values that a policy computes have at most
- * {@value #CHOSEN_DIGITS} significant digits; values that a person wrote (65536) are kept as written.
+ * it, so that miner and pool can never disagree by a rounding. What the pool chooses is a {@linkplain #toPowerOfTwo
+ * power of two}; values that a person wrote (50000) are kept as written.
  *
  * <p>Formula: target(d) = floor(D1 * M / d), D1 = 0xffff * 2^208, M the coin's share multiplier (1 for sha256d, 65536
  * for scrypt); capped at 2^256 - 1.
  */
 public final class Difficulty implements Comparable<Difficulty> {
-    /** Significant digits of a difficulty that a policy chose. */
+    /** Significant digits of a difficulty that is computed from a target or a ratio. */
     public static final int CHOSEN_DIGITS = 3;
 
     /** Significant digits that are kept of a difficulty that a person or a client wrote. */
@@ -34,6 +36,11 @@ public final class Difficulty implements Comparable<Difficulty> {
     private static final MathContext WRITTEN = new MathContext(MAX_DIGITS, RoundingMode.DOWN);
     private static final BigInteger D1 = Target.DIFFICULTY_1.toBigInteger();
     private static final BigInteger MAX_TARGET = Target.MAX.toBigInteger();
+
+    /** All that a difficulty can be, rising; the first is {@link #MIN}. */
+    private static final Difficulty[] POWERS_OF_TWO = IntStream.range(-60, 80)
+            .mapToObj(exponent -> of(BigDecimal.valueOf(2).pow(exponent, MathContext.DECIMAL128)))
+            .toArray(Difficulty[]::new);
 
     private final BigDecimal value;
     private final long unscaled;
@@ -91,13 +98,23 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * The least difficulty of {@value #CHOSEN_DIGITS} digits whose target does not go beyond {@code target}; never above
-     * {@link #MAX}. A target of zero counts as one.
+     * The greatest {@linkplain #toPowerOfTwo power of two} whose target still includes {@code target}. A target of zero counts as one.
+     *
+     * @throws IllegalArgumentException when {@code multiplier} is not positive
+     */
+    public static Difficulty powerOfTwoFor(Target target, long multiplier) {
+        BigDecimal divisor = new BigDecimal(target.toBigInteger().max(BigInteger.ONE));
+        return of(unit(multiplier).divide(divisor, WRITTEN)).toPowerOfTwo();
+    }
+
+    /**
+     * The least difficulty of {@value #CHOSEN_DIGITS} digits whose target does not go beyond {@code target}, or the power of two
+     * that has this very target; never above {@link #MAX}. A target of zero counts as one.
      *
      * @throws IllegalArgumentException when {@code multiplier} is not positive
      */
     public static Difficulty notEasierThan(Target target, long multiplier) {
-        Difficulty below = ofTarget(target, multiplier);
+        Difficulty below = ofTarget(target, multiplier).max(powerOfTwoFor(target, multiplier));
         if (below.toTarget(multiplier).compareTo(target) <= 0) {
             return below; // such a target was made of a difficulty, and cut
         }
@@ -117,7 +134,7 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * This times {@code ratio}, rounded down to {@value #CHOSEN_DIGITS} digits: how a policy moves a difficulty.
+     * This times {@code ratio}, rounded down to {@value #CHOSEN_DIGITS} digits.
      *
      * @throws IllegalArgumentException when {@code ratio} is not positive
      */
@@ -126,20 +143,13 @@ public final class Difficulty implements Comparable<Difficulty> {
     }
 
     /**
-     * The greatest power of two that is not greater than this; for firmware that understands no other. Exact from 2^-21
+     * The greatest power of two that is not greater than this. Pool and proxy choose no other difficulties: some ASICs work
+     * at the power of two below what they are told, and up to half of their shares would be refused. Exact from 2^-21
      * to 2^49; outside, where no such firmware works, cut to {@value #MAX_DIGITS} digits like every written difficulty.
      */
     public Difficulty toPowerOfTwo() {
-        BigDecimal power = BigDecimal.ONE;
-        BigDecimal two = BigDecimal.valueOf(2);
-        BigDecimal half = new BigDecimal("0.5");
-        while (power.compareTo(value) > 0) {
-            power = power.multiply(half);
-        }
-        while (power.multiply(two).compareTo(value) <= 0) {
-            power = power.multiply(two);
-        }
-        return of(power);
+        int place = Arrays.binarySearch(POWERS_OF_TWO, this);
+        return POWERS_OF_TWO[place >= 0 ? place : -place - 2];
     }
 
     /**

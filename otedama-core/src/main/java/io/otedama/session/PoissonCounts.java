@@ -2,15 +2,19 @@ package io.otedama.session;
 
 import io.otedama.chain.Difficulty;
 import java.math.BigDecimal;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The counts of one session, tested by the rule of {@link PoissonVardiff}. One event loop. */
 final class PoissonCounts implements Vardiff {
-    /** A proposal that was not taken (a bound, no job yet) is computed anew only when its ratio moved by this factor. */
-    private static final double SAME_RATIO = 1.1;
+    /** Far below a count's noise, far above what is cut off a small power of two: twice such a power is the next one. */
+    private static final double CUT_DIGITS = 1 + 1e-12;
 
     /** Caps the exponent of the silence back-off; 5 * 2^30 intervals are decades. */
     private static final int MAX_BACKOFF = 30;
+
+    /** So many times faster than before, {@link PoissonVardiff#RISE_SHARES} shares come by chance once in three million times. */
+    private static final double SURGE = 4;
 
     private static final double STAY = 1.0;
 
@@ -29,10 +33,16 @@ final class PoissonCounts implements Vardiff {
     /** Time since the last share or change. */
     private double silenceNs;
 
+    /** The latest shares, up to {@link PoissonVardiff#RISE_SHARES}, and the time that they took. */
+    private int latestShares;
+
+    private double latestNs;
+
     private boolean everHadShare;
     private int halvingsInARow;
 
-    private double proposedRatio = STAY;
+    private double currentValue;
+    private int proposedExponent;
     private @Nullable Difficulty proposedFrom;
     private @Nullable Difficulty proposedTo;
 
@@ -49,11 +59,27 @@ final class PoissonCounts implements Vardiff {
             shares = 0;
             elapsedNs = 0;
         } else {
+            if (!everHadShare) { // the silences before count too: at twice this difficulty half, and so on
+                elapsedNs += PoissonVardiff.EVIDENCE * (1 - Math.scalb(1.0, -halvingsInARow)) * intervalNs;
+            }
             shares += 1;
+            countLatest();
         }
         silenceNs = 0;
         everHadShare = true;
         halvingsInARow = 0;
+    }
+
+    /** A long memory alone would be late to see a miner that has become much faster. */
+    private void countLatest() {
+        if (++latestShares == PoissonVardiff.RISE_SHARES) {
+            if (latestShares * elapsedNs > SURGE * shares * latestNs) {
+                shares = latestShares;
+                elapsedNs = latestNs;
+            }
+            latestShares = 0;
+            latestNs = 0;
+        }
     }
 
     @Override
@@ -72,6 +98,8 @@ final class PoissonCounts implements Vardiff {
         shares = 0;
         elapsedNs = 0;
         silenceNs = 0;
+        latestShares = 0;
+        latestNs = 0;
         proposedFrom = null;
         proposedTo = null;
     }
@@ -81,6 +109,7 @@ final class PoissonCounts implements Vardiff {
         lastNs = nowNs;
         elapsedNs += passedNs;
         silenceNs += passedNs;
+        latestNs += passedNs;
         ageNs = Math.min(ageNs + passedNs, PoissonVardiff.SETTLING_NS);
         if (shares > 0 && isLongSilence()) {
             shares = 0;
@@ -122,14 +151,20 @@ final class PoissonCounts implements Vardiff {
         return shares == 0 && elapsedNs >= wait * intervalNs;
     }
 
+    /** Computed anew only when it reaches another power of two: a miner between two powers is asked about at every share. */
     private @Nullable Difficulty proposal(Difficulty current, double ratio) {
-        boolean sameRatio = ratio < proposedRatio * SAME_RATIO && ratio * SAME_RATIO > proposedRatio;
-        if (proposedFrom == null || !current.equals(proposedFrom) || !sameRatio) {
-            proposedRatio = ratio;
+        boolean known = Objects.equals(current, proposedFrom);
+        if (!known) {
             proposedFrom = current;
-            Difficulty scaled = current.scaledBy(BigDecimal.valueOf(ratio));
-            proposedTo = scaled.equals(current) ? null : scaled;
+            currentValue = current.toBigDecimal().doubleValue();
         }
-        return proposedTo;
+        double fitting = currentValue * ratio * CUT_DIGITS;
+        if (!known || Math.getExponent(fitting) != proposedExponent) {
+            proposedExponent = Math.getExponent(fitting);
+            proposedTo = Difficulty.of(new BigDecimal(fitting)).toPowerOfTwo();
+        }
+        Difficulty power = Objects.requireNonNull(proposedTo);
+        int change = power.compareTo(current);
+        return (ratio > STAY ? change > 0 : change < 0) ? power : null;
     }
 }

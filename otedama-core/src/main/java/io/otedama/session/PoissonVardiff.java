@@ -23,8 +23,12 @@ import java.math.BigInteger;
  *   e > WINDOW                n and e are halved: a memory of WINDOW/2 to WINDOW expected shares
  *   silence >= LONG_SILENCE   n = 0, e = the silence: what came before it is void
  *   the share that ends it    n = 0, e = 0
+ *   RISE_SHARES at 4 * n/e    n and e are theirs: what came before them is void
  *   any change                n = 0, e = 0
  * </pre>
+ *
+ * <p>The result is rounded down to a power of two. So a miner rises only at twice the wanted rate, and falls at two thirds of it:
+ * after either step it is well inside these, and does not swing.
  *
  * <p>Why not the plain test |n - e| > 3 * sqrt(e): it takes the upper tail of a Poisson count for a normal one, raises by
  * noise while e is small, and needs a separate rule for silence. The likelihood ratio is the same test without the
@@ -94,7 +98,7 @@ public final class PoissonVardiff implements VardiffPolicy {
         BigInteger hashes = hashesPerSecond
                 .multiply(BigInteger.valueOf(config.intervalNs()))
                 .divide(BigInteger.valueOf(NS_PER_SECOND));
-        return Difficulty.ofTarget(Target.ofExpectedHashes(hashes), multiplier);
+        return Difficulty.powerOfTwoFor(Target.ofExpectedHashes(hashes), multiplier);
     }
 
     @Override

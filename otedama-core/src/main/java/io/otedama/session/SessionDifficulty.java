@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   never below   the firmware's minimum, or else the pool's; the latest minimum-difficulty and md=, max_target of Stratum V2; for 2 to 8 the
  *                 port's minimum
  *   never above   the pool's maximum, the difficulty of the easiest network; a ceiling wins over a floor, but for max_target
+ *   powers of two what nobody asked for is rounded down to one: 5, and what takes the place of a difficulty above the network's
  *   a change      takes effect with the next job that is sent
  * </pre>
  */
@@ -49,6 +50,7 @@ final class SessionDifficulty {
     private @Nullable ShareTarget current;
     private @Nullable Worker worker;
     private Difficulty network = Difficulty.MAX;
+    private Difficulty underNetwork = Difficulty.MAX;
     private @Nullable Target networkTarget;
     private long lastJob = -1;
     private boolean toBeRepeated;
@@ -130,7 +132,7 @@ final class SessionDifficulty {
             Difficulty last = authorized.rememberedDifficulty(terms.clock().epochMillis());
             if (last != null && !startChosen) {
                 startRemembered = true;
-                wanted = last;
+                wanted = last.equals(policy.startDifficulty()) ? last : last.toPowerOfTwo();
                 requestIfPending();
             }
         }
@@ -144,7 +146,9 @@ final class SessionDifficulty {
         Target easiest = job.easiestTarget();
         if (!Objects.equals(networkTarget, easiest)) { // to divide for each session would delay a new block's job
             networkTarget = easiest;
-            network = Difficulty.ofTarget(easiest, terms.multiplier());
+            underNetwork = Difficulty.powerOfTwoFor(easiest, terms.multiplier());
+            network = Difficulty.of(Difficulty.exactly(easiest, terms.multiplier()))
+                    .max(underNetwork);
         }
         Difficulty next = clamp(wanted);
         ShareTarget before = current;
@@ -234,8 +238,11 @@ final class SessionDifficulty {
         Difficulty least = extensionFloor == null ? floor : floor.max(extensionFloor);
         least = passwordFloor == null ? least : least.max(passwordFloor);
         Difficulty ports = ordered == null ? port.minimum() : null;
-        return DifficultyBounds.of(
-                        ports == null ? least : least.max(ports), clientFloor, terms.maxDifficulty(), network)
-                .clamp(ordered == null ? d : ordered);
+        least = ports == null ? least : least.max(ports);
+        Difficulty asked = ordered == null ? d : ordered;
+        boolean tooHard = asked.min(terms.maxDifficulty()).compareTo(network) > 0;
+        Difficulty ceiling = least.min(terms.maxDifficulty()).compareTo(network) > 0 ? underNetwork : network;
+        return DifficultyBounds.of(least, clientFloor, terms.maxDifficulty(), ceiling)
+                .clamp(tooHard ? underNetwork : asked);
     }
 }

@@ -17,11 +17,12 @@ public interface VardiffPolicy {
     Difficulty startDifficulty();
 
     /**
-     * The floor of a pool that was given none: {@value #FLOOR_DIVISOR} times easier than the start. Without a floor a miner
-     * who asks for next to nothing is credited every hash, which fills journals and tables and pays nobody.
+     * The floor of a pool that was given none: {@value #FLOOR_DIVISOR} times easier than the start, rounded down to a
+     * power of two. Without a floor a miner that asks for next to nothing is credited every hash, which fills journals and tables and pays nobody.
      */
     default Difficulty floorDifficulty() {
-        return startDifficulty().scaledBy(BigDecimal.ONE.divide(BigDecimal.valueOf(FLOOR_DIVISOR)));
+        return Difficulty.of(startDifficulty().toBigDecimal().divide(BigDecimal.valueOf(FLOOR_DIVISOR)))
+                .toPowerOfTwo();
     }
 
     /**

@@ -74,7 +74,7 @@ class NominalHashrateTest {
     void theStartFitsTheSpeed() {
         MinerSession s = session(everyMinute());
         s.nominalHashrate(BigInteger.valueOf(100_000_000_000_000L)); // 6e15 hashes a minute, 2^32 each for difficulty 1
-        assertThat(assigned(s, 0x18013ce9).difficulty()).isEqualTo(Difficulty.of("1.39E+6"));
+        assertThat(assigned(s, 0x18013ce9).difficulty()).isEqualTo(Difficulty.of(1_048_576));
     }
 
     @Test

@@ -12,21 +12,21 @@ import org.junit.jupiter.api.Test;
 
 /** The rule at its limits and one past them; interval 5 seconds. */
 class PoissonCountsTest {
-    private static final Difficulty CURRENT = Difficulty.of(1000);
+    private static final Difficulty CURRENT = Difficulty.of(1024);
 
     private final Vardiff vardiff = new PoissonVardiff(VardiffConfig.defaults()).open(0);
 
     @Test
     void halvesAfterFiveSilentIntervalsAndNotBefore() {
         assertThat(vardiff.propose(CURRENT, 25 * SECOND - 1)).isNull();
-        assertThat(vardiff.propose(CURRENT, 25 * SECOND)).isEqualTo(Difficulty.of(500));
+        assertThat(vardiff.propose(CURRENT, 25 * SECOND)).isEqualTo(Difficulty.of(512));
     }
 
     @Test
     void neverFallsInTheFirstSeconds() {
         Vardiff quick = new PoissonVardiff(VardiffConfig.defaults().withInterval(Duration.ofSeconds(1))).open(0);
         assertThat(quick.propose(CURRENT, PoissonVardiff.SETTLING_NS - 1)).isNull();
-        assertThat(quick.propose(CURRENT, PoissonVardiff.SETTLING_NS)).isEqualTo(Difficulty.of(500));
+        assertThat(quick.propose(CURRENT, PoissonVardiff.SETTLING_NS)).isEqualTo(Difficulty.of(512));
     }
 
     @Test
@@ -34,19 +34,19 @@ class PoissonCountsTest {
         share(PoissonVardiff.RISE_SHARES - 1, SECOND / 10);
         assertThat(vardiff.propose(CURRENT, SECOND / 10)).isNull();
         share(1, SECOND / 10);
-        assertThat(vardiff.propose(CURRENT, SECOND / 10)).isEqualTo(Difficulty.of(64_000));
+        assertThat(vardiff.propose(CURRENT, SECOND / 10)).isEqualTo(Difficulty.of(65_536));
     }
 
     @Test
     void sharesInNoTimeAreAFlood() {
         share(PoissonVardiff.RISE_SHARES, 0);
-        assertThat(vardiff.propose(CURRENT, 0)).isEqualTo(Difficulty.of(64_000));
+        assertThat(vardiff.propose(CURRENT, 0)).isEqualTo(Difficulty.of(65_536));
     }
 
     @Test
-    void aRatioInsideTheBandIsLeftAloneHoweverManySharesProveIt() {
-        assertThat(proposedAfter(100, 67)).isNull();
-        assertThat(proposedAfter(100, 66)).isEqualTo(Difficulty.of(1510));
+    void aRateBelowTheNextPowerOfTwoIsLeftAloneHoweverManySharesProveIt() {
+        assertThat(proposedAfter(100, 51)).isNull();
+        assertThat(proposedAfter(100, 50)).isEqualTo(Difficulty.of(2048));
     }
 
     @Test
@@ -55,7 +55,7 @@ class PoissonCountsTest {
         vardiff.onChanged(SECOND);
         assertThat(vardiff.propose(CURRENT, SECOND)).isNull();
         assertThat(vardiff.propose(CURRENT, 26 * SECOND - 1)).isNull();
-        assertThat(vardiff.propose(CURRENT, 26 * SECOND)).isEqualTo(Difficulty.of(500));
+        assertThat(vardiff.propose(CURRENT, 26 * SECOND)).isEqualTo(Difficulty.of(512));
     }
 
     @Test
@@ -83,7 +83,7 @@ class PoissonCountsTest {
         assertThat(vardiff.propose(CURRENT, last + 30 * SECOND)).isNull();
         assertThat(vardiff.propose(CURRENT, last + 60 * SECOND)).isNull();
         assertThat(vardiff.propose(CURRENT, last + 65 * SECOND - 1)).isNull();
-        assertThat(vardiff.propose(CURRENT, last + 65 * SECOND)).isEqualTo(Difficulty.of(500));
+        assertThat(vardiff.propose(CURRENT, last + 65 * SECOND)).isEqualTo(Difficulty.of(512));
     }
 
     @Test
@@ -95,7 +95,7 @@ class PoissonCountsTest {
             vardiff.propose(CURRENT, now);
         }
         share(1 + PoissonVardiff.RISE_SHARES, now);
-        assertThat(vardiff.propose(CURRENT, now + SECOND)).isEqualTo(Difficulty.of(64_000));
+        assertThat(vardiff.propose(CURRENT, now + SECOND)).isEqualTo(Difficulty.of(65_536));
     }
 
     @Test
@@ -103,7 +103,7 @@ class PoissonCountsTest {
         share(PoissonVardiff.RISE_SHARES, SECOND);
         Difficulty first = vardiff.propose(CURRENT, SECOND);
         assertThat(first).isNotNull().isSameAs(vardiff.propose(CURRENT, SECOND));
-        assertThat(vardiff.propose(Difficulty.of(7), SECOND)).isEqualTo(Difficulty.of(448));
+        assertThat(vardiff.propose(Difficulty.of(7), SECOND)).isEqualTo(Difficulty.of(256));
     }
 
     @Test

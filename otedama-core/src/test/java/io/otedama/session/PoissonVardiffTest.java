@@ -163,7 +163,7 @@ class PoissonVardiffTest {
             assertThat(message.difficulty()).isNotEqualTo(previous);
             assertThat(json).matches("[0-9]+(\\.[0-9]+)?");
             assertThat(Difficulty.of(json)).isEqualTo(message.difficulty());
-            assertThat(message.difficulty().toBigDecimal().precision()).isLessThanOrEqualTo(Difficulty.CHOSEN_DIGITS);
+            assertThat(message.difficulty().toPowerOfTwo()).isEqualTo(message.difficulty());
             previous = message.difficulty();
         }
     }

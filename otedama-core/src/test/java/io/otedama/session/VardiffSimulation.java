@@ -105,10 +105,11 @@ final class VardiffSimulation {
         return true;
     }
 
+    /** From half of the ideal one, rounded down as everything that vardiff chooses, to twice the ideal one. */
     boolean isWithinTwo(Difficulty ideal) {
-        double ratio =
-                inForce.toBigDecimal().doubleValue() / ideal.toBigDecimal().doubleValue();
-        return ratio >= 0.5 && ratio <= 2;
+        double now = inForce.toBigDecimal().doubleValue();
+        return now >= ideal.toPowerOfTwo().toBigDecimal().doubleValue() / 2
+                && now <= ideal.toBigDecimal().doubleValue() * 2;
     }
 
     /** To the next thing that happens, at most to {@code endNs}: exponential times have no memory, so cutting is exact. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param number of the pool, from 0; each has a wallet of its own
  */
 record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, boolean merged, int blocks, int number) {
-    /** So many shares of the first difficulty are in a block on average. */
+    /** So many shares of the first difficulty are in a block on average, or up to twice as many. */
     private static final BigDecimal SHARES_PER_BLOCK = BigDecimal.valueOf(16);
 
     ProofOfWork algorithm() {
@@ -81,7 +81,8 @@ record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, b
     private ShareDifficulty difficulty(int bits) {
         Difficulty network =
                 Difficulty.ofTarget(Target.ofCompact(bits), algorithm().shareMultiplier());
-        Difficulty start = network.scaledBy(BigDecimal.ONE.divide(SHARES_PER_BLOCK));
+        Difficulty start =
+                network.scaledBy(BigDecimal.ONE.divide(SHARES_PER_BLOCK)).toPowerOfTwo();
         VardiffConfig vardiff = VardiffConfig.defaults()
                 .withInterval(VardiffConfig.MIN_INTERVAL)
                 .withStartDifficulty(start);

@@ -24,7 +24,8 @@ class ReturningWorkersTest {
 
     /** Another one for each, all of them below what the network asks for. */
     private static Difficulty difficulty(int worker) {
-        return Difficulty.of(BigDecimal.valueOf(worker + 1, 12));
+        return Difficulty.of(
+                BigDecimal.valueOf(3L << (worker % 29), 12)); // neighbours stay apart when they are rounded
     }
 
     @Test
@@ -44,7 +45,8 @@ class ReturningWorkersTest {
             for (int i = 0; i < RETURNING; i++) {
                 FakeMiner miner = new FakeMiner(frontEnd, "account.w" + i, "x");
                 miner.session.assign(frontEnd.ingress().currentJob());
-                assertThat(miner.session.currentTarget().difficulty()).isEqualTo(difficulty(i));
+                assertThat(miner.session.currentTarget().difficulty())
+                        .isEqualTo(difficulty(i).toPowerOfTwo());
                 assertThat(miner.worker.statistics().acceptedShares()).isEqualTo(i);
                 miner.session.close();
             }

@@ -262,7 +262,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
             boolean newBlock = before == null
                     || before.line() != line
                     || !before.previousBlock().equals(job.previousBlock());
-            last = shares.add(++jobs, job, line, newBlock);
+            last = shares.add(++jobs, job, line, machine, newBlock);
             sendLast();
         });
     }

@@ -3,6 +3,7 @@ package io.otedama.stratum.proxy;
 import io.otedama.chain.Address;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
+import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.security.PasswordList;
 import io.otedama.security.RepeatLog;
@@ -47,7 +48,8 @@ record Machine(String userAgent, @Nullable Float hashrate, Target easiest) {
             Target target = Difficulty.of(difficulty).toTarget(shareMultiplier);
             float hashes =
                     HASHES.divide(target.toBigInteger().add(BigInteger.ONE)).floatValue();
-            return new Machine(userAgent, hashes / SHARE_SECONDS, easiest);
+            // never less than was meant: a pool that rounds down would make half of a power of two
+            return new Machine(userAgent, Math.nextUp(Math.nextUp(hashes) / SHARE_SECONDS), easiest);
         } catch (IllegalArgumentException e) {
             return this;
         }
@@ -104,6 +106,15 @@ record Machine(String userAgent, @Nullable Float hashrate, Target easiest) {
             log.accept("has a wish that no pool hears of: " + RepeatLog.clean(remark));
         }
         return remark;
+    }
+
+    /** What it is told where a pool wants that target: its own wish, or else a power of two. Rounded down: nothing is lost. */
+    ShareTarget toldFor(Target wanted, long shareMultiplier) {
+        Difficulty power = Difficulty.powerOfTwoFor(wanted, shareMultiplier);
+        Difficulty told = wanted.equals(easiest)
+                ? Difficulty.ofTarget(wanted, shareMultiplier).max(power)
+                : power;
+        return ShareTarget.of(told, shareMultiplier);
     }
 
     /** Pools join vendor and hardware with a slash again, and know the machine by it. */

@@ -98,7 +98,7 @@ final class MachineShares {
      * Keeps a job; on a new block, or on another channel, the older ones are of no use. As soon as there are transactions, a machine is to
      * leave work without them, and what it has done on that counts.
      */
-    ProxyJob add(long number, Sv2Job job, long line, boolean newBlock) {
+    ProxyJob add(long number, Sv2Job job, long line, Machine machine, boolean newBlock) {
         if (newBlock) {
             jobs.clear();
         } else if (jobs.size() >= MAX_JOBS) {
@@ -106,7 +106,8 @@ final class MachineShares {
         }
         boolean brings = withoutTransactions && !job.merkleBranch().isEmpty();
         withoutTransactions = job.merkleBranch().isEmpty();
-        ProxyJob made = new ProxyJob(number, job, line, multiplier(), newBlock || brings);
+        ProxyJob made =
+                new ProxyJob(number, job, line, machine.toldFor(job.target(), multiplier()), newBlock || brings);
         jobs.put(made.id(), made);
         return made;
     }

@@ -2,6 +2,7 @@ package io.otedama.stratum.proxy;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
@@ -26,8 +27,7 @@ final class ProxyJob implements MiningJob {
     private final long number;
     private final Sv2Job job;
     private final long line;
-    private final Difficulty difficulty;
-    private final Target advertised;
+    private final ShareTarget told;
     private final boolean clean;
     private final JobVariant variant;
     private final Set<Hash256> seen = new HashSet<>();
@@ -35,15 +35,15 @@ final class ProxyJob implements MiningJob {
     /**
      * @param number for the machine; grows from job to job
      * @param line number of the connection it came over
+     * @param told the difficulty that the machine hears
      * @param clean the machine is to leave older jobs at once
      */
-    ProxyJob(long number, Sv2Job job, long line, long shareMultiplier, boolean clean) {
+    ProxyJob(long number, Sv2Job job, long line, ShareTarget told, boolean clean) {
         this.line = line;
         this.number = number;
         this.job = job;
         this.clean = clean;
-        this.difficulty = Difficulty.ofTarget(job.target(), shareMultiplier); // rounded down: nothing is lost
-        this.advertised = difficulty.toTarget(shareMultiplier);
+        this.told = told;
         byte[] prefix = job.coinbasePrefix();
         byte[] channel = job.channel().extranonce().extranonce1Bytes();
         int padding = job.extranonceSize() - Uplink.EXTRANONCE_BYTES;
@@ -61,12 +61,12 @@ final class ProxyJob implements MiningJob {
     }
 
     Difficulty difficulty() {
-        return difficulty;
+        return told.difficulty();
     }
 
-    /** What the machine was asked for: a little easier than what the pool asks, where that has too many digits. */
+    /** What the machine was asked for: easier than what the pool asks, where that is no power of two. */
     Target advertised() {
-        return advertised;
+        return told.target();
     }
 
     /** The extranonce as the pool knows it. */

@@ -43,6 +43,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** The proxy between hostile machines and pools that drop it; the pools are played by the test. */
@@ -101,10 +103,14 @@ class EdgeProxyTest {
     }
 
     private MinerSocket machine() throws IOException {
+        return machine("x");
+    }
+
+    private MinerSocket machine(String password) throws IOException {
         MinerSocket machine = new MinerSocket(proxy.localAddress());
         open.add(machine);
         machine.send("{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[]}");
-        machine.send("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"farm.one\",\"x\"]}");
+        machine.send("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"farm.one\",\"" + password + "\"]}");
         return machine;
     }
 
@@ -194,6 +200,14 @@ class EdgeProxyTest {
         readUntil(machine, NOTIFY);
         machine.send("{\"id\":4,\"method\":\"mining.suggest_difficulty\",\"params\":[0.003]}");
         assertThat(pool.expect(UpdateChannel.class).nominalHashRate()).isBetween(2_560_000f, 2_600_000f);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"x, 0.000000000232830643653869", "md=0.0000000003, 0.0000000003"})
+    void aMachineIsToldAPowerOfTwoUnlessItAskedForWhatThePoolWants(String password, String told) throws Exception {
+        MinerSocket machine = machine(password);
+        takeChannel(first);
+        assertThat(readUntil(machine, "\"method\":\"mining.set_difficulty")).contains("[" + told + "]");
     }
 
     @Test
