@@ -2,9 +2,15 @@ package io.otedama.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Amount;
+import io.otedama.chain.Hash256;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.testkit.CommandRun;
+import io.otedama.spi.TxOutPoint;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -125,6 +131,85 @@ class LitecoinPaymentsIT {
             assertThat(other.exitCode()).as(other.err()).isZero();
             assertThat(pool.status().path("confirmed").asLong()).isEqualTo(2);
             assertThat(pool.received(miner)).isEqualTo(2 * PayingDirectory.OWED);
+        }
+    }
+
+    @Test
+    void aMinerThatAListLeftOutIsNotPaidAgain() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            String one = chain.newAddress(0, LitecoinWallet.BANK);
+            String two = chain.newAddress(0, LitecoinWallet.BANK);
+            PayingDirectory pool = directory(wallet);
+            pool.owe(one, two);
+            String coins = Amount.toCoins(PayingDirectory.OWED);
+            String txid = chain.node(0)
+                    .callWallet(wallet.name(), "sendmany", "", Map.of(one, coins, two, coins))
+                    .asText();
+            wallet.mine(1);
+            assertThat(pool.paid(txid, one + "=" + coins).exitCode()).isZero();
+            assertThat(pool.payout("run").err()).contains(txid, "payout book");
+
+            pool.owe(one);
+            assertThat(pool.payout("book", txid).exitCode()).isZero();
+            assertThat(pool.payout("run").exitCode()).isZero();
+            assertThat(pool.received(one)).isEqualTo(2 * PayingDirectory.OWED);
+            assertThat(pool.received(two)).isEqualTo(PayingDirectory.OWED);
+        }
+    }
+
+    @Test
+    void theFeeThatMinersHaveBorneIsNotOwedAfterARestore() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            String one = chain.newAddress(0, LitecoinWallet.BANK);
+            String two = chain.newAddress(0, LitecoinWallet.BANK);
+            PayingDirectory pool = directory(wallet);
+            pool.owe(one, two, two);
+            PayingDirectory copy = pool.copy(directory.resolve("copy"));
+            assertThat(pool.payout("run", "--fee", "miners").exitCode()).isZero();
+            wallet.mine(DEEP);
+            copy.owe(one);
+            assertThat(copy.payout("book", "all", "--fee", "miners").exitCode()).isZero();
+            assertThat(copy.balance(one, "payable")).isEqualTo(PayingDirectory.OWED);
+            assertThat(copy.balance(two, "payable")).isZero();
+        }
+    }
+
+    /** In the new branch the bank spends otherwise what it had deposited. */
+    @Test
+    void aFinalPaymentThatAReorganisationUndoesIsOwedAgain() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            LitecoinNode node = chain.node(0);
+            String deposit = node.callWallet(
+                            LitecoinWallet.BANK, "sendtoaddress", chain.newAddress(0, wallet.name()), 5)
+                    .asText();
+            JsonNode coin =
+                    node.call("getrawtransaction", deposit, true).path("vin").get(0);
+            TxOutPoint spent = new TxOutPoint(
+                    Hash256.ofDisplay(coin.path("txid").asText()),
+                    coin.path("vout").asInt());
+            wallet.mine(1);
+            String fork = node.call("getbestblockhash").asText();
+            String miner = chain.newAddress(0, LitecoinWallet.BANK);
+            PayingDirectory pool = directory(wallet);
+            pool.owe(miner);
+            assertThat(pool.payout("run").exitCode()).isZero(); // with the greatest coin
+            wallet.mine(DEEP);
+            pool.payout("run");
+            assertThat(pool.balance(miner, "paid")).isEqualTo(PayingDirectory.OWED);
+
+            node.call("invalidateblock", fork);
+            wallet.mineOnly(wallet.signedElsewhere(LitecoinWallet.BANK, List.of(spent)));
+            wallet.mine(DEEP + 1);
+            CommandRun held = pool.payout("run");
+            assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
+            assertThat(held.err()).contains("reorganisation", "payout cancel 1");
+            assertThat(pool.received(miner)).isZero();
+            assertThat(pool.balance(miner, "paid")).isZero();
+
+            assertThat(pool.payout("cancel", "1").exitCode()).isZero();
+            CommandRun again = pool.payout("run");
+            assertThat(again.exitCode()).as(again.err()).isZero();
+            assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
         }
     }
 }

@@ -120,20 +120,25 @@ final class LitecoinWallet implements WalletContract.Fixture {
 
     @Override
     public Hash256 spendElsewhere(List<TxOutPoint> inputs) {
+        return Hash256.ofDisplay(
+                node().call("sendrawtransaction", signedElsewhere(name, inputs)).asText());
+    }
+
+    /** A transaction that gives these coins of a wallet to the bank, as hexadecimal text. */
+    String signedElsewhere(String owner, List<TxOutPoint> inputs) {
         List<Map<String, Object>> list = new ArrayList<>();
         long sum = 0;
         for (TxOutPoint input : inputs) {
             String txid = input.txid().toString();
             list.add(Map.of("txid", txid, "vout", input.index()));
-            sum += units(node().call("gettxout", txid, input.index()).path("value"));
+            sum += units(node().call("gettxout", txid, input.index(), false).path("value"));
         }
         String amount = Amount.toCoins(sum - 50_000);
         String raw = node().call("createrawtransaction", list, List.of(Map.of(chain.newAddress(0, BANK), amount)))
                 .asText();
-        String signed = node().callWallet(name, "signrawtransactionwithwallet", raw)
+        return node().callWallet(owner, "signrawtransactionwithwallet", raw)
                 .path("hex")
                 .asText();
-        return Hash256.ofDisplay(node().call("sendrawtransaction", signed).asText());
     }
 
     @Override

@@ -45,7 +45,9 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
         try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
             if (journal.durableSequence() == 0) {
-                journal.append(new BootRecord().encode(bytes, now, 1, NETWORK.genesis(), "test"));
+                journal.append(new BootRecord()
+                        .encode(bytes, now, 1, NETWORK.genesis(), "test")
+                        .withNewestRules());
             }
             for (String miner : miners) {
                 journal.append(new CorrectionRecord().encode(bytes, now, OWED, "pool:fee", miner, "test"));
@@ -62,6 +64,16 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
                     .encode(bytes, System.currentTimeMillis(), Status.MATURE, height, block, 1, 1, 0, OWED, 0));
             journal.flush();
         }
+    }
+
+    /** What was paid by hand. */
+    CommandRun paid(String txid, String payee) {
+        return CommandRun.of("payout", "paid", txid, payee, "--data", data.toString());
+    }
+
+    long balance(String miner, String bucket) throws IOException {
+        CommandRun show = CommandRun.of("ledger", "show", miner, "--json", "--data", data.toString());
+        return JSON.readTree(show.out().get(0)).required(bucket).asLong();
     }
 
     CommandRun payout(String... words) {

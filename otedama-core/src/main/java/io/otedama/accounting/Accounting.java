@@ -68,7 +68,7 @@ public final class Accounting implements AutoCloseable {
 
     public Accounting(JournalSource journal, PostingListener postings) {
         ledger = new Ledger(accounts, postings);
-        payments = new PaymentBook(ledger);
+        payments = new PaymentBook(ledger, rules::recall);
         inForce = new SchemeInForce(accounts, ledger, journal, workers::account, this::hasOpenRounds);
         carries = new CarriedDebts(ledger);
         intents = new PaymentIntents(accounts, ledger, payments, carries);

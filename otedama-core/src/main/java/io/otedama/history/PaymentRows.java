@@ -42,8 +42,9 @@ public final class PaymentRows {
             return;
         }
         status.wrap(record);
-        Payment payment = books.payments().find(status.paymentId()); // when it ends, the books forget it
+        Payment before = books.payments().find(status.paymentId()); // none is found once it has ended
         books.apply(record);
+        Payment payment = before == null ? books.payments().find(status.paymentId()) : before;
         if (payment != null) {
             add(payment, Status.of(status.status()), status.txid());
         }

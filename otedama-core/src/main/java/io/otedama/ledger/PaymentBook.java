@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,20 +22,32 @@ import org.jspecify.annotations.Nullable;
  *   intent      payable -debited | paying +debited
  *   confirmed   paying -debited | paid +sent | the difference and what the pool bears of the fee to the chain
  *   cancelled   paying -debited | payable +debited
+ *   undone      the opposite of confirmed
  * </pre>
  *
- * <p>A payment is confirmed or cancelled once; whatever is said of it later changes nothing.
+ * <p>Whatever else is said of a payment that is confirmed or cancelled changes nothing.
  */
 public final class PaymentBook {
     private final Ledger ledger;
     private final Map<Long, Payment> open = new LinkedHashMap<>();
     private final RefusedPayees refused = new RefusedPayees();
+    private final EndedPayments ended = new EndedPayments();
+    private final BooleanSupplier recalls;
     private long lastId;
     private long lastMillis;
     private long confirmed;
 
+    /** One that forgets payments when they are over. */
     public PaymentBook(Ledger ledger) {
+        this(ledger, () -> false);
+    }
+
+    /**
+     * @param recalls whether the books go by rules under which they recall payments that are over
+     */
+    public PaymentBook(Ledger ledger, BooleanSupplier recalls) {
         this.ledger = ledger;
+        this.recalls = recalls;
     }
 
     /**
@@ -60,21 +74,29 @@ public final class PaymentBook {
     public void onNote(PaymentNoteRecord note) {
         if (note.kind() == PaymentNoteRecord.Kind.PAYEE_REFUSED) {
             refused.add(note.account(), new RefusedPayees.Refusal(note.epochMillis(), note.text()));
+        } else if (recalls()) {
+            ended.onIgnored(note.txid());
         }
     }
 
     public void onStatus(PaymentStatusRecord record) {
         Payment payment = open.get(record.paymentId());
         if (payment == null) {
-            return; // it is over
+            if (record.status() == Status.UNDONE) {
+                reopen(record.paymentId());
+            }
+            return;
         }
         switch (record.status()) {
             case BROADCAST, CONFLICTED -> open.put(payment.id, payment.with(record.status()));
             case CONFIRMED -> {
                 open.remove(payment.id);
-                confirmed++;
-                confirm(payment, record.txid());
+                confirm(payment, record.txid(), 1);
+                if (recalls()) {
+                    ended.onConfirmed(payment, record.txid());
+                }
             }
+            case UNDONE -> {} // it is under way already
             case CANCELLED -> {
                 open.remove(payment.id);
                 payment.outputs.forEach(o -> ledger.move(o.account(), Bucket.PAYING, Bucket.PAYABLE, o.debited()));
@@ -82,21 +104,48 @@ public final class PaymentBook {
         }
     }
 
-    private void confirm(Payment payment, Hash256 txid) {
-        long fee = payment.transactions.stream()
-                .filter(t -> t.txid.equals(txid))
-                .mapToLong(Transaction::fee)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(
-                        "payment " + payment.id + " cannot be confirmed by the foreign transaction " + txid));
+    private void reopen(long id) {
+        EndedPayments.Confirmed lost = ended.takeBack(id);
+        if (lost != null) {
+            confirm(lost.payment(), lost.txid(), -1);
+            open.put(id, lost.payment().with(Status.UNDONE));
+        }
+    }
+
+    /**
+     * @param sign -1 takes it back
+     */
+    private void confirm(Payment payment, Hash256 txid, int sign) {
+        long fee = payment.transaction(txid).fee;
         long borne = 0;
         for (Output output : payment.outputs) {
-            ledger.post(output.account(), Bucket.PAYING, -output.debited());
-            ledger.post(output.account(), Bucket.PAID, output.sent());
+            ledger.post(output.account(), Bucket.PAYING, -sign * output.debited());
+            ledger.post(output.account(), Bucket.PAID, sign * output.sent());
             borne = Math.addExact(borne, output.debited() - output.sent());
         }
-        ledger.post(AccountTable.POOL, Bucket.PAYABLE, borne - fee);
-        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, fee);
+        ledger.post(AccountTable.POOL, Bucket.PAYABLE, sign * (borne - fee));
+        ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, sign * fee);
+        confirmed += sign;
+    }
+
+    /** Whether payments that are over, and what operators said of transactions, outlive their records in the journal. */
+    public boolean recalls() {
+        return recalls.getAsBoolean();
+    }
+
+    /** The last payments of a wallet that were confirmed, by id, each with the transaction that was; a copy. */
+    public Map<Long, Transaction> lastConfirmed() {
+        return ended.lastConfirmed();
+    }
+
+    /** Recalled transactions that a wallet of the pool paid with, and transactions and blocks that were ignored; a copy. */
+    public Set<Hash256> explained() {
+        return ended.explained();
+    }
+
+    /** Base units by account that recalled transactions were booked for by hand; a copy. */
+    public Map<Hash256, Map<Integer, Long>> paidByHand() {
+        return ended.paidByHand();
     }
 
     /** Payments that are neither confirmed nor cancelled, oldest first; a copy. */
@@ -139,6 +188,9 @@ public final class PaymentBook {
     public void write(StateWriter out) {
         out.putLong(lastId).putLong(lastMillis).putLong(confirmed).putInt(open.size());
         open.values().forEach(p -> p.write(out));
+        if (recalls()) {
+            ended.write(out);
+        }
     }
 
     public void read(StateReader in) {
@@ -148,6 +200,9 @@ public final class PaymentBook {
         for (int i = in.getInt(); i > 0; i--) {
             Payment payment = Payment.read(in);
             open.put(payment.id, payment);
+        }
+        if (recalls()) {
+            ended.read(in);
         }
     }
 
@@ -204,7 +259,15 @@ public final class PaymentBook {
             return new Payment(id, sinceMillis, now, transactions, outputs);
         }
 
-        private void write(StateWriter out) {
+        Transaction transaction(Hash256 txid) {
+            return transactions.stream()
+                    .filter(t -> t.txid.equals(txid))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException(
+                            "payment " + id + " cannot be confirmed by the foreign transaction " + txid));
+        }
+
+        void write(StateWriter out) {
             out.putLong(id).putLong(sinceMillis).putText(status == null ? "" : status.name());
             out.putInt(transactions.size());
             for (Transaction t : transactions) {
@@ -215,7 +278,7 @@ public final class PaymentBook {
             outputs.forEach(o -> out.putInt(o.account()).putLong(o.debited()).putLong(o.sent()));
         }
 
-        private static Payment read(StateReader in) {
+        static Payment read(StateReader in) {
             long id = in.getLong();
             long since = in.getLong();
             String status = in.getText();

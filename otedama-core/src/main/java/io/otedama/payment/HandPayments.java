@@ -50,10 +50,13 @@ public final class HandPayments {
      * Counts a transaction as paid: the accounts are owed that much less. One that pays several accounts may be booked in several orders.
      *
      * @param paid base units by the name of the account, in any spelling of an address
-     * @throws PoolException when an account is owed less, or the transaction was booked for it before; nothing is booked then
+     * @throws PoolException when it names nobody, an account is owed less, or the transaction was booked for it before; nothing is booked then
      * @throws JournalException when the journal does not take it
      */
     public void book(Hash256 txid, Map<String, Long> paid) {
+        if (paid.isEmpty()) {
+            throw new PoolException("nothing was booked: the order names no miner");
+        }
         Map<String, Integer> accounts = accounts(paid.keySet());
         if (!complete(txid).containsAll(accounts.values())) {
             marks.mark(begin(txid, accounts, paid), Status.CONFIRMED, 0, txid);
@@ -89,7 +92,7 @@ public final class HandPayments {
     private long begin(Hash256 txid, Map<String, Integer> accounts, Map<String, Long> paid) {
         List<Output> outputs = outputs(accounts, paid);
         long now = clock.epochMillis();
-        ledger.payeesByHand(txid, now - MEMORY.toMillis()).ifPresent(before -> requireOthers(txid, accounts, before));
+        requireOthers(txid, accounts, ledger.transactionsSince(now - MEMORY.toMillis()));
         long id = ledger.lastPaymentId() + 1;
         ledger.keep(
                 Intents.record(now, id, txid, new byte[0], 0, List.of(), outputs),
@@ -97,11 +100,12 @@ public final class HandPayments {
         return id;
     }
 
-    private static void requireOthers(Hash256 txid, Map<String, Integer> accounts, Set<Integer> before) {
+    private static void requireOthers(Hash256 txid, Map<String, Integer> accounts, KnownTransactions known) {
+        Set<Integer> before = known.byHand().getOrDefault(txid, Map.of()).keySet();
         List<String> again = accounts.keySet().stream()
                 .filter(name -> before.contains(accounts.get(name)))
                 .toList();
-        if (before.isEmpty() || !again.isEmpty()) {
+        if (known.whole().contains(txid) || !again.isEmpty()) {
             throw new PoolException("transaction " + txid + " is in the journal already"
                     + (again.isEmpty() ? "" : " for " + String.join(", ", again)) + "; nothing was booked");
         }

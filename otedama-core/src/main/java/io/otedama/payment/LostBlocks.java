@@ -15,8 +15,11 @@ final class LostBlocks {
     private final Wallet wallet;
     private final PaymentLedger ledger;
     private final @Nullable ChainView chain;
+    private final PaymentStatusWriter marks;
     private final Set<Hash256> accepted = new HashSet<>();
-    private boolean areDecisionsRead;
+
+    /** Lost blocks for which the journal was read. */
+    private final Set<Hash256> searched = new HashSet<>();
 
     /** The newest mature block when all were in the chain: while it is, they are. */
     private @Nullable Hash256 newest;
@@ -24,7 +27,8 @@ final class LostBlocks {
     /**
      * @param chain null: the wallet's daemon is asked
      */
-    LostBlocks(Wallet wallet, PaymentLedger ledger, @Nullable ChainView chain) {
+    LostBlocks(Wallet wallet, PaymentLedger ledger, @Nullable ChainView chain, PaymentStatusWriter marks) {
+        this.marks = marks;
         this.wallet = wallet;
         this.ledger = ledger;
         this.chain = chain;
@@ -52,17 +56,26 @@ final class LostBlocks {
         return lost;
     }
 
-    /** Notes of earlier starts name blocks as they do transactions. */
+    /** Notes of earlier starts name blocks as they do transactions. One that only the journal has is written again, for the books. */
     private void readDecisions(List<BlockBook.Entry> lost) {
-        if (!areDecisionsRead) {
-            Set<Hash256> noted = ledger.transactionsSince(0);
-            lost.stream().map(BlockBook.Entry::hash).filter(noted::contains).forEach(accepted::add);
-            areDecisionsRead = true;
+        List<Hash256> blocks = lost.stream().map(BlockBook.Entry::hash).toList();
+        if (searched.containsAll(blocks)) {
+            return;
         }
+        for (Hash256 block : blocks.stream()
+                .filter(ledger.transactionsSince(0).whole()::contains)
+                .toList()) {
+            if (ledger.lacksDecision(block)) {
+                marks.ignored(block, "as decided before");
+            }
+            accepted.add(block);
+        }
+        searched.addAll(blocks);
     }
 
     /** Its miners are paid all the same. */
-    void accept(Hash256 block) {
+    void accept(Hash256 block, String reason) {
+        marks.ignored(block, reason);
         accepted.add(block);
     }
 

@@ -1,11 +1,14 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.spi.PaymentIntentRecord.Output;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
@@ -27,50 +30,80 @@ final class OperatorDecisions {
     private final Wallet wallet;
     private final PaymentLedger ledger;
     private final UnknownSends sends;
-    private final LostBlocks lost;
+    private final SendGate gate;
     private final PaymentSettlement settlement;
     private final PaymentCancellation ends;
     private final PaymentStatusWriter marks;
     private final Finality finality;
+    private final FeePayer feePayer;
 
     /** For the order under way. */
     private @Nullable LaterEarnings later;
 
     OperatorDecisions(
-            Wallet wallet,
-            PaymentLedger ledger,
-            UnknownSends sends,
-            LostBlocks lost,
+            SendGate gate,
             PaymentSettlement settlement,
             PaymentCancellation ends,
-            Finality finality,
-            PaymentStatusWriter marks) {
-        this.wallet = wallet;
-        this.ledger = ledger;
-        this.sends = sends;
-        this.lost = lost;
+            PaymentStatusWriter marks,
+            FeePayer feePayer) {
+        this.gate = gate;
+        this.wallet = gate.wallet();
+        this.ledger = gate.ledger();
+        this.sends = gate.sends();
+        this.finality = gate.finality();
         this.settlement = settlement;
         this.ends = ends;
         this.marks = marks;
-        this.finality = finality;
+        this.feePayer = feePayer;
     }
 
-    /** Takes what was sent to an address from all of its spellings; the first one has what was sent beyond. */
-    private static List<Output> debit(List<Integer> spellings, long sent, Map<Integer, Long> owed) {
+    /**
+     * Takes what was sent to an address from all of its spellings; the first one has what was sent beyond.
+     *
+     * @param borne what the address has borne of the fee: taken, too, as far as it is owed
+     */
+    private static List<Output> debit(List<Integer> spellings, long sent, long borne, Map<Integer, Long> owed) {
         List<Output> outputs = new ArrayList<>();
         long left = sent;
-        for (int account : spellings.subList(1, spellings.size())) {
-            long part = Math.min(left, owed.getOrDefault(account, 0L));
+        long feeLeft = borne;
+        for (int i = spellings.size() - 1; i >= 0 && left > 0; i--) {
+            long has = owed.getOrDefault(spellings.get(i), 0L);
+            long part = i == 0 ? left : Math.min(left, has);
+            long debited = Math.min(has, part + feeLeft);
             if (part > 0) {
-                outputs.add(new Output(account, part, part));
+                outputs.add(new Output(spellings.get(i), debited, part));
                 left -= part;
+                feeLeft -= Math.max(0, debited - part);
             }
         }
-        int first = spellings.get(0);
-        if (left > 0) {
-            outputs.add(new Output(first, Math.min(left, owed.getOrDefault(first, 0L)), left));
-        }
         return outputs;
+    }
+
+    /** Base units of the fee, by output script. What was booked in part was made by hand, and not by the pool's policy. */
+    private Map<String, Long> borne(
+            WalletSend send, long fee, Map<String, List<Integer>> accounts, Map<Integer, Long> owed) {
+        Map<String, Long> borne = new HashMap<>();
+        if (fee > 0 && !sends.isKnownInPart(send)) {
+            List<String> scripts =
+                    send.outputs().stream().map(o -> Hex.encode(o.script())).toList();
+            long[] parts = BorneFees.of(
+                    send.outputs().stream().mapToLong(PaymentOutput::amount).toArray(),
+                    scripts.stream()
+                            .mapToLong(script -> sum(owed, accounts.getOrDefault(script, List.of())))
+                            .toArray(),
+                    fee,
+                    feePayer);
+            for (int i = 0; i < parts.length; i++) {
+                borne.merge(scripts.get(i), parts[i], Math::addExact);
+            }
+        }
+        return borne;
+    }
+
+    private static long sum(Map<Integer, Long> owed, List<Integer> spellings) {
+        return spellings.stream()
+                .mapToLong(account -> owed.getOrDefault(account, 0L))
+                .sum();
     }
 
     /** As {@link PaymentCancellation#cancel}. */
@@ -84,11 +117,11 @@ final class OperatorDecisions {
      *
      * @param which empty: all that are unknown
      * @return how many
-     * @throws PoolException when one is not unknown, an older one was not explained yet, or older blocks are not mature yet
+     * @throws PoolException when there is none or one is not unknown, an older one was not explained yet, or older blocks are not mature yet
      */
     int book(List<Hash256> which) {
         later = null;
-        List<WalletSend> unknown = sends.find();
+        List<WalletSend> unknown = unknown();
         List<WalletSend> chosen = choose(unknown, which);
         for (int i = 0; i < chosen.size(); i++) {
             if (!chosen.get(i).equals(unknown.get(i))) { // the books' last payment is where the next comparison begins
@@ -100,7 +133,16 @@ final class OperatorDecisions {
         return chosen.size();
     }
 
+    private List<WalletSend> unknown() {
+        gate.requireWholeHistory();
+        return sends.find();
+    }
+
     private static List<WalletSend> choose(List<WalletSend> unknown, List<Hash256> which) {
+        if (unknown.isEmpty() && which.isEmpty()) {
+            throw new PoolException("no transaction waits for an explanation, so nothing was done. A lost block is"
+                    + " ignored by its id; a coin that is mined along must be named");
+        }
         List<Hash256> missing = new ArrayList<>(which);
         unknown.forEach(send -> missing.remove(send.txid()));
         if (!missing.isEmpty()) {
@@ -120,9 +162,10 @@ final class OperatorDecisions {
         List<Output> outputs = new ArrayList<>();
         Set<Integer> paidBeyond = new HashSet<>();
         Map<String, List<Integer>> accounts = sends.accounts();
+        Map<String, Long> borne = borne(send, transaction.fee(), accounts, owed);
         UnknownSends.paid(send.outputs(), accounts.keySet()).forEach((script, sent) -> {
             List<Integer> spellings = Objects.requireNonNull(accounts.get(script));
-            List<Output> debits = debit(spellings, sent, owed);
+            List<Output> debits = debit(spellings, sent, borne.getOrDefault(script, 0L), owed);
             outputs.addAll(debits);
             if (debits.stream().anyMatch(output -> output.sent() > output.debited())) {
                 paidBeyond.addAll(spellings);
@@ -218,10 +261,7 @@ final class OperatorDecisions {
         Map<Integer, Long> owed = ledger.payable();
         Map<String, List<Integer>> accounts = sends.accounts();
         return UnknownSends.paid(send.outputs(), accounts.keySet()).entrySet().stream()
-                .anyMatch(paid -> Objects.requireNonNull(accounts.get(paid.getKey())).stream()
-                                .mapToLong(account -> owed.getOrDefault(account, 0L))
-                                .sum()
-                        < paid.getValue());
+                .anyMatch(paid -> sum(owed, Objects.requireNonNull(accounts.get(paid.getKey()))) < paid.getValue());
     }
 
     /**
@@ -229,19 +269,16 @@ final class OperatorDecisions {
      *
      * @param which empty: all that are unknown
      * @return how many
-     * @throws PoolException when one is not unknown
+     * @throws PoolException when there is none, or one is not unknown
      */
     int ignore(List<Hash256> which, String reason) {
-        List<Hash256> blocks = lost.find().stream()
+        List<Hash256> blocks = gate.lost().find().stream()
                 .map(BlockBook.Entry::hash)
                 .filter(which::contains)
                 .toList();
-        for (Hash256 block : blocks) {
-            marks.ignored(block, reason);
-            lost.accept(block);
-        }
+        blocks.forEach(block -> gate.lost().accept(block, reason));
         List<Hash256> rest = which.stream().filter(id -> !blocks.contains(id)).toList();
-        List<WalletSend> chosen = rest.isEmpty() && !blocks.isEmpty() ? List.of() : choose(sends.find(), rest);
+        List<WalletSend> chosen = rest.isEmpty() && !blocks.isEmpty() ? List.of() : choose(unknown(), rest);
         for (WalletSend send : chosen) {
             marks.ignored(send.txid(), reason);
             sends.explained(send);

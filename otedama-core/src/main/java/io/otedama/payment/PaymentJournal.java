@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
+import io.otedama.spi.BlockRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
@@ -76,6 +77,27 @@ final class PaymentJournal {
     }
 
     /**
+     * How high the chain was when the first record was written that has a block of the pool in it. The time of a record does not say when
+     * its block was found: the last one comes when that is mature.
+     *
+     * @return 0 when there is none
+     */
+    int firstTipHeight() {
+        BlockRecord block = new BlockRecord();
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
+            while (cursor.next()) {
+                if (cursor.record().type() == RecordType.BLOCK) {
+                    block.wrap(cursor.record());
+                    if (block.confirmations() > 0) {
+                        return block.height() + block.confirmations() - 1;
+                    }
+                }
+            }
+            return 0;
+        }
+    }
+
+    /**
      * The tip of the chain when the last job was made.
      *
      * @param lastSequence a record that is there
@@ -105,56 +127,66 @@ final class PaymentJournal {
     }
 
     /**
-     * Transactions that are payments, and those that the operator said are none. Each with the accounts that it was booked for by hand:
-     * nobody where a wallet of the pool sent it. A payment that was given up is none: should it be sent all the same, it is unknown.
+     * A payment that was given up is none: should it be sent all the same, it is unknown.
      *
      * @param lastSequence a record that is there
      */
-    Map<Hash256, Set<Integer>> transactionsSince(long epochMillis, long lastSequence) {
-        Map<Hash256, Set<Integer>> found = new HashMap<>();
+    KnownTransactions transactionsSince(long epochMillis, long lastSequence) {
+        KnownTransactions found = new KnownTransactions();
         Map<Long, Set<Hash256>> versions = new HashMap<>();
         try (JournalCursor cursor = journal.readFrom(begin(epochMillis, lastSequence))) {
             while (cursor.next()) {
                 RecordView record = cursor.record();
                 if (record.type() == RecordType.PAYMENT_INTENT) {
                     intent.wrap(record);
-                    versions.computeIfAbsent(intent.paymentId(), id -> new HashSet<>())
-                            .add(intent.txid());
-                    found.computeIfAbsent(intent.txid(), txid -> new HashSet<>())
-                            .addAll(paidByHand());
+                    onIntent(found, versions.computeIfAbsent(intent.paymentId(), id -> new HashSet<>()));
                 } else if (record.type() == RecordType.PAYMENT_NOTE) {
                     note.wrap(record);
-                    ignored.add(note.txid());
-                    found.computeIfAbsent(note.txid(), txid -> new HashSet<>());
+                    onNote(found);
                 } else if (record.type() == RecordType.PAYMENT_STATUS) {
                     status.wrap(record); // its intent may be older
-                    Set<Hash256> its = versions.computeIfAbsent(status.paymentId(), id -> new HashSet<>());
-                    if (status.status() == Status.CANCELLED) {
-                        found.keySet().removeAll(its);
-                    } else {
-                        its.add(status.txid());
-                        found.computeIfAbsent(status.txid(), txid -> new HashSet<>());
-                    }
+                    onStatus(found, versions.computeIfAbsent(status.paymentId(), id -> new HashSet<>()));
                 }
             }
         }
         return found;
     }
 
-    /** Of {@link #transactionsSince} those that a wallet of the pool sent. */
-    Set<Hash256> paymentsSince(long epochMillis, long lastSequence) {
-        Map<Hash256, Set<Integer>> found = transactionsSince(epochMillis, lastSequence);
-        found.values().removeIf(byHand -> !byHand.isEmpty());
-        found.keySet().removeAll(ignored);
-        return found.keySet();
+    private void onIntent(KnownTransactions found, Set<Hash256> versions) {
+        if (intent.inputs() > 0) {
+            versions.add(intent.txid());
+            found.whole().add(intent.txid());
+            return;
+        }
+        Map<Integer, Long> paid = new HashMap<>();
+        for (int i = 0; i < intent.outputs(); i++) {
+            paid.merge(intent.output(i).account(), intent.output(i).sent(), Math::addExact);
+        }
+        found.addByHand(intent.txid(), paid);
     }
 
-    private Set<Integer> paidByHand() {
-        Set<Integer> accounts = new HashSet<>();
-        for (int i = 0; intent.inputs() == 0 && i < intent.outputs(); i++) {
-            accounts.add(intent.output(i).account());
+    private void onNote(KnownTransactions found) {
+        if (note.kind() == PaymentNoteRecord.Kind.SEND_IGNORED) {
+            ignored.add(note.txid());
+            found.whole().add(note.txid());
         }
-        return accounts;
+    }
+
+    private void onStatus(KnownTransactions found, Set<Hash256> versions) {
+        boolean isByHand = status.status() == Status.CONFIRMED && status.confirmations() == 0;
+        if (status.status() == Status.CANCELLED) {
+            found.whole().removeAll(versions);
+        } else if (!isByHand) {
+            versions.add(status.txid());
+            found.whole().add(status.txid());
+        }
+    }
+
+    /** Of {@link #transactionsSince} those that a wallet of the pool sent. */
+    Set<Hash256> paymentsSince(long epochMillis, long lastSequence) {
+        Set<Hash256> found = transactionsSince(epochMillis, lastSequence).whole();
+        found.removeAll(ignored);
+        return found;
     }
 
     /** A sequence before the first record of that time. */

@@ -9,6 +9,7 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;
@@ -17,10 +18,10 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.WalletSend;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -113,9 +114,10 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
 
     /** Of a coin that is mined along, of which the journal has no jobs: nothing is owed before its first block. */
     private int firstBlockHeight() {
-        long begin = isShortened() ? beginMillis() : 0;
+        if (isShortened()) {
+            return new PaymentJournal(pipeline.journal()).firstTipHeight();
+        }
         return ask(books -> books.blocks().list().stream()
-                .filter(block -> block.foundMillis() >= begin)
                 .mapToInt(BlockBook.Entry::height)
                 .min()
                 .orElse(0));
@@ -154,9 +156,31 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
         return pipeline.journal().firstSequence() > 1;
     }
 
-    /** Transactions that the journal knows as payments since then, or as none. Reads the journal: may take a while. */
-    Set<Hash256> transactionsSince(long epochMillis) {
-        return readSince(epochMillis).keySet();
+    /** What the journal has since then and what the books recall, by the accounts that have the money now. May take a while. */
+    KnownTransactions transactionsSince(long epochMillis) {
+        long last = ask(Accounting::lastSequence);
+        KnownTransactions known = new PaymentJournal(pipeline.journal()).transactionsSince(epochMillis, last);
+        return ask(books -> {
+            known.whole().addAll(books.payments().explained());
+            books.payments().paidByHand().forEach(known::addByHand);
+            known.byHand().replaceAll((txid, paid) -> {
+                Map<Integer, Long> byOwner = new HashMap<>();
+                paid.forEach((account, units) -> byOwner.merge(books.ledger().owner(account), units, Math::addExact));
+                return byOwner;
+            });
+            return known;
+        });
+    }
+
+    /** Whether the books would recall a decision about this id, and have none. */
+    boolean lacksDecision(Hash256 id) {
+        return ask(books ->
+                books.payments().recalls() && !books.payments().explained().contains(id));
+    }
+
+    /** As {@link io.otedama.ledger.PaymentBook#lastConfirmed}. */
+    Map<Long, Transaction> lastConfirmed() {
+        return ask(books -> books.payments().lastConfirmed());
     }
 
     /**
@@ -166,21 +190,6 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
     Set<Hash256> paymentsSince(long epochMillis) {
         long last = ask(Accounting::lastSequence);
         return new PaymentJournal(pipeline.journal()).paymentsSince(epochMillis, last);
-    }
-
-    /**
-     * Accounts that a transaction was booked for by hand since then: nobody where a wallet of the pool sent it. Empty when the journal
-     * does not know it. Reads the journal: may take a while.
-     */
-    Optional<Set<Integer>> payeesByHand(Hash256 txid, long epochMillis) {
-        return Optional.ofNullable(readSince(epochMillis).get(txid))
-                .map(payees ->
-                        ask(books -> payees.stream().map(books.ledger()::owner).collect(Collectors.toSet())));
-    }
-
-    private Map<Hash256, Set<Integer>> readSince(long epochMillis) {
-        long last = ask(Accounting::lastSequence);
-        return new PaymentJournal(pipeline.journal()).transactionsSince(epochMillis, last);
     }
 
     /** Names of miners' accounts by number, in its order; one that was joined to another has no money of its own and is not there. */

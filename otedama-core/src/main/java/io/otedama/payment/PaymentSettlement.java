@@ -35,6 +35,7 @@ final class PaymentSettlement {
     private final Finality finality;
     private final SendGate gate;
     private final PaymentCancellation ends;
+    private final LostPayments lost;
 
     /** Newest versions that were offered once more since the start, while an older one waits. */
     private final Set<Hash256> offered = new HashSet<>();
@@ -57,6 +58,7 @@ final class PaymentSettlement {
         this.finality = finality;
         this.gate = gate;
         this.ends = ends;
+        this.lost = new LostPayments(wallet, ledger, gate, marks);
     }
 
     /** A transaction that nobody has. */
@@ -71,6 +73,7 @@ final class PaymentSettlement {
     Optional<String> settle() {
         troubles.clear();
         unsent.clear();
+        lost.reopen();
         List<Payment> open = ledger.open();
         Set<TxOutPoint> inputs = Intents.inputs(open);
         if (!inputs.isEmpty()) {
@@ -224,11 +227,11 @@ final class PaymentSettlement {
             return Optional.of("payment " + payment.id() + " was made out of another wallet, and this one cannot tell"
                     + " what became of it: name the wallet of before until the payment is final, then this one again");
         }
-        int lost =
+        int depth =
                 states.stream().mapToInt(TransactionState::confirmations).max().orElse(0);
-        if (rival.isEmpty() && lost > 0) {
+        if (rival.isEmpty() && depth > 0) {
             return Optional.of("a coin of payment " + payment.id() + ", transaction " + newest.txid()
-                    + ", no longer exists: a reorganisation took what paid it out of the chain, " + lost
+                    + ", no longer exists: a reorganisation took what paid it out of the chain, " + depth
                     + " blocks ago. With " + finality.confirmations() + " blocks payout cancel " + payment.id()
                     + " owes its miners their amounts again");
         }

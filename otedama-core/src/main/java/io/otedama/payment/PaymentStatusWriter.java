@@ -46,6 +46,21 @@ record PaymentStatusWriter(PaymentLedger ledger, Network network, PoolClock cloc
         ledger.keep(record, "that payment " + paymentId + " is " + status);
     }
 
+    /**
+     * A payment that was final has left the chain.
+     *
+     * @throws JournalException when it may not have been kept
+     */
+    void undone(long paymentId, Hash256 txid) {
+        mark(paymentId, Status.UNDONE, 0, txid);
+        LOG.warn(
+                "a reorganisation took {} payment {}, transaction {}, out of the chain after it was final: it is under"
+                        + " way again",
+                network.name(),
+                paymentId,
+                txid);
+    }
+
     /** A node refuses every payment to this account. A note that is lost costs one more try. */
     void payeeRefused(int account, String why) {
         ledger.publish(new PaymentNoteRecord().encodeRefused(note(), clock.epochMillis(), account, why));

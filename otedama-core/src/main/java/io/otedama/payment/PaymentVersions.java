@@ -76,7 +76,7 @@ final class PaymentVersions {
     /**
      * Takes a foreign transaction that spends the payment's coins for another version of it, if that is what it is.
      *
-     * @return false when it does not pay what the payment pays
+     * @return false when it does not pay what the payment pays, or pays miners beside that
      */
     boolean adopt(Payment payment, Hash256 rival) {
         Optional<WalletTransaction> found = wallet.find(rival);
@@ -84,7 +84,7 @@ final class PaymentVersions {
             return false;
         }
         WalletTransaction other = found.get();
-        if (!Intents.excludes(other.inputs(), payment) || unpaid(payment, other) > 0) {
+        if (!Intents.excludes(other.inputs(), payment) || !paysTheSame(payment, other)) {
             return false;
         }
         ledger.keep(
@@ -109,16 +109,16 @@ final class PaymentVersions {
                 .count();
     }
 
-    /** Outputs of the payment that the other transaction does not have. */
-    private int unpaid(Payment payment, WalletTransaction other) {
-        List<PaymentOutput> paid = new ArrayList<>(other.outputs());
+    private boolean paysTheSame(Payment payment, WalletTransaction other) {
+        List<PaymentOutput> beside = new ArrayList<>(other.outputs());
         List<byte[]> scripts = scripts(payment);
-        int unpaid = 0;
         for (int i = 0; i < scripts.size(); i++) {
             long sent = payment.outputs().get(i).sent();
-            unpaid += scripts.get(i).length > 0 && paid.remove(new PaymentOutput(scripts.get(i), sent)) ? 0 : 1;
+            if (scripts.get(i).length == 0 || !beside.remove(new PaymentOutput(scripts.get(i), sent))) {
+                return false;
+            }
         }
-        return unpaid;
+        return UnknownSends.paid(beside, gate.sends().accounts().keySet()).isEmpty();
     }
 
     /** Of each payee, in the payment's order; empty for a name that is no address any more. */

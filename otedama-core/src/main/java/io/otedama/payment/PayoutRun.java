@@ -107,12 +107,12 @@ public final class PayoutRun implements PoolComponent {
         Finality finality = new Finality(wallet, chain, policy.confirmations());
         PaymentStatusWriter marks = new PaymentStatusWriter(ledger, network, clock);
         UnknownSends sends = new UnknownSends(wallet, ledger, network, chain);
-        LostBlocks lost = new LostBlocks(wallet, ledger, chain);
+        LostBlocks lost = new LostBlocks(wallet, ledger, chain, marks);
         SendGate gate = new SendGate(wallet, ledger, sends, finality, lost, clock);
         PaymentVersions versions = new PaymentVersions(wallet, gate, ledger, marks, policy, network, clock);
         PaymentCancellation ends = new PaymentCancellation(wallet, ledger, marks, versions, finality);
         this.settlement = new PaymentSettlement(wallet, ledger, marks, versions, finality, gate, ends);
-        this.decisions = new OperatorDecisions(wallet, ledger, sends, lost, settlement, ends, finality, marks);
+        this.decisions = new OperatorDecisions(gate, settlement, ends, marks, policy.feePayer());
         PaymentMaker maker = new PaymentMaker(wallet, gate, ledger, marks, policy, clock);
         this.rounds = new PayoutRounds(policy, ledger, network, settlement, maker, gate, clock, troubles);
         this.thread = new NamedThreadFactory("otedama-payments").newThread(this::work);
@@ -227,7 +227,7 @@ public final class PayoutRun implements PoolComponent {
      * data directory was restored from a copy, these are the payments that the copy has forgotten.
      *
      * @param transactions empty: all that hold payments at the moment
-     * @return fails when one does not wait for this, or cannot be booked yet
+     * @return fails when there is none, or one does not wait for this or cannot be booked yet
      */
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions) {
         return order(() -> decisions.book(List.copyOf(transactions)));
@@ -238,7 +238,7 @@ public final class PayoutRun implements PoolComponent {
      *
      * @param transactions empty: all that hold payments at the moment
      * @param reason for whoever reads the journal later
-     * @return fails when one does not wait for this
+     * @return fails when there is none, or one does not wait for this
      */
     public CompletableFuture<PayoutStatus> ignoreSends(List<Hash256> transactions, String reason) {
         return order(() -> decisions.ignore(List.copyOf(transactions), reason));

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what the wallet has sent with what the journal knows, by transaction id. A data directory that was restored or copied has
+ * Compares what the wallet has sent with what the journal knows, by transaction id, and by amounts where that was booked by hand. A data directory that was restored or copied has
  * forgotten payments: without this it would make them again. The run's thread.
  *
  * <pre>
@@ -44,6 +44,9 @@ final class UnknownSends {
 
     /** What it has not: it need not be read again for them. */
     private final Set<Hash256> missing = new HashSet<>();
+
+    /** Of those, what orders have booked of them: base units by account. */
+    private final Map<Hash256, Map<Integer, Long>> inPart = new HashMap<>();
 
     /** What the wallet sent before one of these is explained: it need not tell that again. */
     private final Set<Hash256> compared = new HashSet<>();
@@ -67,7 +70,7 @@ final class UnknownSends {
         this.chain = chain;
     }
 
-    /** Sends to accounts of the books that the journal does not know, the oldest first. */
+    /** Sends to accounts of the books that the journal does not know, the oldest first; of one that it knows in part, the rest. */
     List<WalletSend> find() {
         ledger.open().forEach(p -> p.transactions().forEach(t -> journaled.add(t.txid())));
         named.clear();
@@ -75,6 +78,7 @@ final class UnknownSends {
         List<Hash256> all = sends.stream().map(WalletSend::txid).toList();
         journaled.retainAll(all);
         missing.retainAll(all);
+        inPart.keySet().retainAll(all);
         sends.removeIf(send -> journaled.contains(send.txid()));
         if (!sends.isEmpty()) {
             Set<String> ours = accounts().keySet();
@@ -84,6 +88,7 @@ final class UnknownSends {
         look(sends, 0);
         sends.forEach(send -> missing.add(send.txid()));
         sends.removeIf(this::isOlderThanDebts);
+        sends.replaceAll(send -> isKnownInPart(send) ? rest(send, accounts()) : send);
         noteFirstSeen(sends);
         if (sends.isEmpty()) { // a long history is read once, not before each payment
             compared.clear();
@@ -121,9 +126,39 @@ final class UnknownSends {
     /** Takes out what the journal has since then. */
     private void look(List<WalletSend> sends, long epochMillis) {
         if (sends.stream().anyMatch(send -> !missing.contains(send.txid()))) {
-            journaled.addAll(ledger.transactionsSince(epochMillis));
+            KnownTransactions known = ledger.transactionsSince(epochMillis);
+            journaled.addAll(known.whole());
+            inPart.putAll(known.byHand());
+            Map<String, List<Integer>> accounts = accounts();
+            sends.stream()
+                    .filter(send -> paid(rest(send, accounts).outputs(), accounts.keySet())
+                            .isEmpty())
+                    .forEach(send -> journaled.add(send.txid()));
             sends.removeIf(send -> journaled.contains(send.txid()));
         }
+    }
+
+    /** Whether {@link #find} has told only what orders left out of it. */
+    boolean isKnownInPart(WalletSend send) {
+        return inPart.containsKey(send.txid());
+    }
+
+    /** Without what was booked by hand. */
+    private WalletSend rest(WalletSend send, Map<String, List<Integer>> accounts) {
+        Map<Integer, Long> booked = new HashMap<>(inPart.getOrDefault(send.txid(), Map.of()));
+        List<PaymentOutput> rest = new ArrayList<>();
+        for (PaymentOutput output : send.outputs()) {
+            long left = output.amount();
+            for (int account : accounts.getOrDefault(Hex.encode(output.script()), List.of())) {
+                long part = Math.min(left, booked.getOrDefault(account, 0L));
+                booked.merge(account, -part, Math::addExact);
+                left -= part;
+            }
+            if (left > 0) {
+                rest.add(new PaymentOutput(output.script(), left));
+            }
+        }
+        return new WalletSend(send.txid(), send.epochMillis(), rest, send.height());
     }
 
     /** Where the last payment is in the journal is guessed by its time: a wrong guess costs more reading, and hides nothing. */
@@ -180,8 +215,9 @@ final class UnknownSends {
         WalletSend first = unknown.get(0);
         return "the wallet has sent " + unknown.size()
                 + " transactions that pay accounts of this pool and are not in its"
-                + " journal, the first is " + first.txid() + " of " + Instant.ofEpochMilli(first.epochMillis())
-                + ": this data directory is an older copy, or somebody else pays out of the same wallet. So that"
+                + " journal, or only in part; the first is " + first.txid() + " of "
+                + Instant.ofEpochMilli(first.epochMillis())
+                + ": this data directory is an older copy, payout paid has left something out, or somebody else pays out of the same wallet. So that"
                 + " nobody is paid twice, nothing is paid until you say what they are: payout book counts them as"
                 + " paid, if need be once older blocks are mature; payout ignore says that they were no payments of"
                 + " this pool";

@@ -17,12 +17,14 @@ public final class PaymentStatusRecord extends RecordView {
     public enum Status {
         /** A node took the transaction. */
         BROADCAST(1),
-        /** Deep enough in the chain; final. */
+        /** Deep enough in the chain; final, unless it is {@link #UNDONE}. */
         CONFIRMED(2),
         /** Somebody else spent one of its inputs; it waits for the operator. */
         CONFLICTED(3),
         /** The operator gave it up: the accounts have their amounts back; final. */
-        CANCELLED(4);
+        CANCELLED(4),
+        /** A reorganisation took it out of the chain after it was confirmed: it is under way again. */
+        UNDONE(5);
 
         private final int code;
 
@@ -36,6 +38,7 @@ public final class PaymentStatusRecord extends RecordView {
                 case 2 -> CONFIRMED;
                 case 3 -> CONFLICTED;
                 case 4 -> CANCELLED;
+                case 5 -> UNDONE;
                 default -> throw new IllegalArgumentException("unknown payment status " + code);
             };
         }

@@ -32,6 +32,7 @@ public record StoredPayment(long id, long decidedMillis, Status status, Hash256 
                 case CONFIRMED -> CONFIRMED;
                 case CONFLICTED -> CONFLICTED;
                 case CANCELLED -> CANCELLED;
+                case UNDONE -> INTENDED;
             };
         }
     }

@@ -14,6 +14,8 @@ import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.share.DuplicateFilter;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
@@ -113,6 +115,36 @@ class MergedSendsTest {
         mergeAndOwe();
         assertThat(dueRound()).isEqualTo(State.IDLE);
         assertThat(wallet.received(MINER)).isEqualTo(800_000);
+    }
+
+    private void publishBlock(Status status, int height, int confirmations) throws Exception {
+        Hash256 hash = Hash256.ofDisplay("%064x".formatted(height));
+        publish(new BlockRecord()
+                .encode(bytes(), clock.epochMillis(), status, height, hash, 1, 1, confirmations, 1, 0));
+    }
+
+    /** The block is older than the payment, its last record is newer. */
+    @Test
+    void whatItSentBeforeTheJournalBeginsIsOldWhateverMaturesLater() throws Exception {
+        wallet.tellsHeights = true;
+        mergeAndOwe();
+        wallet.mine(10);
+        publishBlock(Status.IN_CHAIN, 10, 1);
+        assertThat(dueRound()).isEqualTo(State.IDLE);
+        wallet.mine(100);
+        dueRound();
+        clock.advance(Duration.ofHours(2));
+        publishBlock(Status.MATURE, 10, 101);
+        journal.first = journal.durableSequence();
+        PayoutRun next = new PayoutRun(gate, wallet, PayoutRig.POLICY, CHAIN, clock, (where, error, isFatal) -> {});
+        next.round();
+        assertThat(next.status().state()).isEqualTo(State.IDLE);
+
+        sendElsewhere();
+        wallet.mine(1);
+        clock.advance(Duration.ofHours(1));
+        next.round();
+        assertThat(next.status().reason()).as("what is newer").contains("sent 1 transactions");
     }
 
     /** So does a restored copy that never paid. */

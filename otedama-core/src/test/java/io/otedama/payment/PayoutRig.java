@@ -52,7 +52,8 @@ final class PayoutRig implements AutoCloseable {
     final VirtualClock clock = new VirtualClock(1_700_000_000);
     final List<Throwable> errors = new CopyOnWriteArrayList<>();
     final List<Throwable> fatal = new CopyOnWriteArrayList<>();
-    private final PaymentPolicy policy;
+    PaymentPolicy policy;
+    private byte[] snapshot = {};
     private final long waitMs;
     private long credited;
     SharePipeline pipeline;
@@ -76,6 +77,9 @@ final class PayoutRig implements AutoCloseable {
 
     private void boot() {
         Accounting books = new Accounting(journal);
+        if (snapshot.length > 0) {
+            books.restore(snapshot);
+        }
         DuplicateFilter filter = new DuplicateFilter(SMALL.duplicateCapacity(), SMALL.maxSharesPerBlock());
         pipeline = new SharePipeline(
                 SMALL,
@@ -102,6 +106,16 @@ final class PayoutRig implements AutoCloseable {
     void reboot() {
         pipeline.close();
         boot();
+    }
+
+    /** As {@link #reboot}, a day later: a snapshot has taken the place of all records so far. */
+    void deleteRecords() throws Exception {
+        clock.advance(Duration.ofDays(1));
+        publish(new CorrectionRecord()
+                .encode(bytes(), clock.epochMillis(), 1, "pool:rounding", "pool:reserve", "last"));
+        snapshot = ask(Accounting::state);
+        journal.first = journal.durableSequence();
+        reboot();
     }
 
     /** The data directory is replaced by a copy that ended with this record; the wallet is what it is. */

@@ -253,7 +253,7 @@ class UnknownSendsTest {
         assertThat(rig.received(1)).isEqualTo(50_000);
         rig.journal.first = rig.journal.durableSequence() - 1; // between the payment and what became of it
         assertThat(new PaymentJournal(rig.journal).transactionsSince(0, rig.journal.durableSequence()))
-                .isEmpty();
+                .isEqualTo(new KnownTransactions());
     }
 
     @Test

@@ -50,6 +50,7 @@ public final class FakeWallet implements Wallet {
     private final Map<Hash256, Long> sentAt = new LinkedHashMap<>();
     private final Set<Hash256> waiting = new HashSet<>();
     private final Set<TxOutPoint> locked = new HashSet<>();
+    private final Map<Hash256, Integer> lostAt = new HashMap<>();
     private int height;
     private long calls;
     private int salt;
@@ -115,6 +116,17 @@ public final class FakeWallet implements Wallet {
         waiting.stream().map(known::get).forEach(t -> t.change(CHANGE).forEach(coins::put));
         waiting.clear();
         height += blocks;
+    }
+
+    /** A reorganisation takes a transaction out of the chain, and perhaps what paid its coins. */
+    public synchronized void takeBack(Hash256 txid, boolean withCoins) {
+        heights.remove(txid);
+        evict(txid);
+        known.get(txid).change(CHANGE).keySet().forEach(coins::remove);
+        if (withCoins) {
+            known.get(txid).inputs().forEach(coins::remove);
+            lostAt.put(txid, height);
+        }
     }
 
     /** The process behind the wallet comes again: no locks, and nothing waits any more. */
@@ -389,6 +401,9 @@ public final class FakeWallet implements Wallet {
         }
         if (waiting.contains(txid)) {
             return TransactionState.IN_MEMPOOL;
+        }
+        if (lostAt.containsKey(txid)) {
+            return TransactionState.lost(height - lostAt.get(txid));
         }
         return inputs.stream()
                 .filter(spentBy::containsKey)

@@ -179,7 +179,7 @@ final class JournalNews implements AutoCloseable {
                     return sent(payment, coin, told.getOrDefault(key, " what was decided before the last start"));
                 }
             }
-            case CONFLICTED -> {
+            case CONFLICTED, UNDONE -> {
                 // the operator hears of it as a trouble of payments
             }
         }

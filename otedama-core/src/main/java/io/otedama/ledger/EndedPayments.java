@@ -1,0 +1,146 @@
+package io.otedama.ledger;
+
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.ledger.PaymentBook.Transaction;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** What the books recall of payments that are over: the journal may lose those records. The oldest leave. One thread. */
+final class EndedPayments {
+    /** Confirmed payments that are kept whole, because a reorganisation may take them back. */
+    static final int MAX_WHOLE = 256;
+
+    /** Bytes that their transactions may have together. */
+    static final int MAX_WHOLE_BYTES = 4 << 20;
+
+    /** Ids of payments, ids that were ignored, and payees by hand, each: more than a year of hourly payments. */
+    static final int MAX_IDS = 10_000;
+
+    private final Map<Long, Confirmed> whole = new LinkedHashMap<>();
+    private final Set<Hash256> sent = new LinkedHashSet<>();
+    private final Set<Hash256> ignored = new LinkedHashSet<>();
+    private final Map<Hash256, Map<Integer, Long>> byHand = new LinkedHashMap<>();
+
+    /**
+     * @param txid the one of its transactions that is in the chain
+     */
+    record Confirmed(Payment payment, Hash256 txid) {
+        private long bytes() {
+            return payment.transactions().stream()
+                    .mapToLong(t -> t.raw().length)
+                    .sum();
+        }
+    }
+
+    void onConfirmed(Payment payment, Hash256 txid) {
+        if (payment.isByHand()) {
+            Map<Integer, Long> paid = byHand.computeIfAbsent(txid, id -> new TreeMap<>());
+            payment.outputs().forEach(output -> paid.merge(output.account(), output.sent(), Math::addExact));
+            trim(byHand.values(), Map::size, MAX_IDS);
+            return;
+        }
+        whole.put(payment.id(), new Confirmed(payment, txid));
+        trim(whole.values(), one -> 1, MAX_WHOLE);
+        trim(whole.values(), Confirmed::bytes, MAX_WHOLE_BYTES);
+        add(sent, txid);
+    }
+
+    void onIgnored(Hash256 id) {
+        add(ignored, id);
+    }
+
+    private static void add(Set<Hash256> ids, Hash256 id) {
+        ids.add(id);
+        if (ids.size() > MAX_IDS) {
+            ids.remove(ids.iterator().next());
+        }
+    }
+
+    /** The newest stays, however large it is. */
+    private static <T> void trim(Collection<T> oldestFirst, ToLongFunction<T> size, long most) {
+        long all = oldestFirst.stream().mapToLong(size).sum();
+        for (Iterator<T> next = oldestFirst.iterator(); all > most && oldestFirst.size() > 1; next.remove()) {
+            all -= size.applyAsLong(next.next());
+        }
+    }
+
+    /** Forgets that a payment was confirmed; null when it is not kept whole. */
+    @Nullable
+    Confirmed takeBack(long paymentId) {
+        Confirmed one = whole.remove(paymentId);
+        if (one != null) {
+            sent.remove(one.txid);
+        }
+        return one;
+    }
+
+    Map<Long, Transaction> lastConfirmed() {
+        Map<Long, Transaction> last = new LinkedHashMap<>();
+        whole.forEach((id, one) -> last.put(id, one.payment.transaction(one.txid)));
+        return last;
+    }
+
+    Set<Hash256> explained() {
+        Set<Hash256> all = new HashSet<>(sent);
+        all.addAll(ignored);
+        return all;
+    }
+
+    Map<Hash256, Map<Integer, Long>> paidByHand() {
+        Map<Hash256, Map<Integer, Long>> copy = new HashMap<>();
+        byHand.forEach((txid, paid) -> copy.put(txid, Map.copyOf(paid)));
+        return copy;
+    }
+
+    void write(StateWriter out) {
+        out.putInt(whole.size());
+        whole.values().forEach(one -> {
+            one.payment.write(out);
+            out.putHash(one.txid);
+        });
+        write(out, sent);
+        write(out, ignored);
+        out.putInt(byHand.size());
+        byHand.forEach((txid, paid) -> {
+            out.putHash(txid).putInt(paid.size());
+            paid.forEach((account, units) -> out.putInt(account).putLong(units));
+        });
+    }
+
+    private static void write(StateWriter out, Set<Hash256> ids) {
+        out.putInt(ids.size());
+        ids.forEach(out::putHash);
+    }
+
+    void read(StateReader in) {
+        for (int i = in.getInt(); i > 0; i--) {
+            Confirmed one = new Confirmed(Payment.read(in), in.getHash());
+            whole.put(one.payment.id(), one);
+        }
+        read(in, sent);
+        read(in, ignored);
+        for (int i = in.getInt(); i > 0; i--) {
+            Map<Integer, Long> paid = new TreeMap<>();
+            byHand.put(in.getHash(), paid);
+            for (int k = in.getInt(); k > 0; k--) {
+                paid.put(in.getInt(), in.getLong());
+            }
+        }
+    }
+
+    private static void read(StateReader in, Set<Hash256> ids) {
+        for (int i = in.getInt(); i > 0; i--) {
+            ids.add(in.getHash());
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package io.otedama.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.WorkerRecord;
+import io.otedama.testkit.FakeAddresses;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What is over is not over for all times: a part of it was booked, its records are deleted, or the chain takes it back. */
+@Timeout(60)
+class EndedPaymentsTest {
+    private PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    private void beginNewestRules() throws Exception {
+        rig.publish(new BootRecord()
+                .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 1, Hash256.ZERO, "test")
+                .withNewestRules());
+    }
+
+    /** As a command does it. */
+    private void order(Function<PayoutRun, CompletableFuture<PayoutStatus>> order) {
+        rig.run.start();
+        try {
+            order.apply(rig.run).join();
+        } finally {
+            rig.run.close();
+            rig.reboot();
+        }
+    }
+
+    private void paidByHand(Hash256 txid, int miner, long amount) {
+        new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock)
+                .book(txid, Map.of(FakeAddresses.of(miner), amount));
+    }
+
+    private Hash256 payBothByHand() throws Exception {
+        rig.owe(1, 50_000);
+        rig.owe(2, 60_000);
+        return rig.wallet.pay(
+                List.of(new TxOutPoint(Hash256.ZERO, 1)),
+                List.of(PayoutRig.output(1, 50_000), PayoutRig.output(2, 60_000)));
+    }
+
+    private Transaction payAndConfirm(int miner, long amount) throws Exception {
+        rig.owe(miner, amount);
+        rig.dueRound();
+        Transaction sent =
+                rig.ask(books -> books.payments().open().get(0).transactions().get(0));
+        rig.wallet.mine(3);
+        assertThat(rig.round().openPayments()).isZero();
+        return sent;
+    }
+
+    private void settle(int miners) {
+        rig.dueRound();
+        rig.wallet.mine(3);
+        assertThat(rig.round().state()).isEqualTo(State.IDLE);
+        rig.assertSettled(miners);
+    }
+
+    /** A line of the list is missing, or has too little. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 6_000})
+    void whatAnOrderLeftOutOfATransactionIsNotPaidAgain(long booked) throws Exception {
+        Hash256 txid = payBothByHand();
+        paidByHand(txid, 1, 50_000);
+        if (booked > 0) {
+            paidByHand(txid, 2, booked);
+        }
+        assertThat(rig.dueRound().reason()).contains(txid.toString(), "payout book");
+        assertThat(rig.received(2)).isEqualTo(60_000);
+        order(run -> run.bookSends(List.of()));
+        settle(2);
+        rig.owe(2, 60_000);
+        assertThatThrownBy(() -> paidByHand(txid, 2, 60_000)).hasMessageContaining("in the journal already");
+    }
+
+    @Test
+    void aTransactionThatWasBookedInTwoOrdersHoldsNothing() throws Exception {
+        Hash256 txid = payBothByHand();
+        paidByHand(txid, 1, 50_000);
+        paidByHand(txid, 2, 60_000);
+        settle(2);
+    }
+
+    @Test
+    void aReplacementThatPaysOneMoreMinerIsNoVersionOfThePayment() throws Exception {
+        rig.owe(1, 50_000);
+        rig.dueRound();
+        List<TxOutPoint> coins =
+                rig.ask(books -> List.copyOf(Intents.inputs(books.payments().open())));
+        rig.owe(2, 60_000);
+        rig.wallet.restart();
+        List<PaymentOutput> both = List.of(PayoutRig.output(1, 50_000), PayoutRig.output(2, 60_000));
+        Hash256 txid = rig.wallet.pay(coins, both);
+        rig.wallet.mine(3);
+        assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
+        order(run -> run.bookSends(List.of(txid)));
+        settle(2);
+    }
+
+    @Test
+    void whatWasPaidByHandStaysKnownWhenItsRecordsAreDeleted() throws Exception {
+        beginNewestRules();
+        rig.wallet.tellsHeights = true;
+        rig.owe(1, 100_000);
+        Hash256 txid = rig.sendElsewhere(1, 50_000); // it waits for a block all the time
+        paidByHand(txid, 1, 50_000);
+        rig.deleteRecords();
+        assertThatThrownBy(() -> paidByHand(txid, 1, 50_000)).hasMessageContaining("in the journal already");
+        settle(1);
+    }
+
+    @Test
+    void anIgnoredTransactionStaysSoWhenItsRecordIsDeleted() throws Exception {
+        beginNewestRules();
+        rig.wallet.tellsHeights = true;
+        rig.owe(1, 50_000);
+        rig.sendElsewhere(1, 7_000);
+        order(run -> run.ignoreSends(List.of(), "a present"));
+        rig.deleteRecords();
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+        assertThat(rig.received(1)).isEqualTo(57_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anIgnoredBlockStaysSoWhenItsRecordIsDeleted(boolean byAnOlderVersion) throws Exception {
+        if (!byAnOlderVersion) {
+            beginNewestRules();
+        }
+        String miner = FakeAddresses.of(1);
+        long now = rig.clock.epochMillis();
+        rig.publish(new WorkerRecord().encode(PayoutRig.bytes(), now, 1, miner, miner));
+        rig.publish(new ConfigRecord().encodeKeeping(PayoutRig.bytes(), now, "solo", "direct=no", 0, 0, ""));
+        rig.publish(
+                new BlockRecord().encode(PayoutRig.bytes(), now, Status.MATURE, 7, Hash256.ZERO, 1, 1, 0, 50_000, 0));
+        rig.chain = block -> BlockPosition.STALE;
+        assertThatThrownBy(() -> order(run -> run.ignoreSends(List.of(), "our loss")))
+                .as("all are transactions")
+                .hasMessageContaining("no transaction waits");
+        order(run -> run.ignoreSends(List.of(Hash256.ZERO), "our loss"));
+        if (byAnOlderVersion) {
+            beginNewestRules();
+            rig.round();
+        }
+        rig.deleteRecords();
+        assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
+        assertThat(rig.received(1)).isEqualTo(50_000);
+    }
+
+    @Test
+    void anOrderWithNothingToDoIsRefused() throws Exception {
+        rig.owe(1, 50_000);
+        assertThatThrownBy(() -> order(run -> run.bookSends(List.of()))).hasMessageContaining("no transaction waits");
+        assertThatThrownBy(() ->
+                        new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock).book(Hash256.ZERO, Map.of()))
+                .hasMessageContaining("names no miner");
+        rig.wallet.lag = "the wallet is behind its chain";
+        assertThatThrownBy(() -> order(run -> run.bookSends(List.of()))).hasMessageContaining(rig.wallet.lag);
+    }
+
+    /** A later one is in the new branch again. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aConfirmedPaymentWhoseCoinIsGoneIsHeldAndOwedAgain(boolean afterAStart) throws Exception {
+        beginNewestRules();
+        Transaction first = payAndConfirm(1, 50_000);
+        Transaction second = payAndConfirm(2, 60_000);
+        rig.round();
+        rig.wallet.takeBack(first.txid(), true);
+        rig.wallet.takeBack(second.txid(), false);
+        rig.wallet.broadcast(second.raw(), second.txid());
+        rig.wallet.mine(3);
+        if (afterAStart) {
+            rig.deleteRecords();
+        }
+        PayoutStatus held = rig.round();
+        assertThat(held.state()).isEqualTo(State.HELD);
+        assertThat(held.reason()).contains("reorganisation", "payout cancel 1");
+        assertThat(rig.balance(1, Bucket.PAID)).isZero();
+        assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(50_000);
+        order(run -> run.cancel(1));
+        settle(2);
+    }
+
+    @Test
+    void aConfirmedPaymentThatLeftTheChainIsSentAgainAndCountsOnce() throws Exception {
+        beginNewestRules();
+        Transaction sent = payAndConfirm(1, 50_000);
+        rig.wallet.takeBack(sent.txid(), false);
+        rig.wallet.lag = "the wallet reads its blocks again";
+        rig.round();
+        assertThat(rig.balance(1, Bucket.PAID)).as("that is no reorganisation").isEqualTo(50_000);
+        rig.wallet.lag = null;
+        assertThat(rig.round().openPayments()).isEqualTo(1);
+        settle(1);
+        assertThat(rig.<Long>ask(books -> books.payments().confirmed())).isEqualTo(1);
+    }
+
+    /** Whoever books it need not know who bore the fee, when the amounts tell. */
+    @ParameterizedTest
+    @EnumSource
+    void theFeeThatMinersHaveBorneIsNotOwedAfterARestore(FeePayer named) throws Exception {
+        rig.close();
+        PaymentPolicy usual = PayoutRig.POLICY;
+        rig = new PayoutRig(usual.withFee(usual.feeRate(), FeePayer.OUTPUTS, usual.maxFee()));
+        rig.owe(1, 50_001);
+        rig.owe(2, 77_777);
+        long copy = rig.journal.durableSequence();
+        rig.dueRound();
+        rig.wallet.mine(3);
+        rig.policy = usual.withFee(usual.feeRate(), named, usual.maxFee());
+        rig.restoreCopy(copy);
+        long since = named == FeePayer.OUTPUTS ? 1_234 : 0;
+        if (since > 0) {
+            rig.owe(2, since);
+        }
+        rig.clock.advance(Duration.ofMinutes(1));
+        order(run -> run.bookSends(List.of()));
+        assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
+        assertThat(rig.balance(2, Bucket.PAYABLE)).isEqualTo(since);
+    }
+}
