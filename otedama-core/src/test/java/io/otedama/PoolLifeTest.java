@@ -178,7 +178,7 @@ class PoolLifeTest {
     @Test
     void aStartWritesWhatEverybodyReadsWhoHasTheJournal() {
         FaultyJournal journal = new FaultyJournal();
-        journal.bootFormat = BootRecord.NEWEST - 1;
+        journal.bootFormat = BootRecord.newestFormat() - 1;
         try (Pool pool = builder(node(), new FakeFrontEnd(), journal).build()) {
             pool.start();
             JournalCursor records = journal.readFrom(1);

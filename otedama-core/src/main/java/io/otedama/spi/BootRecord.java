@@ -24,10 +24,20 @@ public final class BootRecord extends RecordView {
     private static final byte FORGET_ORPHANS = 3;
     private static final byte RECALL = 4;
 
-    /** The newest format that this version writes and reads. */
-    public static final int NEWEST = RECALL;
+    /**
+     * Format 3.
+     *
+     * @deprecated a constant is copied into its callers, and cannot follow new formats: use {@link #newestFormat()}
+     */
+    @Deprecated
+    public static final int NEWEST = FORGET_ORPHANS;
 
     public BootRecord() {}
+
+    /** The newest format that this version writes and reads. */
+    public static int newestFormat() {
+        return RECALL;
+    }
 
     public BootRecord encode(ByteBuffer bytes, long epochMillis, long bootNumber, Hash256 genesis, String poolName) {
         begin(bytes, RecordType.BOOT, NAME_OFFSET + poolName.length(), epochMillis);
@@ -39,7 +49,7 @@ public final class BootRecord extends RecordView {
 
     /** Makes the books go by the newest rules from here on. */
     public BootRecord withNewestRules() {
-        return withRules(NEWEST);
+        return withRules(newestFormat());
     }
 
     /**
@@ -54,7 +64,7 @@ public final class BootRecord extends RecordView {
 
     /** Whether the books go by rules from here on that this version does not know. */
     public boolean isNewer() {
-        return format() > NEWEST;
+        return format() > newestFormat();
     }
 
     /** Whether blocks are weighed when they are found from here on. */

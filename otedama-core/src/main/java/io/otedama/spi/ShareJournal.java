@@ -54,7 +54,7 @@ public interface ShareJournal extends JournalSource, AutoCloseable {
 
     /** The newest format of {@link BootRecord} that everybody knows who reads this journal: a start writes no newer one. */
     default int bootFormat() {
-        return BootRecord.NEWEST;
+        return BootRecord.newestFormat();
     }
 
     /** Whether it takes records at the moment, and if not, why. Any thread. */

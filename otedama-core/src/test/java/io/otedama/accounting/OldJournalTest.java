@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.JournalException;
 import io.otedama.payout.NetworkBits;
+import io.otedama.spi.BootRecord;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +71,7 @@ class OldJournalTest {
     /** Guessed books would pay wrongly. */
     @Test
     void booksByNewerRulesAreRefused() {
-        assertThatThrownBy(() -> AccountingRig.ofFormat(4))
+        assertThatThrownBy(() -> AccountingRig.ofFormat(BootRecord.newestFormat() + 1))
                 .isInstanceOf(JournalException.class)
                 .hasMessageContaining("newer version");
     }

@@ -11,6 +11,7 @@ import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.SplitRecord;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -110,7 +111,8 @@ final class RandomCourse {
             replace(any);
             return;
         }
-        PaymentStatusRecord.Status[] all = PaymentStatusRecord.Status.values();
+        PaymentStatusRecord.Status[] all = EnumSet.complementOf(EnumSet.of(PaymentStatusRecord.Status.UNDONE))
+                .toArray(PaymentStatusRecord.Status[]::new); // that is for one that is over
         Hash256 txid = any.transactions()
                 .get(random.nextInt(any.transactions().size()))
                 .txid();

@@ -43,7 +43,7 @@ public final class FaultyJournal implements ShareJournal {
     public volatile long first = 1;
 
     /** What everybody reads who has it. */
-    public volatile int bootFormat = BootRecord.NEWEST;
+    public volatile int bootFormat = BootRecord.newestFormat();
 
     /** The first record that anybody has asked for. */
     public volatile long oldestRead = Long.MAX_VALUE;

@@ -79,7 +79,7 @@ public final class Replica implements AutoCloseable {
      * @throws PoolException when this one is a member already, or its port is taken
      */
     public static Replica found(ReplicaConfig config, FileJournal journal) {
-        return new Replica(config, journal, ReplicaServer.Start.FOUND, BootRecord.NEWEST);
+        return new Replica(config, journal, ReplicaServer.Start.FOUND, BootRecord.newestFormat());
     }
 
     /**
@@ -102,7 +102,7 @@ public final class Replica implements AutoCloseable {
      * @throws PoolException when this one is a member already, or the others do not agree
      */
     public static Replica join(ReplicaConfig config, FileJournal journal) {
-        return new Replica(config, journal, ReplicaServer.Start.JOIN, BootRecord.NEWEST);
+        return new Replica(config, journal, ReplicaServer.Start.JOIN, BootRecord.newestFormat());
     }
 
     /**
@@ -112,7 +112,7 @@ public final class Replica implements AutoCloseable {
      * @throws PoolException when it is none: an emptied member could help to elect one that lacks acknowledged shares
      */
     public static Replica start(ReplicaConfig config, FileJournal journal) {
-        return new Replica(config, journal, ReplicaServer.Start.GO_ON, BootRecord.NEWEST);
+        return new Replica(config, journal, ReplicaServer.Start.GO_ON, BootRecord.newestFormat());
     }
 
     /**

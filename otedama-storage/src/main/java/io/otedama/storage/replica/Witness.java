@@ -23,7 +23,7 @@ public final class Witness implements AutoCloseable {
                     public void ends() {}
                 },
                 start,
-                BootRecord.NEWEST);
+                BootRecord.newestFormat());
     }
 
     /** As {@link Replica#found}. */

@@ -83,7 +83,7 @@ class ReplicaIT {
     /** The next version has a further kind of record, and the leader is upgraded last. */
     @Test
     void aNewRecordIsWrittenOnceAllMachinesReadIt() throws Exception {
-        int next = BootRecord.NEWEST + 1;
+        int next = BootRecord.newestFormat() + 1;
         String[] upgraded = {"env", "JAVA_TOOL_OPTIONS=-Dreads=" + next};
         List<String> names = new ArrayList<>(List.of("a", "b", "c"));
         try (ProcessGroup group = ProcessGroup.found(directory, names, "")) {

@@ -46,7 +46,7 @@ final class ReplicaProcess {
 
     private static final long PAUSE_NS = 5_000_000;
 
-    private static final int READS = Integer.getInteger("reads", BootRecord.NEWEST);
+    private static final int READS = Integer.getInteger("reads", BootRecord.newestFormat());
 
     private ReplicaProcess() {}
 
@@ -124,7 +124,7 @@ final class ReplicaProcess {
                             .withRules(journal.bootFormat()));
             while (true) {
                 List<String> names = new ArrayList<>();
-                if (journal.bootFormat() > BootRecord.NEWEST) {
+                if (journal.bootFormat() > BootRecord.newestFormat()) {
                     append(journal, new TargetRecord().encode(LittleEndian.bytes(TargetRecord.BYTES), 1, 1));
                 }
                 for (int i = ThreadLocalRandom.current().nextInt(MOST_IN_BATCH); i >= 0; i--) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Without a network: what is agreed on is applied at once. */
 class ReplicatedJournalTest extends ShareJournalContract {
-    private static final int FORMAT = BootRecord.NEWEST;
+    private static final int FORMAT = BootRecord.newestFormat();
 
     @TempDir
     private static Path directory;
