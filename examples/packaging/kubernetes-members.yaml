@@ -34,7 +34,7 @@ spec:
       initContainers:
         - name: join
           image: otedama-pool
-          args: [replica, join, --data, /var/lib/otedama, $(GROUP_KEY)]
+          args: [replica, join, --data, /var/lib/otedama, "${GROUP_KEY}"]
           env:
             - name: GROUP_KEY
               valueFrom:

@@ -2,6 +2,7 @@ package io.otedama.host;
 
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
+import io.otedama.internal.JournalEndedException;
 import io.otedama.security.RepeatLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,8 @@ public final class LoggedErrors implements ErrorHandler {
         String text = where + " failed" + (fatal ? ", the pool stops: " : ": ") + error.getMessage();
         if (fatal) {
             LOG.error("{}", text, unexpected);
+        } else if (JournalEndedException.isCauseOf(error)) {
+            LOG.debug("{}", text);
         } else {
             repeats.error(where + error.getClass().getName(), text, unexpected);
         }

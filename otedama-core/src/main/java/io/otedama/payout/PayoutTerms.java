@@ -139,6 +139,17 @@ public record PayoutTerms(
                 .bearsRisk();
     }
 
+    /**
+     * The same terms, with the defaults of what was left out about how shares count, and numbers in one spelling.
+     *
+     * @throws ConfigurationException when the scheme is not there, or does not take its parameters
+     */
+    public PayoutTerms withDefaults() {
+        Map<String, String> all = new TreeMap<>(parameters);
+        all.putAll(parametersOf(meaning()));
+        return new PayoutTerms(scheme, all, feeBasisPoints, donationBasisPoints, donationAccount);
+    }
+
     private String meaning() {
         SchemeParameters read = new SchemeParameters(scheme, parameters);
         var unused = PayoutSchemes.byName(scheme).open(read, new NoContext());

@@ -4,11 +4,13 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.StateDigest;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
+import io.otedama.internal.JournalEndedException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.spi.SnapshotRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Writes into the journal what the books look like, so that every later replay and every audit can tell whether they recompute
@@ -27,7 +29,8 @@ public final class BooksMarker {
                 write(pipeline, nowMillis, mark.sequence, mark.digest);
             }
         } catch (PoolException e) {
-            LOG.warn("the journal ends without a mark of the books: {}", e.toString());
+            LOG.atLevel(JournalEndedException.isCauseOf(e) ? Level.DEBUG : Level.WARN)
+                    .log("the journal ends without a mark of the books: {}", e.toString());
         }
     }
 

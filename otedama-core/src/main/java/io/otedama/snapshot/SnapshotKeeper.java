@@ -5,6 +5,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.LedgerStoreException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.BackgroundPause;
+import io.otedama.internal.JournalEndedException;
 import io.otedama.internal.Threads;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.spi.ComponentHealth;
@@ -146,6 +147,9 @@ public final class SnapshotKeeper implements AutoCloseable {
             errors.onError(NAME, e, false);
             return true;
         } catch (RuntimeException | Error e) {
+            if (JournalEndedException.isCauseOf(e)) {
+                return false;
+            }
             LOG.warn(
                     "no snapshot of the books was taken, tried again in {} s: {}",
                     RETRY_MS / 1_000,

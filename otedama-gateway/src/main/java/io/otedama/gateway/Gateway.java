@@ -39,7 +39,10 @@ import org.jspecify.annotations.Nullable;
 public final class Gateway implements PoolComponent {
     private static final String NAME = "gateway";
     private static final int EVENT_LOOPS = 2;
-    private static final long WAIT_MS = 10_000;
+
+    /** To open or close: a machine under heavy load has needed more than ten seconds. */
+    private static final long WAIT_MS = 30_000;
+
     private static final String LISTEN = "http.listen";
     private static final String TLS = "http.tls";
 

@@ -11,14 +11,16 @@ import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * What people and load balancers see of this machine while another one runs the pool. Any thread.
  *
  * @param member who leads
+ * @param follows whether another machine does
  */
-record FollowerPage(Supplier<ComponentHealth> member) implements PoolSource {
+record FollowerPage(Supplier<ComponentHealth> member, BooleanSupplier follows) implements PoolSource {
     @Override
     public PoolState state() {
         return PoolState.NEW;
@@ -33,8 +35,8 @@ record FollowerPage(Supplier<ComponentHealth> member) implements PoolSource {
 
     @Override
     public PoolSnapshot snapshot() {
-        throw new IllegalStateException(
-                "another machine runs the pool: " + member.get().detail());
+        throw new IllegalStateException((follows.getAsBoolean() ? "another machine" : "nobody") + " runs the pool: "
+                + member.get().detail());
     }
 
     @Override

@@ -7,14 +7,14 @@ import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.store.CoinStore;
 import io.otedama.snapshot.FollowedSnapshots;
-import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ShareJournal;
+import io.otedama.storage.replica.Membership.Role;
+import io.otedama.storage.replica.Replica;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +31,7 @@ final class FollowerWork implements AutoCloseable {
 
     private final Path data;
     private final ShareJournal journal;
-    private final Supplier<ComponentHealth> member;
+    private final Replica member;
     private final @Nullable QueryStore store;
     private final @Nullable StoreProjector projector;
     private final GatewayRun http;
@@ -41,15 +41,9 @@ final class FollowerWork implements AutoCloseable {
 
     /**
      * @param journal of this machine
-     * @param member who leads
      * @param startCheck throws a {@link PoolException} when no pool could start here
      */
-    FollowerWork(
-            PoolSettings settings,
-            Path data,
-            ShareJournal journal,
-            Supplier<ComponentHealth> member,
-            Runnable startCheck) {
+    FollowerWork(PoolSettings settings, Path data, ShareJournal journal, Replica member, Runnable startCheck) {
         this.data = data;
         this.journal = journal;
         this.member = member;
@@ -66,7 +60,7 @@ final class FollowerWork implements AutoCloseable {
         if (projector != null) {
             projector.start();
         }
-        http.open(new FollowerPage(member), output);
+        http.open(new FollowerPage(member::health, this::follows), output);
         http.announce(output);
         Thread thread = new Thread(this::getReady, "otedama-follower");
         thread.setDaemon(true);
@@ -81,12 +75,14 @@ final class FollowerWork implements AutoCloseable {
         try {
             while (!end.await(wait, TimeUnit.SECONDS)) {
                 wait = LOOK_S;
-                if (PoolMember.follows(member.get())) { // before that, this one may have to begin at once
+                if (follows()) { // before that, this one may have to begin at once
                     try {
                         var unused = snapshots.take();
                         checkStart();
+                        member.cannotLead("");
                     } catch (PoolException | IllegalStateException e) {
                         LOG.warn("not ready to take over, tried again: {}", e.getMessage());
+                        member.cannotLead("not ready to take over: " + e.getMessage());
                         wait = RETRY_S;
                     }
                 }
@@ -94,6 +90,10 @@ final class FollowerWork implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private boolean follows() {
+        return member.role() == Role.FOLLOWS;
     }
 
     private void checkStart() {
@@ -107,7 +107,11 @@ final class FollowerWork implements AutoCloseable {
     @Override
     public void close() {
         end.countDown();
-        http.close();
+        try {
+            http.close();
+        } catch (PoolException e) {
+            LOG.warn("this machine goes on, though its page has not closed: {}", e.getMessage());
+        }
         if (projector != null && store != null) {
             projector.close();
             store.close();

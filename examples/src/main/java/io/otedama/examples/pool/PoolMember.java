@@ -12,8 +12,9 @@ import io.otedama.examples.replica.ReplicaEngine;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.settings.ReplicaSettings;
-import io.otedama.spi.ComponentHealth;
 import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.replica.MemberRemovedException;
+import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.replica.ReplicaConfig;
 import io.otedama.storage.replica.ReplicatedJournal;
@@ -33,7 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class PoolMember implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PoolMember.class);
     private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
-    private static final String LEADS = " leads";
 
     private final PoolSettings settings;
     private final String name;
@@ -56,6 +56,7 @@ public final class PoolMember implements AutoCloseable {
                     ? Replica.start(config, journal)
                     : Files.exists(founds) ? Replica.found(config, journal) : Replica.join(config, journal);
             replica.leaveNotes(() -> DataDirectory.openClaims(data));
+            replica.compareSettings(MoneySettings.of(settings));
             Files.deleteIfExists(founds);
         } catch (IOException | RuntimeException e) {
             journal.close();
@@ -100,7 +101,7 @@ public final class PoolMember implements AutoCloseable {
     }
 
     private static ReplicaConfig config(ReplicaSettings group, Path data) {
-        GroupKey key = GroupKey.of(data);
+        GroupKey key = GroupKey.ofMember(data);
         Path files = DataDirectory.replica(data);
         return group.config(
                 key.group(),
@@ -119,15 +120,19 @@ public final class PoolMember implements AutoCloseable {
         output.contract("replica: " + name + " follows");
         ReplicatedJournal leading;
         try (ThreadBreak breakOff = new ThreadBreak();
-                FollowerWork meanwhile = new FollowerWork(settings, data, journal, this::health, startCheck)) {
+                FollowerWork meanwhile = new FollowerWork(settings, data, journal, replica, startCheck)) {
             var unused = stop.requested().thenRun(breakOff);
             meanwhile.start(output);
             leading = replica.awaitLeadership();
         } catch (InterruptedException e) {
             return null;
+        } catch (MemberRemovedException e) {
+            throw GroupKey.retire(data);
         }
         output.contract("replica: " + name + " leads");
         PoolAssembly assembly = PoolAssembly.of(settings, leading);
+        replica.cannotLead("");
+        assembly.pool().addHealth(replica::health);
         leading.onNote(claim -> recover(assembly.pool(), claim));
         return assembly;
     }
@@ -142,25 +147,7 @@ public final class PoolMember implements AutoCloseable {
 
     /** Whether the others still follow this machine. */
     public boolean leads() {
-        return name.equals(replica.health().facts().get("leader"));
-    }
-
-    /** Whether another machine leads, of what {@link #health} says. */
-    static boolean follows(ComponentHealth member) {
-        return member.detail().endsWith(LEADS);
-    }
-
-    /** With a sentence that says who leads. */
-    private ComponentHealth health() {
-        ComponentHealth health = replica.health();
-        return health.detail().startsWith("follows ")
-                ? new ComponentHealth(
-                        health.component(),
-                        health.status(),
-                        health.facts().get("leader") + LEADS,
-                        health.facts(),
-                        health.parts())
-                : health;
+        return replica.role() == Role.LEADS;
     }
 
     /** The others go on. */

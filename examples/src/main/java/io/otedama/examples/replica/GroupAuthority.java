@@ -76,7 +76,7 @@ public final class GroupAuthority {
     /**
      * Writes the certificate of the group, and one for a member with a new key.
      *
-     * @param host by which the others reach it
+     * @param host by which the others reach it; an IPv6 address may stand in brackets
      * @throws PoolException when the files cannot be written
      */
     public TlsFiles issue(Path directory, String member, String host) {
@@ -89,7 +89,9 @@ public final class GroupAuthority {
             Extension authority = Extension.create(Extension.basicConstraints, true, new BasicConstraints(true));
             int kind = IP.matcher(host).matches() ? GeneralName.iPAddress : GeneralName.dNSName;
             Extension place = Extension.create(
-                    Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName(kind, host)));
+                    Extension.subjectAlternativeName,
+                    false,
+                    new GeneralNames(new GeneralName(kind, host.replaceAll("[\\[\\]]", ""))));
             X500Name name = new X500Name("CN=" + member);
             SubjectPublicKeyInfo key =
                     SubjectPublicKeyInfo.getInstance(own.getPublic().getEncoded());

@@ -3,20 +3,23 @@ package io.otedama.examples.replica;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.examples.console.CommandOutput;
+import io.otedama.examples.console.ReadingCommand;
 import io.otedama.examples.input.EnvironmentText;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.PoolOptions;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.settings.ReplicaSettings;
+import io.otedama.security.TlsFiles;
 import io.otedama.storage.replica.Membership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 
-/** A command that asks the machines that run a pool, from one of them. */
-abstract class GroupCommand implements Callable<Integer> {
+/** A command that asks the machines that run a pool, from one of them. It changes nothing here, and the others make a change whole or not at all. */
+abstract class GroupCommand implements Callable<Integer>, ReadingCommand {
     /** Where results and messages go. */
     protected final CommandOutput output;
 
@@ -45,12 +48,13 @@ abstract class GroupCommand implements Callable<Integer> {
         GroupKey key = GroupKey.of(data);
         try {
             Path own = Files.createTempDirectory("otedama-replica"); // those of the running member stay as they are
+            own.toFile().deleteOnExit();
             try {
-                return run(new Membership(group.config(
-                        key.group(),
-                        own,
-                        key.authority().issue(own, group.name(), group.host()),
-                        GroupAuthority.certificate(own))));
+                TlsFiles tls = key.authority().issue(own, group.name(), group.host());
+                Path authority = GroupAuthority.certificate(own);
+                List.of(tls.key(), tls.certificates(), authority)
+                        .forEach(file -> file.toFile().deleteOnExit()); // a signal leaves no key behind
+                return run(new Membership(group.config(key.group(), own, tls, authority)));
             } finally {
                 DataDirectory.delete(own);
             }

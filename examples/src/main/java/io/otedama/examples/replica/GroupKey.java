@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Locale;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -21,7 +23,7 @@ import java.util.regex.Pattern;
 public final class GroupKey {
     private static final int BYTES = 32;
     private static final int MAX_FILE_BYTES = 256;
-    private static final Pattern FORM = Pattern.compile("[0-9a-f]{" + 2 * BYTES + "}");
+    private static final Pattern FORM = Pattern.compile("(?<!\\p{Alnum})(\\p{XDigit}{" + 2 * BYTES + "})[\"'\\s]*$");
 
     private final String text;
 
@@ -37,14 +39,16 @@ public final class GroupKey {
     }
 
     /**
+     * @param text the key, or the line that ends with it, as a file or a terminal gives it
      * @throws ConfigurationException when it is none
      */
     static GroupKey parse(String text) {
-        if (!FORM.matcher(text).matches()) {
+        Matcher key = FORM.matcher(text);
+        if (!key.find()) {
             throw new ConfigurationException(
                     "KEY", "is no key of a group", "Copy the whole line that `replica found` has printed");
         }
-        return new GroupKey(text);
+        return new GroupKey(key.group(1).toLowerCase(Locale.ROOT));
     }
 
     /**
@@ -57,7 +61,7 @@ public final class GroupKey {
         Path file = DataDirectory.groupKey(data);
         try {
             byte[] content = SecretFile.read(file, "group key", MAX_FILE_BYTES);
-            return parse(new String(content, StandardCharsets.US_ASCII).strip());
+            return parse(new String(content, StandardCharsets.US_ASCII));
         } catch (NoSuchFileException e) {
             throw new ConfigurationException(
                     "replica",
@@ -66,6 +70,37 @@ public final class GroupKey {
         } catch (IOException e) {
             throw new ConfigurationException("replica", "cannot read " + file + ": " + e, "Check its permissions");
         }
+    }
+
+    /**
+     * As {@link #of}, to run with it.
+     *
+     * @throws ConfigurationException also when the machine was removed from the group
+     */
+    public static GroupKey ofMember(Path data) {
+        if (Files.exists(DataDirectory.leftGroup(data))) {
+            throw removed(data);
+        }
+        return of(data);
+    }
+
+    /** A machine that was removed does not join again by itself. Returns what its process ends with. */
+    public static ConfigurationException retire(Path data) {
+        ConfigurationException removed = removed(data);
+        try {
+            Files.writeString(DataDirectory.leftGroup(data), "");
+        } catch (IOException e) {
+            removed.addSuppressed(e);
+        }
+        return removed;
+    }
+
+    private static ConfigurationException removed(Path data) {
+        return new ConfigurationException(
+                "replica",
+                "this machine was removed from its group",
+                "To let it join again, run `replica join --data " + data + " - < " + DataDirectory.groupKey(data)
+                        + "`");
     }
 
     /**
@@ -78,6 +113,9 @@ public final class GroupKey {
         Path file = DataDirectory.groupKey(data);
         try {
             Files.createDirectories(DataDirectory.replica(data));
+            if (!isFirst) {
+                Files.deleteIfExists(DataDirectory.leftGroup(data));
+            }
             if (isFirst && !Files.exists(file)) {
                 Files.writeString(DataDirectory.foundsGroup(data), "");
             }

@@ -7,6 +7,7 @@ import io.otedama.examples.console.StopSignal;
 import io.otedama.examples.console.ThreadBreak;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.ReplicaSettings;
+import io.otedama.storage.replica.MemberRemovedException;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.replica.ReplicaConfig;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -52,7 +54,7 @@ public final class ReplicaWitnessCommand implements Callable<Integer> {
     public Integer call() {
         ReplicaEngine.require();
         Member own = ReplicaSettings.member(self);
-        GroupKey key = GroupKey.of(data);
+        GroupKey key = GroupKey.ofMember(data);
         Path files = DataDirectory.replica(data);
         List<Member> members = new ArrayList<>(List.of(own.as(Kind.WITNESS)));
         others.forEach(other -> members.add(ReplicaSettings.member(other)));
@@ -67,10 +69,18 @@ public final class ReplicaWitnessCommand implements Callable<Integer> {
             if (witness != null) {
                 output.contract("replica: " + own.name() + " votes");
                 output.note("otedama-pool: " + witness.health().detail());
-                stop.requested().join();
+                awaitEnd(witness);
             }
         }
         return ExitCode.OK;
+    }
+
+    private void awaitEnd(Witness witness) {
+        CompletableFuture<PoolException> ended = witness.ended();
+        var unused = CompletableFuture.anyOf(stop.requested(), ended).join();
+        if (ended.isDone()) {
+            throw ended.join() instanceof MemberRemovedException ? GroupKey.retire(data) : ended.join();
+        }
     }
 
     /** Waits for the others; null when somebody stops this before. */

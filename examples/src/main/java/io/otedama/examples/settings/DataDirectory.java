@@ -180,6 +180,11 @@ public final class DataDirectory {
         return replica(data).resolve("founds");
     }
 
+    /** There from the removal of a member until its operator lets it join again. */
+    public static Path leftGroup(Path data) {
+        return replica(data).resolve("removed");
+    }
+
     public static Path replicaMembers(Path data) {
         return replica(data).resolve("members");
     }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
  * Up to where the journal on this disk has what the members agreed on: older entries are not needed for a start.
@@ -18,20 +19,33 @@ record AppliedMark(long term, long index, long leadership) {
     static final AppliedMark NONE = new AppliedMark(0, -1, 0);
     static final int BYTES = 3 * Long.BYTES;
 
+    /** The file goes on with the last record that the journal had. That of an earlier version ends before. */
+    private static final int FILE_BYTES = BYTES + Long.BYTES;
+
     /**
      * {@link #NONE} when there is no such file.
      *
      * @throws IOException also when it is damaged
      */
     static AppliedMark read(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            return NONE;
-        }
+        return Files.exists(file) ? read(content(file)) : NONE;
+    }
+
+    /**
+     * The last record that the journal had when the file was written; 0 when that is not known.
+     *
+     * @throws IOException also when it is damaged
+     */
+    static long lastRecord(Path file) throws IOException {
+        return Files.exists(file) ? content(file).getLong(BYTES) : 0;
+    }
+
+    private static ByteBuffer content(Path file) throws IOException {
         byte[] content = Files.readAllBytes(file);
-        if (content.length != BYTES) {
-            throw new IOException(file + " is damaged: it has " + content.length + " bytes, not " + BYTES);
+        if (content.length != BYTES && content.length != FILE_BYTES) {
+            throw new IOException(file + " is damaged: it has " + content.length + " bytes, not " + FILE_BYTES);
         }
-        return read(ByteBuffer.wrap(content));
+        return ByteBuffer.wrap(Arrays.copyOf(content, FILE_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** The next bytes. */
@@ -40,10 +54,10 @@ record AppliedMark(long term, long index, long leadership) {
         return new AppliedMark(bytes.getLong(), bytes.getLong(), bytes.getLong());
     }
 
-    void write(Path file) throws IOException {
-        byte[] content = new byte[BYTES];
-        write(ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN));
-        WholeFile.write(file, content);
+    void write(Path file, long lastRecord) throws IOException {
+        ByteBuffer content = ByteBuffer.allocate(FILE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        write(content);
+        WholeFile.write(file, content.putLong(lastRecord).array());
     }
 
     void write(ByteBuffer bytes) {

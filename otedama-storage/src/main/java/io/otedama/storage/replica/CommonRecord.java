@@ -15,17 +15,31 @@ final class CommonRecord {
      * @throws JournalException when they differ there, or the other one has no such record
      */
     static void require(ShareJournal journal, long last, BatchEntry theirs) {
-        boolean[] isSame = {last == 0};
-        if (last > 0) {
-            try (JournalCursor own = journal.readFrom(last)) {
-                boolean isThere = own.next();
-                theirs.readFrom(last, record -> isSame[0] |= isThere && isSame(own.record(), record));
-            }
-        }
-        if (!isSame[0]) {
+        if (last > 0 && !isCommon(journal, last, theirs)) {
             throw new JournalException("record " + last
                     + " of this machine's journal is not that of the group: move the journal away, and join again");
         }
+    }
+
+    /**
+     * Whether the other one has another record in the place of this one, or ends before. False when either has dropped it.
+     *
+     * @param theirs the other's records from there on
+     */
+    static boolean isLost(ShareJournal journal, long sequence, BatchEntry theirs) {
+        boolean[] hasOne = {false};
+        theirs.readFrom(sequence, record -> hasOne[0] |= record.sequence() == sequence);
+        return sequence >= Math.max(1, journal.firstSequence())
+                && (theirs.isBegin() || (hasOne[0] && !isCommon(journal, sequence, theirs)));
+    }
+
+    private static boolean isCommon(ShareJournal journal, long sequence, BatchEntry theirs) {
+        boolean[] isSame = {false};
+        try (JournalCursor own = journal.readFrom(sequence)) {
+            boolean isThere = own.next();
+            theirs.readFrom(sequence, record -> isSame[0] |= isThere && isSame(own.record(), record));
+        }
+        return isSame[0];
     }
 
     /** An archive may have cut a hash. */

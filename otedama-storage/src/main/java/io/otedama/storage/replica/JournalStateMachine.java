@@ -4,7 +4,6 @@ import io.otedama.error.JournalException;
 import io.otedama.internal.Threads;
 import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -48,12 +47,14 @@ final class JournalStateMachine extends BaseStateMachine {
     private final JournalAnswers answers;
     private final Path markFile;
     private final Leadership leadership;
+    private final GroupHealth health;
     private final ScheduledExecutorService forces = Threads.scheduler("otedama-replica-force");
     private volatile AppliedMark applied;
     private volatile AppliedMark forced;
     private volatile AppliedMark copied = AppliedMark.NONE;
     private boolean isForceLate;
     private volatile String failure = "";
+    private volatile GroupTrouble.@Nullable Case copying;
 
     /** Is told when this member has begun to lead, and has all that was agreed on before, and when it no longer does. */
     interface Leadership {
@@ -76,13 +77,15 @@ final class JournalStateMachine extends BaseStateMachine {
             @Nullable FileJournal journal,
             Path markFile,
             MemberFormats formats,
-            Leadership leadership)
+            Leadership leadership,
+            GroupHealth health)
             throws IOException {
         this.config = config;
         this.journal = journal;
         this.markFile = markFile;
         this.formats = formats;
         this.leadership = leadership;
+        this.health = health;
         this.forced = AppliedMark.read(markFile);
         this.applied = forced;
         this.entries = journal == null
@@ -91,9 +94,19 @@ final class JournalStateMachine extends BaseStateMachine {
         this.answers = new JournalAnswers(journal, () -> applied);
     }
 
-    /** Why the journal on this machine does not take records; empty when it does. */
-    String trouble() {
-        return entries.trouble();
+    /** Whether the journal on this machine takes no records. */
+    boolean isStuck() {
+        return !entries.trouble().isEmpty();
+    }
+
+    /** Why the journal on this machine is not that of the others; null when it is, or is about to be. */
+    GroupTrouble.@Nullable Case trouble() {
+        String disk = entries.trouble();
+        return disk.isEmpty() ? copying : GroupTrouble.DISK.with(disk);
+    }
+
+    MemberReport report() {
+        return health.report(applied.index(), trouble());
     }
 
     /** What the others write and this version does not know; empty when it knows all. */
@@ -121,6 +134,7 @@ final class JournalStateMachine extends BaseStateMachine {
                 new BatchEntry(log.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
         boolean counts = entries.apply(entry);
         applied = new AppliedMark(log.getTerm(), log.getIndex(), entries.leadership());
+        copying = null; // also when a leader with a longer log has made the copy needless
         updateLastAppliedTermIndex(log.getTerm(), log.getIndex());
         return counts
                 ? CompletableFuture.completedFuture(
@@ -151,8 +165,9 @@ final class JournalStateMachine extends BaseStateMachine {
     }
 
     private synchronized void force(AppliedMark mark) throws IOException {
+        long last = journal == null ? 0 : journal.durableSequence();
         entries.force();
-        mark.write(markFile);
+        mark.write(markFile, last);
         forced = mark;
     }
 
@@ -189,10 +204,16 @@ final class JournalStateMachine extends BaseStateMachine {
     public CompletableFuture<Message> query(Message question) {
         try {
             JournalQuestion asked = JournalQuestion.read(question.getContent().asReadOnlyByteBuffer());
-            return asked.kind() == JournalQuestion.Kind.NOTE
-                    ? leadership.note(asked.name()).thenApply(kept -> Message.EMPTY)
-                    : CompletableFuture.completedFuture(
+            return switch (asked.kind()) {
+                case NOTE -> leadership.note(asked.name()).thenApply(kept -> Message.EMPTY);
+                case REPORT -> {
+                    health.hearFollower(MemberReport.parse(asked.name()), applied.index());
+                    yield CompletableFuture.completedFuture(Message.valueOf(report().toText()));
+                }
+                default ->
+                    CompletableFuture.completedFuture(
                             Message.valueOf(UnsafeByteOperations.unsafeWrap(answers.answer(asked))));
+            };
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -203,31 +224,66 @@ final class JournalStateMachine extends BaseStateMachine {
     public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex first) {
         RaftPeer leader =
                 ProtoUtils.toRaftPeer(role.getFollowerInfo().getLeaderInfo().getId());
-        return CompletableFuture.supplyAsync(() -> copyFrom(leader), forces);
+        return CompletableFuture.supplyAsync(() -> catchUpWith(leader), forces);
     }
 
-    private TermIndex copyFrom(RaftPeer leader) {
-        try (MemberClient client = new MemberClient(config, List.of(leader), null)) {
+    private TermIndex catchUpWith(RaftPeer leader) {
+        if (copying == null) {
+            copying = GroupTrouble.BEHIND.with(config.self() + " copies the records that it lacks");
+        }
+        try {
+            copied = copyFrom(leader);
+            copying = null;
+            return TermIndex.valueOf(copied.term(), copied.index());
+        } catch (IOException | RuntimeException e) {
+            copying = GroupTrouble.NOT_COPIED.with(
+                    "the journal of " + leader.getId() + " cannot be copied: " + MemberClient.reason(e));
+            throw new JournalException("not copied: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns what the other member had applied; the journal has that much then. */
+    private AppliedMark copyFrom(RaftPeer other) throws IOException {
+        try (MemberClient client = new MemberClient(config, List.of(other), null)) {
             while (true) {
                 long last = journal == null ? Long.MAX_VALUE : journal.durableSequence();
-                ByteBuffer answer = client.ask(
-                        leader.getId().toString(),
-                        new JournalQuestion(JournalQuestion.Kind.RECORDS, Math.max(1, last), ""));
-                answer.get();
-                AppliedMark mark = AppliedMark.read(answer);
-                BatchEntry records = new BatchEntry(answer);
+                MemberClient.Records theirs = client.records(other.getId().toString(), Math.max(1, last));
                 if (journal != null) {
-                    CommonRecord.require(journal, last, records);
-                    entries.write(records);
+                    CommonRecord.require(journal, last, theirs.entry());
+                    entries.write(theirs.entry());
                 }
                 if (journal == null || journal.durableSequence() == last) {
-                    copied = mark;
-                    return TermIndex.valueOf(mark.term(), mark.index());
+                    return theirs.mark();
                 }
             }
-        } catch (IOException | RuntimeException e) {
-            LOG.warn("the journal of {} cannot be copied, tried again: {}", leader.getId(), e.getMessage());
-            throw new JournalException("not copied: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Before this member takes part: a journal that was restored without the rest lacks records that the others count on. As leader it
+     * would give out their numbers again.
+     *
+     * @throws IOException when no other member gives them
+     */
+    void completeJournal() throws IOException {
+        long had = AppliedMark.lastRecord(markFile);
+        if (journal == null || journal.durableSequence() >= had) {
+            return;
+        }
+        LOG.warn("the journal ends at record {} and had {}: the rest is copied", journal.durableSequence(), had);
+        for (RaftPeer other : RaftSettings.peers(config)) {
+            try {
+                if (journal.durableSequence() < had && !other.getId().toString().equals(config.self())) {
+                    var unused = copyFrom(other);
+                }
+            } catch (IOException | RuntimeException e) {
+                LOG.info("{} does not give its journal: {}", other.getId(), MemberClient.reason(e));
+            }
+        }
+        if (journal.durableSequence() < had) {
+            throw new IOException("its journal lacks records " + (journal.durableSequence() + 1) + " to " + had
+                    + ", and no other member gives them. Start another machine first. If none has them, delete the"
+                    + " folder replica, and run `replica found`");
         }
     }
 

@@ -1,6 +1,8 @@
 package io.otedama.storage.replica;
 
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
+import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -10,13 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a machine tells each one that begins to lead: which records it reads, and the notes of the pool that ran here before. On a thread of
- * its own, as an answer may take seconds.
+ * What a member tells the leader: each second how it is; once which records it reads, and the notes of the pool that ran here before. On a
+ * thread of its own, as an answer may take seconds.
  */
 final class LeaderReport implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderReport.class);
@@ -25,6 +29,7 @@ final class LeaderReport implements AutoCloseable {
 
     private final ReplicaConfig config;
     private final MemberFormats formats;
+    private final @Nullable FileJournal journal;
     private final Group group;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-replica-report");
     private volatile Supplier<List<String>> notes = List::of;
@@ -33,14 +38,31 @@ final class LeaderReport implements AutoCloseable {
     private long term = -1;
 
     private boolean hasStated;
+
+    /** The last record here before this leader could add any; 0 once it is known that the leader has it, too. */
+    private long uncompared;
+
+    private @Nullable MemberClient client;
     private final Set<String> told = new HashSet<>();
 
     /** As this member sees it now. */
     interface Group {
         RaftServer.Division get() throws IOException;
+
+        MemberReport report();
+
+        void hearLeader(MemberReport leader);
+
+        /** This member can follow no more. */
+        void end(GroupTrouble.Case why);
     }
 
-    LeaderReport(ReplicaConfig config, MemberFormats formats, Group group) {
+    /**
+     * @param journal null on a witness
+     */
+    LeaderReport(ReplicaConfig config, MemberFormats formats, @Nullable FileJournal journal, Group group) {
+        this.journal = journal;
+        this.uncompared = journal == null ? 0 : journal.durableSequence();
         this.config = config;
         this.formats = formats;
         this.group = group;
@@ -63,31 +85,62 @@ final class LeaderReport implements AutoCloseable {
                 term = division.getInfo().getCurrentTerm();
                 hasStated = false;
                 told.clear();
+                disconnect();
+                if (uncompared == 0 && journal != null) {
+                    uncompared = journal.durableSequence();
+                }
             }
             if (leader != null) {
                 tell(RaftSettings.all(division.getRaftConf()), leader.toString());
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("the leader has not heard of {} yet", config.self(), e);
+            disconnect();
         }
     }
 
     private void tell(List<RaftPeer> peers, String leader) throws IOException {
-        List<String> left = leader.equals(config.self())
-                ? List.of()
-                : notes.get().stream().filter(note -> !told.contains(note)).toList();
-        if (hasStated && left.isEmpty()) {
+        if (client == null) {
+            client = new MemberClient(config, peers, leader);
+        }
+        MemberClient open = client;
+        if (journal != null && !hasStated) {
+            formats.write(open.say(BatchEntry.statement(config.self(), formats.own())));
+            hasStated = true;
+        }
+        if (leader.equals(config.self())) {
+            uncompared = 0;
             return;
         }
-        try (MemberClient client = new MemberClient(config, peers, leader)) {
-            if (!hasStated) {
-                formats.write(client.say(BatchEntry.statement(config.self(), formats.own())));
-                hasStated = true;
-            }
-            for (String note : left) {
-                tellNote(client, leader, note);
-            }
+        notes.get().stream().filter(note -> !told.contains(note)).forEach(note -> tellNote(open, leader, note));
+        try {
+            compare(open, leader);
+            group.hearLeader(open.exchange(leader, group.report()));
+        } catch (StateMachineException e) {
+            LOG.debug("{} is of a version that takes no reports", leader, e);
         }
+    }
+
+    /** The leader has answered a statement, so it has applied all that was agreed on before. */
+    private void compare(MemberClient open, String leader) throws IOException {
+        if (journal == null || uncompared == 0) {
+            return;
+        }
+        try {
+            if (CommonRecord.isLost(
+                    journal, uncompared, open.records(leader, uncompared).entry())) {
+                group.end(GroupTrouble.OTHER_JOURNAL.with(leader + " leads without record " + uncompared + " of "
+                        + config.self() + ", as after a restore from an older copy"));
+            }
+        } catch (StateMachineException e) {
+            LOG.debug("{} is a witness, or has dropped record {}", leader, uncompared, e);
+        }
+        uncompared = 0;
+    }
+
+    private void disconnect() {
+        SafeClose.close(client);
+        client = null;
     }
 
     /** One that is not taken comes again later, and holds back no other. */
@@ -103,5 +156,6 @@ final class LeaderReport implements AutoCloseable {
     @Override
     public void close() {
         Threads.end(thread, CLOSE_MS);
+        disconnect();
     }
 }

@@ -3,6 +3,7 @@ package io.otedama.storage.replica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import org.apache.ratis.client.RaftClient;
@@ -53,6 +54,26 @@ final class MemberClient implements AutoCloseable {
     }
 
     /**
+     * Records of another member.
+     *
+     * @param mark what that member had applied before it read them
+     */
+    record Records(AppliedMark mark, BatchEntry entry) {}
+
+    /** From this sequence on, as many as one answer holds. */
+    Records records(String member, long first) throws IOException {
+        ByteBuffer answer = ask(member, new JournalQuestion(JournalQuestion.Kind.RECORDS, first, ""))
+                .position(1);
+        return new Records(AppliedMark.read(answer), new BatchEntry(answer));
+    }
+
+    /** Returns the report of the other one. */
+    MemberReport exchange(String member, MemberReport own) throws IOException {
+        ByteBuffer answer = ask(member, new JournalQuestion(JournalQuestion.Kind.REPORT, 0, own.toText()));
+        return MemberReport.parse(StandardCharsets.UTF_8.decode(answer).toString());
+    }
+
+    /**
      * Says something of this member to all.
      *
      * @param statement as {@link BatchEntry#statement} has made it
@@ -89,6 +110,15 @@ final class MemberClient implements AutoCloseable {
                         .setServersInNewConf(of(RaftPeerRole.FOLLOWER, after))
                         .setListenersInNewConf(of(RaftPeerRole.LISTENER, after))
                         .build());
+    }
+
+    /** What the other member has said, without the wrappers of Ratis. */
+    static String reason(Exception failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        return String.valueOf(root.getMessage());
     }
 
     private static List<RaftPeer> of(RaftPeerRole role, List<RaftPeer> members) {

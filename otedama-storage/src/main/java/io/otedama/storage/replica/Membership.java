@@ -264,7 +264,7 @@ public final class Membership {
     }
 
     /**
-     * Makes this machine, which runs, a member. Returns when it is one: it first has all that the others have.
+     * Makes this machine, which runs, a member. Returns when it is one: it then lacks at most 1,000 of their entries.
      *
      * @throws PoolException when interrupted
      */

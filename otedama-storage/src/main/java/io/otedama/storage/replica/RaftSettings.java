@@ -5,6 +5,7 @@ import io.otedama.storage.replica.ReplicaConfig.Member;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -22,7 +23,7 @@ import org.apache.ratis.util.TimeDuration;
 
 /** What Ratis is told. The members' own log stays short, the journal stays whole. */
 final class RaftSettings {
-    private static final long ELECTION_MIN_MS = 1_000;
+    static final long ELECTION_MIN_MS = 1_000;
     private static final long ELECTION_MAX_MS = 2_000;
     private static final long REQUEST_MS = 3_000;
 
@@ -36,7 +37,7 @@ final class RaftSettings {
     private static final long ENTRIES_BETWEEN_MARKS = 1_000;
 
     /** Tests see with small ones what otherwise takes millions of shares. */
-    private static final String SEGMENT = System.getProperty("otedama.replicaSegment", "16MB");
+    static final String SEGMENT = "otedama.replicaSegment";
 
     private static final String PREALLOCATED = "512KB";
     private static final String CACHE = "32MB";
@@ -51,6 +52,7 @@ final class RaftSettings {
     static RaftProperties of(ReplicaConfig config) {
         RaftProperties p = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(p, List.of(config.directory().toFile()));
+        RaftConfigKeys.Rpc.setType(p, new MemberTransport());
         GrpcConfigKeys.Server.setHost(p, config.own().host());
         GrpcConfigKeys.Server.setPort(p, config.own().port());
         Rpc.setTimeoutMin(p, ms(ELECTION_MIN_MS));
@@ -62,7 +64,7 @@ final class RaftSettings {
         Log.setPurgeUptoSnapshotIndex(p, false); // what another member still lacks stays
         Log.setPurgeGap(p, 1);
         Log.Appender.setInstallSnapshotEnabled(p, false);
-        Log.setSegmentSizeMax(p, SizeInBytes.valueOf(SEGMENT));
+        Log.setSegmentSizeMax(p, SizeInBytes.valueOf(System.getProperty(SEGMENT, "16MB")));
         Log.setPreallocatedSize(p, SizeInBytes.valueOf(PREALLOCATED));
         Log.setSegmentCacheNumMax(p, 2);
         Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(CACHE));

@@ -6,8 +6,10 @@ import io.otedama.internal.Threads;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.replica.Membership.Role;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
@@ -36,6 +38,7 @@ public final class Replica implements AutoCloseable {
 
     private final FileJournal journal;
     private final ReplicaServer server;
+    private final CompletableFuture<PoolException> ended;
     private @Nullable ReplicatedJournal leading;
     private boolean closed;
 
@@ -65,11 +68,12 @@ public final class Replica implements AutoCloseable {
                 },
                 start,
                 bootFormat);
+        this.ended = server.ended();
     }
 
     /** Whether this machine is a member already, which has to {@link #start}; false for a new one, or one whose disk was emptied. */
     public static boolean isMember(ReplicaConfig config) {
-        return ReplicaServer.isMember(config);
+        return new MemberDirectory(config).isMember();
     }
 
     /**
@@ -91,12 +95,12 @@ public final class Replica implements AutoCloseable {
      * @throws PoolException when another journal is there, or no machine gives this one
      */
     public static void copyJournal(ReplicaConfig config, Path directory, LongConsumer progress) {
-        ReplicaServer.copyJournal(config, directory, progress);
+        new MemberDirectory(config).copyJournal(directory, progress);
     }
 
     /**
-     * Makes this machine a member of a group that runs: a new one, or one whose disk was emptied. Returns when it has all that the others
-     * have; killed before, it has to join again.
+     * Makes this machine a member of a group that runs: a new one, or one whose disk was emptied. Returns when it lacks at most 1,000
+     * of their entries; killed before, it has to join again.
      *
      * @param journal as {@link #copyJournal} has left it; what came since then is copied here
      * @throws PoolException when this one is a member already, or the others do not agree
@@ -119,14 +123,15 @@ public final class Replica implements AutoCloseable {
      * Waits until this machine leads. A pool that led before has to be closed by then.
      *
      * @return for one pool, which has everything that was acknowledged by earlier ones
-     * @throws PoolException when this is closed, or an older version than the others
+     * @throws MemberRemovedException when the others have taken this machine out
+     * @throws PoolException when this is closed, is an older version than the others, or has records that they have lost
      */
     public ReplicatedJournal awaitLeadership() throws InterruptedException {
         while (true) {
             synchronized (this) {
                 while (!closed && !server.leads()) {
-                    if (!server.unknown().isEmpty()) {
-                        throw new PoolException(server.unknown());
+                    if (ended.isDone()) {
+                        throw ended.join();
                     }
                     wait();
                 }
@@ -182,7 +187,30 @@ public final class Replica implements AutoCloseable {
         server.leaveNotes(notes);
     }
 
-    /** Whether this machine keeps up, and who leads. */
+    /**
+     * Settings that have to be the same on all machines. Where those of a machine differ from the leader's, both say so in log and health.
+     *
+     * @param settings by key, without secrets; empty for one that is not set. A key that only one of the two has is not compared
+     */
+    public void compareSettings(Map<String, String> settings) {
+        server.group().compareSettings(settings);
+    }
+
+    /**
+     * Tells log, health and the leader that no pool could start on this machine.
+     *
+     * @param why without secrets; empty once one could
+     */
+    public void cannotLead(String why) {
+        server.group().cannotLead(why);
+    }
+
+    /** {@link Role#FOLLOWS} when another machine leads, {@link Role#WAITS} when none does. */
+    public Role role() {
+        return server.role();
+    }
+
+    /** Whether this machine keeps up, and who leads; on the leader with a part for each member. */
     public ComponentHealth health() {
         return server.health();
     }

@@ -2,28 +2,24 @@ package io.otedama.storage.replica;
 
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.storage.journal.FileJournal;
-import io.otedama.storage.journal.NioDisk;
+import io.otedama.storage.replica.GroupTrouble.Case;
+import io.otedama.storage.replica.Membership.Role;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -47,12 +43,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ReplicaServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaServer.class);
-    private static final String NAME = "replica";
-    private static final String MARK = "applied";
-    private static final String FORMATS = "formats";
-
-    /** There from the begin of a join to its end, and after a removal: what this machine has of the members' log is worth nothing then. */
-    private static final String JOINS = "joins";
 
     /** A leader without a majority steps down long before. */
     private static final long AGREE_S = 60;
@@ -69,6 +59,8 @@ final class ReplicaServer implements AutoCloseable {
     private static final long ROOM_BYTES = 32 << 20;
 
     private final ReplicaConfig config;
+    private final MemberDirectory files;
+    private final GroupHealth health;
     private final @Nullable FileJournal journal;
     private final JournalStateMachine.Leadership leadership;
     private final RaftGroupId group;
@@ -80,8 +72,8 @@ final class ReplicaServer implements AutoCloseable {
     private final LeaderReport report;
     private volatile boolean closed;
 
-    /** Why this machine follows no more; empty while it does. */
-    private volatile String end = "";
+    /** Why this machine follows no more. */
+    private final CompletableFuture<Case> end = new CompletableFuture<>();
 
     private int nextToLead;
     private int looksWithoutLeader;
@@ -114,8 +106,11 @@ final class ReplicaServer implements AutoCloseable {
         this.journal = journal;
         this.leadership = leadership;
         this.group = RaftGroupId.valueOf(config.group());
-        this.formats = new MemberFormats(config.directory().resolve(FORMATS), config.self(), bootFormat);
-        requireBegin(config, journal, start);
+        this.files = new MemberDirectory(config);
+        this.health = new GroupHealth(config.self());
+        this.formats = new MemberFormats(files.formats(), config.self(), bootFormat);
+        files.requireBegin(journal, start);
+        report = new LeaderReport(config, formats, journal, new Reporting());
         try {
             WholeFile.makeDirectory(config.directory());
             this.life = switch (start) {
@@ -128,67 +123,35 @@ final class ReplicaServer implements AutoCloseable {
             throw new PoolException("member " + config.self() + " does not start: " + e.getMessage(), e);
         }
         var unused = watch.scheduleWithFixedDelay(this::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
-        report = new LeaderReport(config, formats, () -> life.server().getDivision(group));
-        if (journal != null) {
-            report.start();
-        }
+        report.start();
     }
 
-    /** Whether a machine was made a member, and has what it needs to go on. */
-    static boolean isMember(ReplicaConfig config) {
-        return Files.exists(logOf(config)) && !Files.exists(config.directory().resolve(JOINS));
-    }
+    private final class Reporting implements LeaderReport.Group {
+        @Override
+        public RaftServer.Division get() throws IOException {
+            return life.server().getDivision(group);
+        }
 
-    /**
-     * Brings the others' journal to a machine that is no member.
-     *
-     * @throws PoolException when the directory has another journal
-     */
-    static void copyJournal(ReplicaConfig config, Path directory, LongConsumer progress) {
-        Path joins = config.directory().resolve(JOINS);
-        try {
-            boolean isOurs =
-                    Files.exists(joins) || new NioDisk(directory).list().isEmpty();
-            if (isMember(config) || !isOurs) {
-                throw new PoolException(directory + " has a journal already: move it away to let this machine join");
-            }
-            WholeFile.makeDirectory(config.directory());
-            WholeFile.write(joins, new byte[0]);
-        } catch (IOException e) {
-            throw new PoolException("cannot copy to " + directory + ": " + e.getMessage(), e);
+        @Override
+        public MemberReport report() {
+            return life.machine().report();
         }
-        new Membership(config).copyJournal(directory, progress);
-    }
 
-    private static Path logOf(ReplicaConfig config) {
-        return config.directory().resolve(config.group().toString());
-    }
+        @Override
+        public void hearLeader(MemberReport leader) {
+            health.hearLeader(leader, info().getLastAppliedIndex());
+        }
 
-    private static void requireBegin(ReplicaConfig config, @Nullable FileJournal journal, Start start) {
-        if (config.own().isWitness() != (journal == null)) {
-            throw new PoolException("member " + config.self()
-                    + (journal == null ? " is no witness: it needs a journal" : " is a witness: it runs no pool"));
-        }
-        if (start == Start.FOUND && config.own().kind() == ReplicaConfig.Kind.OBSERVER) {
-            throw new PoolException("member " + config.self() + " begins the group: it has to vote");
-        }
-        if (start == Start.GO_ON && !isMember(config)) {
-            throw new PoolException(
-                    config.directory() + " has nothing of this group: let this machine join, or found the group");
-        }
-        if (start != Start.GO_ON && isMember(config)) {
-            throw new PoolException(config.directory() + " is of a member already: start it");
-        }
-        boolean isCopied = Files.exists(config.directory().resolve(JOINS));
-        if (start == Start.JOIN && !isCopied && journal != null && journal.durableSequence() > 0) {
-            throw new PoolException("the journal " + journal.disk().describe("")
-                    + " has records of its own: move it away to let this machine join");
+        @Override
+        public void end(Case why) {
+            watch.execute(() -> followNoMore(why));
         }
     }
 
     private Life begin(Start start, List<RaftPeer> peers) throws IOException {
         JournalStateMachine machine =
-                new JournalStateMachine(config, journal, config.directory().resolve(MARK), formats, leadership);
+                new JournalStateMachine(config, journal, files.mark(), formats, leadership, health);
+        machine.completeJournal();
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.self()))
                 .setGroup(RaftGroup.valueOf(group, peers))
@@ -202,23 +165,11 @@ final class ReplicaServer implements AutoCloseable {
     }
 
     private Life goOn() throws IOException {
-        if (hasVote()) {
+        if (files.hasVote()) {
             return begin(Start.GO_ON, RaftSettings.peers(config));
         }
         LOG.warn("member {} no longer knows for whom it has voted: it joins again", config.self());
         return join();
-    }
-
-    /** Ratis empties the file with its last vote when the disk is full at that moment. */
-    private boolean hasVote() throws IOException {
-        Properties vote = new Properties();
-        try (InputStream file =
-                Files.newInputStream(logOf(config).resolve("current").resolve("raft-meta"))) {
-            vote.load(file);
-        } catch (NoSuchFileException e) {
-            return false;
-        }
-        return vote.containsKey("term");
     }
 
     /**
@@ -228,10 +179,7 @@ final class ReplicaServer implements AutoCloseable {
     private Life join() throws IOException {
         Membership membership = new Membership(config);
         membership.removeSelf();
-        Path joins = config.directory().resolve(JOINS);
-        WholeFile.write(joins, new byte[0]);
-        deleteLog();
-        Files.deleteIfExists(config.directory().resolve(MARK));
+        files.beginJoin();
         Life joining = begin(Start.JOIN, List.of());
         try {
             membership.addSelf();
@@ -239,7 +187,7 @@ final class ReplicaServer implements AutoCloseable {
             end(joining);
             throw e;
         }
-        Files.delete(joins);
+        files.endJoin();
         if (config.own().kind()
                 == ReplicaConfig.Kind.OBSERVER) { // it has begun as one with a vote, and would ask for others'
             end(joining);
@@ -248,26 +196,14 @@ final class ReplicaServer implements AutoCloseable {
         return joining;
     }
 
-    private void deleteLog() throws IOException {
-        if (Files.exists(logOf(config))) {
-            try (Stream<Path> files = Files.walk(logOf(config))) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-        }
-    }
-
     private void look() {
         try {
-            if (!end.isEmpty()) {
+            if (end.isDone()) {
                 return;
             }
             String failure = failure();
             if (!unknown().isEmpty()) {
-                followNoMore(unknown());
-                end(life);
-                leadership.ends();
+                followNoMore(GroupTrouble.OLDER.with(unknown()));
             } else if (!failure.isEmpty()) {
                 renew(failure);
             } else {
@@ -279,7 +215,7 @@ final class ReplicaServer implements AutoCloseable {
     }
 
     /** What the others write and this version does not know; empty when it knows all. */
-    String unknown() {
+    private String unknown() {
         return formats.written() > formats.own()
                 ? AgreedEntries.older("the pool's journal has what this version does not know")
                 : life.machine().unknown();
@@ -304,14 +240,23 @@ final class ReplicaServer implements AutoCloseable {
         if (!new Membership(config).isWithoutSelf()) {
             return false;
         }
-        WholeFile.write(config.directory().resolve(JOINS), new byte[0]);
-        followNoMore("this machine was removed from the group");
+        files.leave();
+        followNoMore(GroupTrouble.REMOVED.with("member " + config.self() + " was removed from the group"));
         return true;
     }
 
-    private void followNoMore(String why) {
-        LOG.error("member {} follows no more: {}", config.self(), why);
-        end = why;
+    private void followNoMore(Case why) {
+        LOG.error("member {} follows no more: {}", config.self(), why.sentence());
+        end.complete(why);
+        SafeClose.close(() -> end(life));
+        leadership.ends();
+    }
+
+    /** Completes when this member follows no more, with what its process is to end with. */
+    CompletableFuture<PoolException> ended() {
+        return end.thenApply(why -> why.trouble() == GroupTrouble.REMOVED
+                ? new MemberRemovedException(why.sentence())
+                : new PoolException(why.sentence()));
     }
 
     /** The newest format of a BOOT that all machines read. */
@@ -328,13 +273,12 @@ final class ReplicaServer implements AutoCloseable {
     }
 
     private void lookAtGroup() throws IOException {
-        if (!life.machine().trouble().isEmpty() && info().isLeader()) {
+        health.look(division(), life.machine().trouble());
+        if (life.machine().isStuck() && info().isLeader()) {
             handOver();
         }
         looksWithoutLeader = info().getLeaderId() == null ? looksWithoutLeader + 1 : 0;
         if (looksWithoutLeader > 0 && !isListed() && isRemoved()) { // nobody led when it was asked first
-            end(life);
-            leadership.ends();
             return;
         }
         if (looksWithoutLeader % LOOKS_TO_CONNECT == 1) {
@@ -419,8 +363,12 @@ final class ReplicaServer implements AutoCloseable {
     }
 
     private DivisionInfo info() {
+        return division().getInfo();
+    }
+
+    private RaftServer.Division division() {
         try {
-            return life.server().getDivision(group).getInfo();
+            return life.server().getDivision(group);
         } catch (IOException e) {
             throw new PoolException("the member is not there any more: " + e.getMessage(), e);
         }
@@ -454,21 +402,25 @@ final class ReplicaServer implements AutoCloseable {
         }
     }
 
-    /** Whether this machine keeps up, and who leads. */
+    /** What is told to the others, and what they tell. */
+    GroupHealth group() {
+        return health;
+    }
+
+    /** Never {@link Role#AWAY}. */
+    Role role() {
+        return end.isDone() || !isAlive() ? Role.WAITS : GroupHealth.role(division());
+    }
+
+    /** Whether this machine keeps up, and who leads; on the leader with a part for each member. */
     ComponentHealth health() {
-        String failure = end.isEmpty() ? failure() : end;
-        if (!failure.isEmpty()) {
-            return ComponentHealth.down(NAME, failure);
+        if (end.isDone()) {
+            return end.join().of(GroupHealth.NAME);
         }
-        DivisionInfo info = info();
-        String leader = String.valueOf(info.getLeaderId());
-        String trouble = life.machine().trouble();
-        ComponentHealth health = !trouble.isEmpty()
-                ? ComponentHealth.degraded(NAME, trouble)
-                : info.getLeaderId() == null
-                        ? ComponentHealth.degraded(NAME, "no member leads: a majority has to be there")
-                        : ComponentHealth.up(NAME, info.isLeader() ? "leads" : "follows " + leader);
-        return health.with("leader", leader).with("applied", info.getLastAppliedIndex());
+        String failure = failure();
+        return failure.isEmpty()
+                ? health.of(division(), life.machine().trouble())
+                : GroupTrouble.FAILED.with(failure).of(GroupHealth.NAME);
     }
 
     /** The journal stays open. */

@@ -1,6 +1,7 @@
 package io.otedama.storage.replica;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.JournalEndedException;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordView;
@@ -105,8 +106,12 @@ public final class ReplicatedJournal implements ShareJournal {
 
     private void requireLeadership() {
         if (ended.isDone()) {
-            throw new JournalException("this machine no longer leads: " + ended.join());
+            throw new JournalEndedException(noLonger());
         }
+    }
+
+    private String noLonger() {
+        return "this machine no longer leads: " + ended.join();
     }
 
     /** One entry after the other: none can be in the journal without those before it. */
@@ -124,7 +129,7 @@ public final class ReplicatedJournal implements ShareJournal {
             }
         } catch (JournalException e) {
             end("nobody knows whether the other members have the last batch: " + e.getMessage());
-            throw e;
+            throw new JournalEndedException(noLonger());
         } finally {
             full.clear();
             appended = durable;
@@ -180,9 +185,7 @@ public final class ReplicatedJournal implements ShareJournal {
 
     @Override
     public ComponentHealth health() {
-        return ended.isDone()
-                ? ComponentHealth.down("journal", "this machine no longer leads: " + ended.join())
-                : local.health();
+        return ended.isDone() ? ComponentHealth.down("journal", noLonger()) : local.health();
     }
 
     /** The journal of the machine stays open: its member goes on. */

@@ -3,6 +3,7 @@ package io.otedama.storage.replica;
 import io.otedama.error.PoolException;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A member on a small machine, with which two others are three. It votes and keeps what another one still lacks, and has neither journal nor
@@ -39,6 +40,11 @@ public final class Witness implements AutoCloseable {
     /** As {@link Replica#start}. */
     public static Witness start(ReplicaConfig config) {
         return new Witness(config, ReplicaServer.Start.GO_ON);
+    }
+
+    /** Completes when it can follow no more, with the reason: a {@link MemberRemovedException} when the others have taken it out. */
+    public CompletableFuture<PoolException> ended() {
+        return server.ended();
     }
 
     /** Whether it keeps up, and who leads. */

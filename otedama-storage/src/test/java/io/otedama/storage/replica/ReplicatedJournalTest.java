@@ -164,10 +164,10 @@ class ReplicatedJournalTest extends ShareJournalContract {
         Path file = directory.resolve("formats");
         MemberFormats next = new MemberFormats(file, "a", FORMAT + 1);
         assertThat(next.common(List.of("a"))).isEqualTo(FORMAT + 1);
-        assertThat(next.common(all)).isEqualTo(FORMAT);
+        assertThat(next.common(all)).as("one has never said it").isEqualTo(3);
         AgreedWriter hears = new AgreedWriter(local, 0, next);
         for (String name : List.of("b", "c")) {
-            assertThat(next.common(all)).isEqualTo(FORMAT);
+            assertThat(next.common(all)).as("one has never said it").isEqualTo(3);
             assertThat(hears.apply(new BatchEntry(BatchEntry.statement(name, FORMAT + 1))))
                     .isTrue();
         }

@@ -1,0 +1,284 @@
+package io.otedama.storage.replica;
+
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.storage.replica.GroupTrouble.Case;
+import io.otedama.storage.replica.Membership.Role;
+import io.otedama.storage.replica.ReplicaConfig.Member;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer.Division;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How the group is, as one member sees it: in health, and in the log when it changes. The leader knows from Ratis who answers; all else it
+ * has from the {@link MemberReport}s. Any thread.
+ */
+final class GroupHealth {
+    static final String NAME = "replica";
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupHealth.class);
+
+    /** The leader asks twice a second. */
+    private static final long AWAY_MS = 5_000;
+
+    /** An older report is of a process that has ended. */
+    private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(15);
+
+    /** A member is behind that lacks more entries than this, or what the leader had so long ago. */
+    private static final long BEHIND_ENTRIES = 1_000;
+
+    private static final long BEHIND_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** An election takes a few looks, and is no trouble worth a line. */
+    private static final int LOOKS_TO_ELECT = 5;
+
+    private final String self;
+    private volatile Map<String, String> settings = Map.of();
+    private volatile @Nullable Case unfit;
+    private final Map<String, Heard> heard = new ConcurrentHashMap<>();
+    private volatile boolean isBehind;
+    private long goal = -1;
+    private long goalNs;
+    private Map<String, Case> logged = Map.of();
+    private int looksWithoutPool;
+
+    /** Who was silent at the last look of this member as leader; null when it did not lead. */
+    private @Nullable List<String> silentWhileLeading;
+
+    /**
+     * @param lag entries that the one of the two that follows lacked then
+     */
+    private record Heard(MemberReport report, long lag, long atNs) {}
+
+    /**
+     * @param trouble null: none
+     */
+    private record Seen(
+            Member member,
+            Role role,
+            long lag,
+            long silentMs,
+            @Nullable Case trouble) {}
+
+    GroupHealth(String self) {
+        this.self = self;
+    }
+
+    /** As {@link Replica#compareSettings}. */
+    void compareSettings(Map<String, String> same) {
+        settings = Map.copyOf(same);
+    }
+
+    /** As {@link Replica#cannotLead}. */
+    void cannotLead(String why) {
+        unfit = why.isEmpty() ? null : GroupTrouble.CANNOT_LEAD.with(why);
+    }
+
+    /**
+     * @param own trouble of this member's journal; null: none
+     */
+    MemberReport report(long applied, @Nullable Case own) {
+        Case trouble = own == null && isBehind ? GroupTrouble.BEHIND.with(self + " catches up with the leader") : own;
+        return new MemberReport(self, applied, trouble == null ? unfit : trouble, settings);
+    }
+
+    void hearFollower(MemberReport follower, long applied) {
+        heard.put(follower.name(), new Heard(follower, Math.max(0, applied - follower.applied()), System.nanoTime()));
+    }
+
+    synchronized void hearLeader(MemberReport leader, long applied) {
+        long now = System.nanoTime();
+        long lag = Math.max(0, leader.applied() - applied);
+        heard.put(leader.name(), new Heard(leader, lag, now));
+        if (applied >= goal) {
+            goal = leader.applied();
+            goalNs = now;
+        }
+        isBehind = lag > BEHIND_ENTRIES || now - goalNs > BEHIND_NS;
+    }
+
+    private @Nullable Heard heard(String member) {
+        Heard last = heard.get(member);
+        return last == null || System.nanoTime() - last.atNs > REPORT_NS ? null : last;
+    }
+
+    /** Under a witness nobody runs the pool: this member waits for one that does. */
+    static Role role(Division group) {
+        DivisionInfo info = group.getInfo();
+        if (info.isLeader()) {
+            return Role.LEADS;
+        }
+        Member leader = leader(group);
+        return leader == null || leader.isWitness() ? Role.WAITS : Role.FOLLOWS;
+    }
+
+    private static @Nullable Member leader(Division group) {
+        return RaftSettings.all(group.getRaftConf()).stream()
+                .filter(peer -> peer.getId().equals(group.getInfo().getLeaderId()))
+                .map(RaftSettings::member)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * @param own trouble of this member's journal; null: none
+     */
+    ComponentHealth of(Division group, @Nullable Case own) {
+        DivisionInfo info = group.getInfo();
+        String leader = String.valueOf(info.getLeaderId());
+        ComponentHealth health;
+        if (info.isLeader()) {
+            health = ofLeader(members(group, own));
+        } else {
+            Case trouble = troubleOfFollower(group, own);
+            Heard last = heard(leader);
+            health = (trouble == null ? ComponentHealth.up(NAME, leader + " leads") : trouble.of(NAME))
+                    .with("lagEntries", last == null ? 0 : last.lag);
+        }
+        return health.with("leader", leader).with("applied", info.getLastAppliedIndex());
+    }
+
+    private @Nullable Case troubleOfFollower(Division group, @Nullable Case own) {
+        Member leader = leader(group);
+        if (own != null) {
+            return own;
+        }
+        if (leader == null) {
+            return GroupTrouble.NO_LEADER.with("no member leads: a majority has to be there");
+        }
+        if (leader.isWitness()) {
+            return GroupTrouble.WITNESS_LEADS.with(
+                    "the witness " + leader.name() + " leads until a machine has the newest records");
+        }
+        Heard last = heard(leader.name());
+        return last == null ? unfit : troubleOf(report(0, null), last.report);
+    }
+
+    private static @Nullable Case troubleOf(MemberReport follower, MemberReport leader) {
+        return follower.trouble() == null ? follower.differenceTo(leader) : follower.trouble();
+    }
+
+    /** The pool runs, whatever is wrong with another member. */
+    private static ComponentHealth ofLeader(List<Seen> members) {
+        List<Case> troubles = members.stream()
+                .map(Seen::trouble)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(Case::trouble))
+                .toList();
+        ComponentHealth health = troubles.isEmpty()
+                ? ComponentHealth.up(NAME, "leads")
+                : troubles.get(0).of(NAME, Status.DEGRADED);
+        for (Seen one : members) {
+            String name = one.member.name();
+            health = health.with((one.trouble == null ? ComponentHealth.up(name, word(one.role)) : one.trouble.of(name))
+                    .with("role", word(one.role))
+                    .with("kind", word(one.member.kind()))
+                    .with("lagEntries", one.lag)
+                    .with("silentSeconds", TimeUnit.MILLISECONDS.toSeconds(one.silentMs)));
+        }
+        return health.with("members", members.size()).with("membersUp", members.size() - troubles.size());
+    }
+
+    private static String word(Enum<?> name) {
+        return name.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** As the leader sees them, by name. */
+    private List<Seen> members(Division group, @Nullable Case own) {
+        Map<String, Long> silences = new HashMap<>();
+        group.getInfo()
+                .getRoleInfoProto()
+                .getLeaderInfo()
+                .getFollowerInfoList()
+                .forEach(one -> silences.put(one.getId().getId().toStringUtf8(), one.getLastRpcElapsedTimeMs()));
+        Map<String, Long> commits = new HashMap<>();
+        group.getCommitInfos()
+                .forEach(one -> commits.put(one.getServer().getId().toStringUtf8(), one.getCommitIndex()));
+        long applied = group.getInfo().getLastAppliedIndex();
+        return RaftSettings.all(group.getRaftConf()).stream()
+                .map(RaftSettings::member)
+                .sorted(Comparator.comparing(Member::name))
+                .map(one -> one.name().equals(self)
+                        ? new Seen(one, Role.LEADS, 0, 0, own)
+                        : other(
+                                one,
+                                silences.getOrDefault(one.name(), 0L),
+                                Math.max(0, applied - commits.getOrDefault(one.name(), 0L))))
+                .toList();
+    }
+
+    /**
+     * @param lag by what Ratis has heard last, which a member that was restored no longer has
+     */
+    private Seen other(Member member, long silentMs, long lag) {
+        if (silentMs > AWAY_MS) {
+            String who = member.name() + "@" + member.host() + ":" + member.port();
+            return new Seen(member, Role.AWAY, lag, silentMs, GroupTrouble.AWAY.with(who + " does not answer"));
+        }
+        Heard last = heard(member.name());
+        return last == null
+                ? new Seen(member, Role.FOLLOWS, lag, silentMs, null)
+                : new Seen(member, Role.FOLLOWS, last.lag, silentMs, troubleOf(last.report, report(0, null)));
+    }
+
+    /** Logs what has changed since the last look. */
+    synchronized void look(Division group, @Nullable Case own) {
+        Map<String, Case> troubles = new TreeMap<>();
+        Role role = role(group);
+        looksWithoutPool = role == Role.WAITS ? looksWithoutPool + 1 : 0;
+        if (role == Role.LEADS) {
+            List<Seen> members = members(group, own);
+            members.stream()
+                    .filter(one -> one.trouble != null)
+                    .forEach(one -> troubles.put(one.member.name(), one.trouble));
+            silentWhileLeading = members.stream()
+                    .filter(one -> one.silentMs >= RaftSettings.ELECTION_MIN_MS)
+                    .map(one -> one.member.name())
+                    .toList();
+        } else {
+            endLeadership();
+            if (role == Role.WAITS && looksWithoutPool < LOOKS_TO_ELECT) {
+                return;
+            }
+            Case trouble = troubleOfFollower(group, own);
+            if (trouble != null) {
+                troubles.put(self, trouble);
+            }
+        }
+        troubles.forEach((member, trouble) -> {
+            if (!trouble.equals(logged.get(member))) {
+                LOG.warn("member {}: {}", member, trouble.sentence());
+            }
+        });
+        logged.keySet().stream()
+                .filter(member -> !troubles.containsKey(member))
+                .forEach(member -> LOG.info("member {}: that trouble is over", member));
+        logged = troubles;
+    }
+
+    private void endLeadership() {
+        List<String> silent = silentWhileLeading;
+        if (silent != null) {
+            LOG.warn("member {} no longer leads: {}", self, why(silent));
+            silentWhileLeading = null;
+            logged = Map.of();
+        }
+    }
+
+    private static String why(List<String> silent) {
+        return silent.isEmpty()
+                ? "the members choose anew"
+                : String.join(" and ", silent) + (silent.size() == 1 ? " does" : " do") + " not answer";
+    }
+}

@@ -1,0 +1,72 @@
+package io.otedama.storage.replica;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member tells the leader of itself each second, and the leader in its answer. It travels as the text of {@link Properties}; what a
+ * later version adds is passed over.
+ *
+ * @param applied number of the last entry that it has
+ * @param trouble null: none
+ * @param settings that have to be the same on all machines; empty on a witness
+ */
+record MemberReport(String name, long applied, GroupTrouble.@Nullable Case trouble, Map<String, String> settings) {
+    private static final String SETTING = "setting.";
+    private static final String UNSET = "not set";
+
+    static MemberReport parse(String text) throws IOException {
+        Properties said = new Properties();
+        said.load(new StringReader(text));
+        Map<String, String> settings = new HashMap<>();
+        said.stringPropertyNames().stream()
+                .filter(key -> key.startsWith(SETTING))
+                .forEach(key -> settings.put(key.substring(SETTING.length()), said.getProperty(key)));
+        return new MemberReport(
+                said.getProperty("name", ""),
+                Long.parseLong(said.getProperty("applied", "-1")),
+                Arrays.stream(GroupTrouble.values())
+                        .filter(known -> known.name().equals(said.getProperty("trouble")))
+                        .map(known -> known.with(said.getProperty("detail", "")))
+                        .findFirst()
+                        .orElse(null),
+                settings);
+    }
+
+    String toText() throws IOException {
+        Properties said = new Properties();
+        said.setProperty("name", name);
+        said.setProperty("applied", Long.toString(applied));
+        if (trouble != null) {
+            said.setProperty("trouble", trouble.trouble().name());
+            said.setProperty("detail", trouble.detail());
+        }
+        settings.forEach((key, value) -> said.setProperty(SETTING + key, value));
+        StringWriter text = new StringWriter();
+        said.store(text, null);
+        return text.toString();
+    }
+
+    /** In which settings this member differs from the leader; null when in none. A key that only one of them has does not count. */
+    GroupTrouble.@Nullable Case differenceTo(MemberReport leader) {
+        String differences = settings.keySet().stream()
+                .sorted()
+                .filter(key -> leader.settings.containsKey(key) && !setting(key).equals(leader.setting(key)))
+                .map(key -> key + " is " + setting(key) + " on " + name + " and " + leader.setting(key) + " on "
+                        + leader.name)
+                .collect(Collectors.joining("; "));
+        return differences.isEmpty() ? null : GroupTrouble.OTHER_SETTINGS.with(differences);
+    }
+
+    private String setting(String key) {
+        String value = settings.getOrDefault(key, "");
+        return value.isEmpty() ? UNSET : value;
+    }
+}

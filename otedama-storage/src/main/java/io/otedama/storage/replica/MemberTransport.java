@@ -1,0 +1,59 @@
+package io.otedama.storage.replica;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+
+/**
+ * Ratis' gRPC, with a leader that believes a member that has less than before. Ratis never lowers what it has noted of a member, so one that
+ * was restored from an older copy would be offered only entries that it cannot take, and never the journal. Ratis makes this by its name.
+ */
+final class MemberTransport implements RpcType {
+    @Override
+    public String name() {
+        return MemberTransport.class.getName();
+    }
+
+    @Override
+    public RpcFactory newFactory(Parameters parameters) {
+        return new GrpcFactory(parameters) {
+            @Override
+            public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+                return new Appender(server, state, follower);
+            }
+        };
+    }
+
+    private static final class Appender extends GrpcLogAppender {
+        /** A single such answer may have been overtaken by a newer one. */
+        private static final int SAME_ANSWERS = 3;
+
+        private final AtomicInteger answers = new AtomicInteger();
+        private volatile long wanted = -1;
+
+        Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+            super(server, state, follower);
+        }
+
+        @Override
+        protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+            if (replyNextIndex != wanted) {
+                wanted = replyNextIndex;
+                answers.set(0);
+            }
+            boolean hasLost = replyNextIndex <= getFollower().getMatchIndex()
+                    && !getLeaderState().isFollowerBootstrapping(getFollower());
+            if (hasLost && answers.incrementAndGet() == SAME_ANSWERS && isRunning()) {
+                getLeaderState().restart(this); // with another appender, which knows nothing of the member
+            }
+            return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+        }
+    }
+}

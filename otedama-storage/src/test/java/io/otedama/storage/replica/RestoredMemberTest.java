@@ -1,0 +1,213 @@
+package io.otedama.storage.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.internal.LittleEndian;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.spi.WorkerRecord;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.replica.Membership.Role;
+import io.otedama.storage.replica.ReplicaConfig.Member;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two machines and a witness in one process, whose directories are put back from older copies. */
+class RestoredMemberTest {
+    @TempDir
+    private Path directory;
+
+    private ProcessGroup group;
+    private final Map<String, Replica> machines = new HashMap<>();
+    private final Map<String, FileJournal> journals = new HashMap<>();
+    private Witness witness;
+    private ReplicatedJournal pool;
+    private long written;
+
+    @BeforeEach
+    void begin() throws Exception {
+        System.setProperty(RaftSettings.SEGMENT, "16KB");
+        group = new ProcessGroup(directory, List.of("a", "b"), "w");
+        ReplicaConfig all = group.config("a");
+        List<Member> alone = List.of(all.own());
+        machines.put("a", Replica.found(ReplicaProcess.config(group.of("a"), "a", alone), open("a")));
+        pool = machines.get("a").awaitLeadership();
+        write(1);
+        Replica.copyJournal(group.config("b"), journal("b"), sequence -> {});
+        machines.put("b", Replica.join(group.config("b"), open("b")));
+        witness = Witness.join(group.config("w"));
+        write(1);
+        for (String name : List.of("b", "w")) {
+            awaitAll(name);
+            stop(name);
+            copy(group.of(name), directory.resolve(name + "-old"));
+            start(name);
+        }
+    }
+
+    @Test
+    void membersCatchUpThoughTheLeaderHasDroppedWhatTheyLack() throws Exception {
+        write(10);
+        dropOldEntries();
+        stop("w");
+        await().until(() -> part("w").status() == Status.DOWN);
+        assertThat(part("w").facts()).containsEntry("role", "away").containsEntry("kind", "witness");
+        assertThat(machines.get("a").health().status()).isEqualTo(Status.DEGRADED);
+        assertThat(machines.get("a").health().remedy()).contains("replica remove");
+        restore("w", Path.of(""));
+        start("w");
+        awaitAll("w");
+
+        stop("b");
+        restore("b", Path.of(""));
+        start("b");
+        awaitAll("b");
+        await().until(() -> machines.get("a").health().status() == Status.UP);
+
+        stop("b");
+        restore("b", Path.of("journal"));
+        start("b");
+        assertThat(journals.get("b").durableSequence()).isEqualTo(written);
+
+        stop("a");
+        pool = machines.get("b").awaitLeadership();
+        write(1);
+        assertThat(journals.get("b").durableSequence()).isEqualTo(written);
+    }
+
+    @Test
+    void aMemberThatCannotGoOnSaysWhatHelps() throws Exception {
+        write(1);
+        awaitAll("b");
+        for (String name : List.of("a", "b", "w")) {
+            stop(name);
+        }
+        restore("b", Path.of("journal"));
+        assertThatThrownBy(() -> start("b")).hasMessageContainingAll("lacks records", "Start another machine first");
+
+        stop("b");
+        restore("b", Path.of(""));
+        restore("w", Path.of(""));
+        start("b");
+        start("w");
+        pool = machines.get("b").awaitLeadership();
+        write(2);
+        start("a");
+        await().until(() -> machines.get("a").health().status() == Status.DOWN);
+        assertThatThrownBy(() -> machines.get("a").awaitLeadership())
+                .hasMessageContainingAll("b leads without record", "replica found");
+        assertThat(machines.get("a").role()).isEqualTo(Role.WAITS);
+    }
+
+    private ComponentHealth part(String member) {
+        return machines.get("a").health().parts().stream()
+                .filter(part -> part.component().equals(member))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void awaitAll(String name) {
+        await().until(() -> applied(name).equals(applied("a")));
+    }
+
+    private String applied(String name) {
+        return (name.equals("w") ? witness.health() : machines.get(name).health())
+                .facts()
+                .get("applied");
+    }
+
+    /** The leader does that by itself after a thousand entries. */
+    private void dropOldEntries() throws IOException {
+        ReplicaConfig config = group.config("a");
+        long lacking = Long.parseLong(applied("a")) - 5;
+        try (RaftClient client = RaftClient.newBuilder()
+                .setRaftGroup(RaftGroup.valueOf(RaftGroupId.valueOf(config.group()), RaftSettings.peers(config)))
+                .setProperties(RaftSettings.ofClient())
+                .setParameters(RaftSettings.tls(config))
+                .build()) {
+            await().until(() -> {
+                write(1);
+                var unused =
+                        client.getSnapshotManagementApi(RaftPeerId.valueOf("a")).create(true, 60_000);
+                return group.firstInLog("a") > lacking;
+            });
+        }
+    }
+
+    private void write(int batches) {
+        for (int batch = 0; batch < batches; batch++) {
+            for (int i = 0; i < 100; i++) {
+                written = pool.append(new WorkerRecord()
+                        .encode(LittleEndian.bytes(256), System.currentTimeMillis(), 1, "w" + i, "account"));
+            }
+            pool.flush();
+        }
+    }
+
+    private Path journal(String name) {
+        return ReplicaProcess.journal(group.of(name));
+    }
+
+    private FileJournal open(String name) {
+        journals.put(
+                name, FileJournal.open(journal(name), JournalConfig.defaults().withPreallocationBytes(1 << 14)));
+        return journals.get(name);
+    }
+
+    private void start(String name) {
+        if (name.equals("w")) {
+            witness = Witness.start(group.config(name));
+        } else {
+            machines.put(name, Replica.start(group.config(name), open(name)));
+        }
+    }
+
+    private void stop(String name) {
+        if (name.equals("w")) {
+            witness.close();
+        } else {
+            machines.get(name).close();
+            journals.get(name).close();
+        }
+    }
+
+    private void restore(String name, Path part) throws IOException {
+        try (Stream<Path> files = Files.walk(group.of(name).resolve(part))) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+        copy(directory.resolve(name + "-old").resolve(part), group.of(name).resolve(part));
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
+
+    @AfterEach
+    void end() {
+        System.clearProperty(RaftSettings.SEGMENT);
+        List.of("a", "b", "w").forEach(this::stop);
+    }
+}
