@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentIntentRecord.Output;

@@ -10,6 +10,7 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;

@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
+import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.Wallet;

@@ -9,6 +9,7 @@ import io.otedama.chain.Network;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
