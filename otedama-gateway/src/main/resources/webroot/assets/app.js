@@ -2,11 +2,12 @@
 import { get, Problem, setToken, token } from "./api.js";
 import { h, fill, setText } from "./dom.js";
 import { eventsPage } from "./events.js";
-import { plain, refreshTimes, statusWord } from "./format.js";
+import { plain, refreshTimes } from "./format.js";
 import { LiveFeed } from "./live.js";
 import { minerPage } from "./miner.js";
 import { overviewPage } from "./overview.js";
 import { blocksPage, paymentsPage, workersPage } from "./pages.js";
+import { followTroubles } from "./troubles.js";
 
 const PAGES = { "": overviewPage, blocks: blocksPage, workers: workersPage, payments: paymentsPage, events: eventsPage, miner: minerPage };
 const LIVE_WORDS = { connecting: "Connecting", live: "Live", reconnecting: "Reconnecting", polling: "Polling" };
@@ -81,11 +82,16 @@ function reached() {
 
 // the pool, in the header and for the pages
 
+const troubles = followTroubles(byId("troubles"), (state) => {
+  byId("pool-sub").dataset.well = String(state === "running");
+  setText(byId("pool-sub"), [pool?.network, state ?? "no answer"].filter(Boolean).map(plain).join(" · "));
+});
+
 function showPool(value) {
   const first = pool === null;
   pool = value;
   setText(byId("pool-name"), plain(pool.name || "Mining pool"));
-  setText(byId("pool-sub"), [pool.network, statusWord(pool.state)].filter(Boolean).map(plain).join(" · "));
+  troubles.show(pool);
   setText(byId("foot-text"), "Otedama " + plain(pool.version ?? ""));
   poolListeners.forEach((listener) => listener(pool));
   if (first && page) {
@@ -233,6 +239,9 @@ async function start() {
     reached();
   } catch (problem) {
     failed(problem);
+  }
+  if (!pool || token()) {
+    troubles.ask();
   }
   route(false);
 }

@@ -114,6 +114,26 @@ class DashboardIT extends BrowserSession {
     }
 
     @Test
+    void whatIsWrongStandsOnTopAndThePoolRunsOnlyWithWork() {
+        try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(2))) {
+            page.open(gateway.url() + "#/payments");
+            page.see("#pool-sub", "running");
+            JsonObject trouble = new JsonObject()
+                    .put("component", "node")
+                    .put("status", "DOWN")
+                    .put("cause", "no node answers")
+                    .put("remedy", "Start it.")
+                    .put("sinceAt", System.currentTimeMillis() - 2 * ScriptedPool.DAY);
+            gateway.push(
+                    "pool", "pool", gateway.pool.pool().put("hasWork", false).put("troubles", List.of(trouble)));
+            page.see("#troubles", text -> text.matches("no node answers. Start it.\\s+node · began 2 days ago"));
+            page.see("#pool-sub", text -> text.endsWith("no work"));
+            gateway.push("pool", "pool", gateway.pool.pool());
+            page.see("#troubles", String::isEmpty);
+        }
+    }
+
+    @Test
     void blocksAreShownThoughTheyComeFasterThanThePoolAnswers() {
         try (ScriptedGateway gateway = new ScriptedGateway(ScriptedPool.of(20))) {
             gateway.takesForBlocks(1_000);

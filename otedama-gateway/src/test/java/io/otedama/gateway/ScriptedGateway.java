@@ -176,6 +176,9 @@ final class ScriptedGateway implements AutoCloseable {
         if (path.startsWith("/api/v1/")) {
             asked.add(request.uri());
             api(request, response, path.substring("/api/v1/".length()));
+        } else if (path.equals("/health/live")) {
+            response.putHeader("Content-Type", "application/json")
+                    .end(pool.pool().toBuffer());
         } else {
             file(response, path.equals("/") ? "index.html" : path.substring(1));
         }
