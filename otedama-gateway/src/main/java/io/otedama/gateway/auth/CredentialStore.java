@@ -67,7 +67,7 @@ final class CredentialStore {
         }
 
         boolean isValidAt(long epochMillis) {
-            return key.isValidAt(isToken() ? epochMillis - Tokens.SKEW.toMillis() : epochMillis);
+            return key.isValidAt(epochMillis);
         }
     }
 

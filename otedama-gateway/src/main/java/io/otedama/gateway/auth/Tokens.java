@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("JavaUtilDate") // the library's word for a time
 public final class Tokens {
-    /** Clocks may differ by that much. */
+    /** The clock that has made a token may be ahead by that much. Its end is taken as it is said. */
     public static final Duration SKEW = Duration.ofSeconds(60);
 
     /** No token lives longer. */
@@ -238,7 +238,7 @@ public final class Tokens {
         if (!issuer.equals(claims.getIssuer()) || !claims.getAudience().contains(audience)) {
             throw new RefusedException("the token is for somebody else");
         }
-        if (expires == null || now - SKEW.toMillis() >= expires.getTime()) {
+        if (expires == null || now >= expires.getTime()) {
             throw RefusedException.outdated("the token has expired");
         }
         if (isLater(claims.getNotBeforeTime(), now) || isLater(claims.getIssueTime(), now)) {
@@ -256,7 +256,7 @@ public final class Tokens {
             throw RefusedException.outdated("the token has been revoked, or what made it has ended");
         }
         store.markUsed(id);
-        return new Caller(id, claims.getSubject(), scopes, expires.getTime() + SKEW.toMillis());
+        return new Caller(id, claims.getSubject(), scopes, expires.getTime());
     }
 
     private static boolean isLater(@Nullable Date time, long now) {

@@ -153,11 +153,11 @@ class TokensTest {
     }
 
     @Test
-    void timesCountWithAMinuteOfSkew() throws Exception {
+    void aTokenEndsWhenItSaysAndMayBeginAMinuteEarly() throws Exception {
         refused(sign(claims().expirationTime(null).build()), "expired");
-        assertThat(tokens.check(sign(claims().expirationTime(in(-59)).build())).id())
+        assertThat(tokens.check(sign(claims().expirationTime(in(1)).build())).id())
                 .isEqualTo("an id");
-        refused(sign(claims().expirationTime(in(-60)).build()), "expired");
+        refused(sign(claims().expirationTime(in(0)).build()), "expired");
         assertThat(tokens.check(sign(claims().notBeforeTime(in(60)).build())).id())
                 .isEqualTo("an id");
         refused(sign(claims().notBeforeTime(in(61)).build()), "not valid yet");
@@ -201,7 +201,7 @@ class TokensTest {
         assertThatThrownBy(() -> store.add(new CredentialStore.Entry(next, null), 1))
                 .isInstanceOf(PoolException.class)
                 .hasMessageContaining("1 tokens");
-        clock.advance(Tokens.SKEW.plusSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         store.add(new CredentialStore.Entry(next, null), 1);
         assertThat(store.list(true)).containsExactly(next);
     }
