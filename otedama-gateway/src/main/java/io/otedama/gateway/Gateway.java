@@ -3,10 +3,14 @@ package io.otedama.gateway;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.http.Addresses;
+import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.ApiRouter;
 import io.otedama.gateway.http.ConnectionWatch;
 import io.otedama.gateway.http.HostRule;
 import io.otedama.gateway.http.HttpLimits;
+import io.otedama.gateway.http.ProblemType;
+import io.otedama.gateway.http.ReplyWriter;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.security.TlsKeeper;
 import io.otedama.spi.ComponentHealth;
@@ -15,6 +19,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -97,12 +102,13 @@ public final class Gateway implements PoolComponent {
             watch = connections;
             GatewayFace made = new GatewayFace(config, parts, own, connections);
             face = made;
-            Router router = Router.router(own);
-            new HostRule(config.listen().getAddress(), config.origins()).mountOn(router);
-            made.mountOn(router);
+            Router router = router(own, made);
             own.setPeriodic(ConnectionWatch.SWEEP_MILLIS, id -> connections.sweep());
             HttpServer server = own.createHttpServer(options(keeper))
-                    .connectionHandler(connections::onConnection)
+                    .connectionHandler(connection -> {
+                        RequestTurns.keepOn(connection, () -> blame(connection, door, addresses));
+                        connections.onConnection(connection);
+                    })
                     .invalidRequestHandler(request -> refuse(request, door, addresses))
                     .requestHandler(request -> {
                         connections.onRequest(request.connection());
@@ -119,12 +125,27 @@ public final class Gateway implements PoolComponent {
         }
     }
 
+    private Router router(Vertx own, GatewayFace routes) {
+        Router router = Router.router(own);
+        new HostRule(config.listen().getAddress(), config.origins()).mountOn(router);
+        routes.mountOn(router);
+        // without these Vert.x logs each request that it cannot route
+        return router.errorHandler(ProblemType.BAD_REQUEST.status(), ApiRouter::failed)
+                .errorHandler(
+                        ProblemType.NOT_FOUND.status(),
+                        context -> ReplyWriter.refuse(context, ApiRequest.notFound("There is nothing at this path")));
+    }
+
     private static void refuse(HttpServerRequest request, GuardedRequests door, Addresses addresses) {
-        InetAddress peer = Addresses.of(request.remoteAddress());
+        blame(request.connection(), door, addresses);
+        HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
+    }
+
+    private static void blame(HttpConnection connection, GuardedRequests door, Addresses addresses) {
+        InetAddress peer = Addresses.of(connection.remoteAddress());
         if (!addresses.isProxy(peer)) { // it passes on what others send
             door.abused(peer);
         }
-        HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
     }
 
     private static VertxOptions threads() {

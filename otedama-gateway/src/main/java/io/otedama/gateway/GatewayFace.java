@@ -266,7 +266,7 @@ final class GatewayFace implements AutoCloseable {
     void mountOn(Router router) {
         live.mountOn(router);
         api.mountOn(router);
-        new StaticPages(limit, addresses).mountOn(router);
+        new StaticPages().mountOn(router);
         api.mountRest(router);
     }
 

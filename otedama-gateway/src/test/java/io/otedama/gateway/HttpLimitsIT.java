@@ -3,6 +3,10 @@ package io.otedama.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
@@ -21,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** What clients may not do, with real sockets. */
 class HttpLimitsIT {
@@ -200,7 +205,11 @@ class HttpLimitsIT {
             HttpResponse<String> refused = rig.get("/api/v1/pool");
             assertThat(refused.statusCode()).isEqualTo(429);
             assertThat(refused.headers().firstValueAsLong("Retry-After")).hasValue(1);
-            assertThat(rig.get("/").statusCode()).isEqualTo(429);
+            for (String file : List.of("/", "/assets/app.js", "/assets/app.css")) {
+                assertThat(rig.get(file).statusCode())
+                        .as("a browser does not ask again for " + file)
+                        .isEqualTo(200);
+            }
             assertThat(rig.get("/health/live").statusCode())
                     .as("who is not told that the pool lives would restart it")
                     .isEqualTo(200);
@@ -247,5 +256,44 @@ class HttpLimitsIT {
             gate.countDown();
             clients.shutdownNow();
         }
+    }
+
+    /** Requests that are sent without waiting for answers, connections that break off among them, and paths that cannot be read. */
+    @Test
+    void strangersDoNotWriteTheLog() throws Exception {
+        Logger log = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        String open = "GET /api/v1/luck HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        try (GatewayRig rig = GatewayRig.open(builder -> builder)) {
+            log.addAppender(lines);
+            assertThat(exchange(rig, open.repeat(40) + head("GET /api/v1/luck") + "\r\n")
+                            .split("HTTP/1.1 200", -1))
+                    .as("a few at once are answered")
+                    .hasSize(42);
+            exchange(rig, open.repeat(2_000) + head("GET /api/v1/luck") + "\r\n");
+            for (int linger : List.of(0, 1)) {
+                try (Socket leaves = connect(rig)) {
+                    leaves.setSoLinger(true, linger);
+                    leaves.getOutputStream()
+                            .write((open.repeat(100)
+                                            + "POST /api/v1/admin/keys HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n{")
+                                    .getBytes(StandardCharsets.US_ASCII));
+                    assertThat(leaves.getInputStream().read()).isEqualTo('H');
+                }
+            }
+            for (String path : List.of("/%zz", "/assets/%zz", "/users/%", "/?%zz", "/assets/app.js?a=%", "nothing")) {
+                assertThat(exchange(rig, head("GET " + path) + "\r\n")).as(path).doesNotContain(" 500 ");
+            }
+            exchange(rig, "GET / HTTP/1.1\r\nConnection: close\r\n\r\n");
+            await().atMost(60, TimeUnit.SECONDS)
+                    .until(() -> rig.gateway.health().facts().get("connections").equals("0"));
+        } finally {
+            log.detachAppender(lines);
+        }
+        assertThat(lines.list)
+                .filteredOn(line -> line.getLevel().isGreaterOrEqual(Level.WARN))
+                .extracting(line -> line.getLoggerName() + ": " + line.getFormattedMessage())
+                .isEmpty();
     }
 }

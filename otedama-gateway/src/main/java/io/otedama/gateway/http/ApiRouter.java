@@ -100,7 +100,8 @@ public final class ApiRouter {
         ReplyWriter.refuse(context, problem);
     }
 
-    private static void failed(RoutingContext context) {
+    /** Answers a request that cannot be read, and ends its connection. */
+    public static void failed(RoutingContext context) {
         if (context.statusCode() == ProblemType.BODY_TOO_LARGE.status()) {
             end(
                     context,

@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The dashboard's files, out of the jar, kept in memory both plain and compressed. Event loop; a file is read once. */
+/**
+ * The dashboard's files, out of the jar, kept in memory both plain and compressed. They count against no limit of requests: a browser
+ * does not ask again for a file that it was refused. Event loop; a file is read once.
+ */
 public final class StaticPages {
     /** Files kept; there are no more. */
     public static final int MAX_FILES = 64;
@@ -40,14 +43,9 @@ public final class StaticPages {
             "woff2", "font/woff2",
             "txt", "text/plain; charset=utf-8");
 
-    private final RequestLimit limit;
-    private final Addresses addresses;
     private final Map<String, StaticFile> files = new ConcurrentHashMap<>();
 
-    public StaticPages(RequestLimit limit, Addresses addresses) {
-        this.limit = limit;
-        this.addresses = addresses;
-    }
+    public StaticPages() {}
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record StaticFile(byte[] plain, byte[] compressed, String type, String etag) {
@@ -69,12 +67,6 @@ public final class StaticPages {
     }
 
     private void serve(RoutingContext context, String name, String resource) {
-        if (limit.waitNs(addresses.of(context.request())) > 0) {
-            ProblemException busy =
-                    new ProblemException(ProblemType.TOO_MANY_REQUESTS, "This address asks too often", 1);
-            ReplyWriter.refuse(context, busy);
-            return;
-        }
         Optional<StaticFile> file = find(name, resource);
         if (file.isEmpty()) {
             ReplyWriter.refuse(context, ApiRequest.notFound("There is no such file"));

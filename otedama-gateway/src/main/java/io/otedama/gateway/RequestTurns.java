@@ -1,0 +1,104 @@
+package io.otedama.gateway;
+
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.util.ArrayDeque;
+
+/**
+ * Hands on the requests of one connection one at a time, each when the answer before it has left. Vert.x cannot end a connection on
+ * which a request waits: it logs a stack trace, and never tells of the end. Its event loop.
+ */
+final class RequestTurns extends ChannelDuplexHandler {
+    /** Heads and pieces of bodies that may wait, two for each of 128 requests without a body. One more ends the connection. */
+    private static final int MAX_WAITING = 256;
+
+    private final ArrayDeque<Object> waiting = new ArrayDeque<>();
+    private final Runnable tooMany;
+    private boolean answering;
+    private boolean ended;
+
+    private RequestTurns(Runnable tooMany) {
+        this.tooMany = tooMany;
+    }
+
+    /**
+     * @param tooMany told when the connection is ended for that
+     */
+    static void keepOn(HttpConnection connection, Runnable tooMany) {
+        ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
+        ChannelHandlerContext encoder = pipeline.context(HttpResponseEncoder.class);
+        if (encoder != null) { // else it is gone already
+            pipeline.addAfter(encoder.name(), null, new RequestTurns(tooMany));
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (ended) {
+            ReferenceCountUtil.release(message);
+        } else if (waiting.isEmpty() && mayPass(message)) {
+            pass(context, message);
+        } else {
+            waiting.add(message);
+            context.channel().config().setAutoRead(false);
+            if (waiting.size() > MAX_WAITING) {
+                ended = true;
+                tooMany.run();
+                var unused = context.close();
+            }
+        }
+    }
+
+    private boolean mayPass(Object message) {
+        return !answering || !(message instanceof HttpRequest);
+    }
+
+    private void pass(ChannelHandlerContext context, Object message) {
+        answering |= message instanceof HttpRequest;
+        context.fireChannelRead(message);
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        HttpResponseStatus status = message instanceof HttpResponse head ? head.status() : null;
+        ChannelPromise written = promise;
+        if (message instanceof LastHttpContent && !HttpResponseStatus.CONTINUE.equals(status)) {
+            written = promise.unvoid().addListener(done -> context.executor().execute(() -> next(context)));
+        }
+        var unused = context.write(message, written);
+        if (HttpResponseStatus.SWITCHING_PROTOCOLS.equals(status)) {
+            context.pipeline().remove(this);
+        }
+    }
+
+    private void next(ChannelHandlerContext context) {
+        answering = false;
+        if (ended || waiting.isEmpty()) {
+            return;
+        }
+        while (!waiting.isEmpty() && context.channel().isActive() && mayPass(waiting.element())) {
+            pass(context, waiting.remove());
+        }
+        context.fireChannelReadComplete();
+        context.channel().config().setAutoRead(waiting.isEmpty());
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        if (!waiting.isEmpty()) {
+            waiting.forEach(ReferenceCountUtil::release);
+            waiting.clear();
+            var unused = context.close();
+        }
+    }
+}
