@@ -31,9 +31,11 @@ services:
     depends_on: [node]
 
   node:
-    image: ${NODE_IMAGE:?an image with litecoind 0.21.5.4 or newer}
+    image: ${NODE_IMAGE:?an image with litecoind 0.21.5.7 or newer}
+    # its RPC port is not published; the network of these services lies in one of the private ranges
     command: >-
-      litecoind -datadir=/data -server -mempoolreplacement=1 -rpcbind=0.0.0.0 -rpcallowip=172.16.0.0/12
+      litecoind -datadir=/data -server -mempoolreplacement=1 -rpcbind=0.0.0.0
+      -rpcallowip=172.16.0.0/12 -rpcallowip=192.168.0.0/16 -rpcallowip=10.0.0.0/8
       -rpcuser=otedama -rpcpassword=${RPC_PASSWORD}
     volumes: ["node:/data"]
     stop_grace_period: 10m

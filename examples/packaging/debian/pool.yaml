@@ -1,4 +1,5 @@
 # Settings of the pool; /usr/share/doc/otedama-pool/pool.yaml explains them all.
+# ${NAME} takes a password from a line NAME=... of /etc/otedama/secrets.
 #   sudo -u otedama otedama-pool check --config /etc/otedama/pool.yaml
 #   sudo systemctl enable --now otedama
 nodes:

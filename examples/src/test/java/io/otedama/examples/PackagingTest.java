@@ -9,6 +9,7 @@ import io.otedama.examples.console.StopSignal;
 import io.otedama.examples.testkit.PoolProcess;
 import io.otedama.examples.testkit.SettingsProbe;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,6 +63,40 @@ class PackagingTest {
         Process java = command.start();
         assertThat(java.getInputStream().readAllBytes()).asString().isEmpty();
         assertThat(java.waitFor()).isZero();
+    }
+
+    /** As systemd reads them: nothing in them is run or replaced. */
+    @Test
+    void commandsGetTheSecretsOfTheService(@TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("secrets"), """
+                # A=no
+                A=p$x `id` #=\\\\ \r
+                  B = 'single \\ "q"'
+                C="double \\" \\$ \\n"
+                D=of the file
+                no variable
+                E=last""");
+        String script = Files.readString(FILES.resolve("debian/otedama-pool"))
+                .replace("/etc/otedama", directory.toString())
+                .replaceFirst("exec java.*", "printenv A B C D E");
+        ProcessBuilder command = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true);
+        command.environment().put("D", "given");
+
+        assertThat(command.start().inputReader(StandardCharsets.UTF_8).lines())
+                .containsExactly("p$x `id` #=\\", "single \\ \"q\"", "double \" $ \\n", "given", "last");
+    }
+
+    @Test
+    void composeAsksForASafeDaemonThatLetsEveryNetworkOfDockerIn() throws IOException {
+        Path chain = FILES.resolve("../../otedama-core/src/main/resources/io/otedama/chain/litecoin.txt");
+        String oldestSafe = Files.readString(chain).replaceFirst("(?s).*\ndaemon: LitecoinCore:([0-9.]+).*", "$1");
+
+        assertThat(FILES.resolve("compose.yaml"))
+                .content()
+                .contains(
+                        "litecoind " + oldestSafe + " or newer",
+                        "-rpcallowip=172.16.0.0/12",
+                        "-rpcallowip=192.168.0.0/16");
     }
 
     /** Stands in for the pool: says its number, and ends the one before it when it is the second. */
