@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -48,12 +49,22 @@ class FirstPayoutIT {
                     .extracting((MatchResult balance) -> new BigDecimal(balance.group()))
                     .last()
                     .satisfies(balance -> assertThat(balance).isPositive());
+            String pool = Files.readString(directory.resolve("pool.log"));
+            assertThat(heights(pool, "block (\\d+) is MATURE")).containsAll(heights(pool, "block (\\d+) is IN_CHAIN"));
         } finally {
             ProcessHandle.allProcesses()
                     .filter(process -> process.info().commandLine().orElse("").contains(directory.toString()))
                     .toList()
                     .forEach(FirstPayoutIT::end);
         }
+    }
+
+    private static List<String> heights(String log, String line) {
+        return Pattern.compile(line)
+                .matcher(log)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     private static String commands(String page) {
