@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 /** One run of a CPU miner at a pool, over either protocol, and what it tells a person meanwhile. */
 final class MiningRun implements ClientListener, Sv2Listener {
     private static final Logger LOG = LoggerFactory.getLogger(MineCommand.class);
+    private static final Pattern TLS = Pattern.compile("(?i)(ssl|tls)://");
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final Duration REPORT = Duration.ofSeconds(10);
     private static final Duration ANSWERS = Duration.ofSeconds(10);
@@ -152,7 +154,13 @@ final class MiningRun implements ClientListener, Sv2Listener {
     @Override
     public void onDisconnected(DisconnectReason reason, String detail) {
         boolean no = reason == DisconnectReason.REFUSED || reason == DisconnectReason.UNTRUSTED;
-        if (no && !welcome) {
+        if (reason == DisconnectReason.UNTRUSTED
+                && !welcome
+                && TLS.matcher(pool).find()) {
+            refused.complete(pool + ": " + RepeatLog.clean(detail) + ". Use a host name that the certificate has. A"
+                    + " self-signed one needs keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE"
+                    + " -Djavax.net.ssl.trustStorePassword=PASSWORD");
+        } else if (no && !welcome) {
             refused.complete(pool + " does not take this miner: " + RepeatLog.clean(detail));
         } else if (reason != DisconnectReason.CLOSED_BY_CALLER) {
             log.warn("pool", "no connection to " + pool + ", tries again: " + RepeatLog.clean(detail));

@@ -16,11 +16,14 @@ import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.Sv2Config;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import io.otedama.testkit.TestCertificate;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The command's miner at a real pool. */
 @Timeout(300)
@@ -82,6 +85,24 @@ class MineCommandIT {
                 }
             }
             assertThat(miner.end()).singleElement().asString().startsWith("mine: accepted=");
+        }
+    }
+
+    @Test
+    void aCertificateThatJavaDoesNotTrustEndsItWithTheRemedy(@TempDir Path directory) throws Exception {
+        StratumServer stratum = new StratumServer(StratumConfig.builder()
+                .listen(new InetSocketAddress("127.0.0.1", 0))
+                .tls(TestCertificate.of("EC", "pool", Duration.ofDays(1)).write(directory))
+                .build());
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
+                Pool pool = start(node, stratum)) {
+            String url = "stratum+ssl://127.0.0.1:" + stratum.localAddress().getPort();
+            CommandRun run = CommandRun.of("mine", "--pool", url, "--user", ADDRESS);
+            assertThat(run.exitCode()).isEqualTo(ExitCode.FAILURE);
+            assertThat(run.err())
+                    .contains("is not trusted", "-Djavax.net.ssl.trustStore=")
+                    .doesNotContain("Exception");
+            assertThat(pool.snapshot().workers()).isEmpty();
         }
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.stratum.client.ClientListener;
+import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.ReconnectPolicy;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumClientBuilder;
@@ -15,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -55,9 +58,17 @@ class TlsClientTest extends TlsServerTest {
         for (StratumClientBuilder builder : new StratumClientBuilder[] {
             client(other, InetAddress.getByName("127.0.0.1")), client(first.certificate(), unnamed)
         }) {
+            CompletableFuture<DisconnectReason> end = new CompletableFuture<>();
+            builder.listener(new ClientListener() {
+                @Override
+                public void onDisconnected(DisconnectReason reason, String detail) {
+                    end.complete(reason);
+                }
+            });
             try (StratumClient client = builder.build()) {
                 assertThatThrownBy(() -> client.start().get(60, TimeUnit.SECONDS))
                         .isInstanceOf(ExecutionException.class);
+                assertThat(end.get(60, TimeUnit.SECONDS)).isEqualTo(DisconnectReason.UNTRUSTED);
             }
         }
     }

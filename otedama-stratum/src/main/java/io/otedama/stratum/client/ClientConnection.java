@@ -17,8 +17,10 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.security.cert.CertificateException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
@@ -179,9 +181,19 @@ final class ClientConnection extends ClientLink implements ClientProtocol.Wire {
     protected void failed(Throwable cause) {
         if (cause instanceof TooLongFrameException) {
             fail(new ProtocolException("a line exceeds " + config.maxLineBytes() + " bytes", cause));
+        } else if (cause.getCause() instanceof SSLHandshakeException handshake
+                && handshake.getCause() instanceof CertificateException refusal) {
+            end(
+                    DisconnectReason.UNTRUSTED,
+                    "its certificate is not trusted: " + deepest(refusal).getMessage());
         } else {
             super.failed(cause);
         }
+    }
+
+    private static Throwable deepest(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause == null ? failure : deepest(cause);
     }
 
     @Override
