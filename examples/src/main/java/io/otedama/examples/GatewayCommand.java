@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
         footer = {
             "",
             "Example:",
-            "  gateway --store 'jdbc:postgresql://db.example/pool?user=reader&password=${DB_PASSWORD}'",
+            "  gateway --store 'jdbc:postgresql://db.example/pool?user=reader&password=$${DB_PASSWORD}'",
             "",
             "Prints 'http: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."
         })

@@ -2,14 +2,19 @@ package io.otedama.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
+import io.otedama.examples.console.StopSignal;
 import io.otedama.examples.testkit.CommandRun;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 class CommandLineTest {
     @TempDir
@@ -52,6 +57,30 @@ class CommandLineTest {
         assertThat(run.exitCode()).isZero();
         assertThat(run.out()).isNotEmpty();
         assertThat(run.err()).isEmpty();
+    }
+
+    /** Picocli puts the value of a variable in the place of its name, and "null" when it is not set. */
+    @Test
+    void noHelpShowsAVariableOfTheEnvironment() {
+        List<CommandLine> commands =
+                new ArrayList<>(List.of(new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine()));
+        for (int i = 0; i < commands.size(); i++) {
+            commands.addAll(commands.get(i).getSubcommands().values());
+            assertThat(commands.get(i).getUsageMessage()).doesNotContain("null");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --store postgres://db/p?password=${NOT_SET_ANYWHERE} --data d | 1 problem: | --store: the environment variable
+        --payout pplns:window=abc,fee=x | --payout window: is | --payout fee: is
+        --payout pplns:fee=1,5%         | 1 problem:          | Write fee=1.5%
+        --payout pps:reserve=1,000,000  | 1 problem:          | nothing between thousands
+        """)
+    void aMistakeIsToldOnceWithItsPlace(String options, String first, String second) {
+        String check = "check --node http://a:b@127.0.0.1:1 --address bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080 ";
+
+        assertThat(CommandRun.of((check + options).split(" ")).err()).contains(first, second);
     }
 
     @ParameterizedTest

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.testkit.CommandRun;
 import io.otedama.examples.testkit.CommandThread;
+import io.otedama.examples.testkit.FreePort;
 import io.otedama.examples.testkit.PoolProcess;
 import io.otedama.examples.testkit.TestMiner;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pow.Sha256dProofOfWork;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -30,17 +33,21 @@ class ReplaceIT {
         try (RegtestServer node = RegtestServer.start(chain);
                 PoolProcess old =
                         PoolProcess.start(PoolMain.class, run(node.url(), "--address", ADDRESS, "--http", "off"))) {
-            old.awaitPort();
+            int oldPort = old.awaitPort();
 
-            CommandRun wrong = CommandRun.of(
-                    run(node.url(), "--replace", "--address", "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9"));
-            assertThat(wrong.exitCode()).as(wrong.err()).isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(ProcessHandle.of(old.pid()))
-                    .as("a pool that would not start ends no other")
-                    .isPresent();
+            try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                String busy = "127.0.0.1:" + taken.getLocalPort();
+                refuse(old, "--http: " + busy, run(node.url(), "--address", ADDRESS, "--http", busy));
+            }
+            String dead = "http://u:p@127.0.0.1:" + FreePort.find();
+            refuse(old, "--node: ", run(dead, "--address", ADDRESS));
+            refuse(old, "--address: ", run(node.url(), "--address", "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9"));
+            refuse(old, "--wallet: ", run(node.url(), "--address", ADDRESS, "--payout", "pplns", "--wallet", dead));
 
-            try (CommandThread next =
-                    CommandThread.start(run(node.url(), "--address", ADDRESS, "--http", "off", "--replace"))) {
+            String[] withDeadSpare = {
+                "--address", ADDRESS, "--node", dead, "--http", "127.0.0.1:" + oldPort, "--replace"
+            };
+            try (CommandThread next = CommandThread.start(run(node.url(), withDeadSpare))) {
                 int port = next.awaitPort();
                 assertThat(old.awaitExit()).as(old.err()).isZero();
                 try (TestMiner miner = new TestMiner(port, new Sha256dProofOfWork())) {
@@ -49,6 +56,16 @@ class ReplaceIT {
                 }
             }
         }
+    }
+
+    private static void refuse(PoolProcess old, String problem, String[] command) {
+        CommandRun wrong = CommandRun.of(
+                Stream.concat(Stream.of(command), Stream.of("--replace")).toArray(String[]::new));
+        assertThat(wrong.exitCode()).as(wrong.err()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(wrong.err()).contains(problem);
+        assertThat(ProcessHandle.of(old.pid()))
+                .as("a pool that would not start ends no other")
+                .isPresent();
     }
 
     private String[] run(String node, String... more) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Finds out whether an algorithm is quicker on this machine when it hashes several headers at once.
@@ -54,12 +55,13 @@ public final class HashTrial {
             HashTrial trial = new HashTrial(algorithm.newHasher(), wide.get().newHasher());
             double gain = trial.gain();
             boolean used = gain >= LEAST_GAIN;
-            LOG.info(
-                    "{}: {} headers at once are {} times as fast as one by one{}",
-                    algorithm.name(),
-                    trial.headers.length,
-                    String.format(Locale.ROOT, "%.1f", gain),
-                    used ? "" : ", which is not enough to do so");
+            LOG.atLevel(used ? Level.INFO : Level.DEBUG)
+                    .log(
+                            "{}: {} headers at once are {} times as fast as one by one{}",
+                            algorithm.name(),
+                            trial.headers.length,
+                            String.format(Locale.ROOT, "%.1f", gain),
+                            used ? "" : ", which is not enough to do so");
             return used ? wide.get() : algorithm;
         } catch (RuntimeException | LinkageError e) {
             LOG.warn("{}: one header at a time, since several at once do not work here", algorithm.name(), e);

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,18 +58,20 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
     @Override
     public Integer call() {
         Problems problems = new Problems(options::written);
+        Problems taken = new Problems(options::written); // perhaps by the program that this pool is to follow
         try {
             PoolSettings settings = load();
             Problems hints = new Problems(options::written);
             StartCheck start = new StartCheck(settings, problems, hints);
-            start.ofMachine();
+            start.ofMachine(taken);
             new StoreCheck(settings, problems).check();
             List<NodeReport> reports = ask(settings.nodes());
             ChainCheck.addFailures(reports, problems);
             Network network = start.ofChain(reports);
             callMembers(settings.federation(), network);
             start.ofBooks(network).ifPresent(change -> output.contract("check: payout: " + change));
-            hints.list().forEach(hint -> output.note("otedama-pool: " + hint));
+            Stream.concat(hints.list().stream(), taken.list().stream())
+                    .forEach(hint -> output.note("otedama-pool: " + hint));
             if (problems.isEmpty()) {
                 compareBranches(settings);
             }
@@ -83,7 +86,8 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
             output.contract("check: problems=" + problems.list().size());
             problems.throwIfAny();
         }
-        output.contract("check: ok");
+        output.contract("check: ok"
+                + (taken.isEmpty() ? "" : " portsTaken=" + taken.list().size()));
         return ExitCode.OK;
     }
 

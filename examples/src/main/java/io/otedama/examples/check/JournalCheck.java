@@ -13,7 +13,6 @@ import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -79,10 +78,11 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
 
     /** Whether there are books. */
     static boolean hasSegments(Path journal) {
+        if (!Files.isDirectory(journal)) {
+            return false; // also when the way to it is closed, which is a problem of the data directory
+        }
         try (DirectoryStream<Path> segments = Files.newDirectoryStream(journal, "*.seg")) {
             return segments.iterator().hasNext();
-        } catch (NoSuchFileException e) {
-            return false;
         } catch (IOException e) {
             return true; // whoever reads it says why that is not possible
         }

@@ -2,21 +2,28 @@ package io.otedama.examples.check;
 
 import io.otedama.examples.input.ListenAddress;
 import io.otedama.examples.input.Problems;
+import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.HttpPort;
 import io.otedama.examples.settings.PoolSettings;
+import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Looks whether a pool could listen where it shall, and whether anybody else could connect there. */
 final class ListenCheck {
+    private final PoolSettings settings;
+
     /** By their keys. */
     private final Map<String, InetSocketAddress> places;
 
     ListenCheck(PoolSettings settings) {
+        this.settings = settings;
         places = settings.places();
         HttpPort http = settings.http();
         if (http != null && http.chosen()) {
@@ -24,22 +31,37 @@ final class ListenCheck {
         }
     }
 
-    /** Takes each port for a moment. */
-    void tryPorts(Problems problems, Problems hints) {
-        places.forEach((key, address) -> tryPort(key, address, problems, hints));
+    /**
+     * Takes each port for a moment.
+     *
+     * @param taken for those that a program has which is not the pool on the same data
+     */
+    void tryPorts(Problems problems, Problems taken) {
+        Path data = settings.data();
+        if (data == null || !FilesCheck.isInUse(data)) {
+            places.forEach((key, address) -> tryPort(key, address, Set.of(), problems, taken));
+        } else if (settings.replica() == null) { // a member gets its ports, and perhaps its address, when it leads
+            FileJournal.user(DataDirectory.journal(data))
+                    .flatMap(ProcessPorts::of)
+                    .ifPresent(own -> places.forEach((key, address) -> tryPort(key, address, own, problems, taken)));
+        }
     }
 
-    private static void tryPort(String key, InetSocketAddress address, Problems problems, Problems hints) {
+    private static void tryPort(
+            String key, InetSocketAddress address, Set<Integer> own, Problems problems, Problems taken) {
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
             probe.bind(address);
         } catch (IOException e) {
             String reason = String.valueOf(e.getMessage());
             String problem = ListenAddress.show(address, address.getPort()) + " cannot be taken: " + reason;
-            if (reason.contains("in use")) { // perhaps by the pool whose settings these are
-                hints.add(key, problem, "Stop the program that has it first");
-            } else {
+            if (!reason.contains("in use")) {
                 problems.add(key, problem, "Use an address of this machine, and a port above 1023");
+            } else if (!own.contains(address.getPort())) {
+                taken.add(
+                        key,
+                        problem,
+                        "Stop the program that has it, or name another port: else the pool does not start");
             }
         }
     }

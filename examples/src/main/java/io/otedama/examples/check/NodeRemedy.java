@@ -66,7 +66,8 @@ final class NodeRemedy {
      */
     static String of(String name, NodeException failure) {
         if (failure instanceof UnauthorizedException) {
-            return "Compare with rpcauth, rpcuser, rpcpassword or the cookie file of the node";
+            return "Compare with rpcauth, rpcuser, rpcpassword or the cookie file of the node; in pool.yaml a password"
+                    + " with ' #' goes in 'single quotes'";
         }
         if (failure instanceof RpcException answer) {
             return ofRefusal(answer);

@@ -71,9 +71,7 @@ record NodeReport(
             return forbidden.isEmpty() ? ask(endpoint.name(), client, rpc) : forbidden(endpoint, forbidden);
         } catch (UnauthorizedException e) {
             return failed(
-                    endpoint,
-                    "the node refuses the user and password or cookie",
-                    "Compare with rpcauth, rpcuser, rpcpassword or the cookie file of the node");
+                    endpoint, "the node refuses the user and password or cookie", NodeRemedy.of(endpoint.name(), e));
         } catch (UndecidedChainException e) {
             return failed(endpoint, String.valueOf(e.getMessage()), e.remedy());
         } catch (NodeException e) {

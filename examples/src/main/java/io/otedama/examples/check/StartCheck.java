@@ -24,7 +24,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
     public static void require(PoolSettings settings, UnaryOperator<String> keyNames) {
         Problems problems = new Problems(keyNames);
         StartCheck check = new StartCheck(settings, problems, new Problems(keyNames));
-        check.ofMachine();
+        check.ofMachine(problems);
         List<NodeReport> reports =
                 settings.nodes().stream().map(NodeReport::ask).toList();
         if (reports.stream().noneMatch(NodeReport::givesWork)) {
@@ -38,9 +38,14 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
         problems.throwIfAny();
     }
 
-    /** Files and ports. */
-    void ofMachine() {
-        new FilesAndPortsCheck(settings, System.getProperty("user.name"), problems, hints).check();
+    /**
+     * Files and ports.
+     *
+     * @param taken for ports that other programs have at the moment
+     */
+    void ofMachine(Problems taken) {
+        new FilesCheck(settings, System.getProperty("user.name"), problems, hints).check();
+        new ListenCheck(settings).tryPorts(problems, taken);
         problems.attempt(PoolSettings::key, () -> PoolAssembly.stratum(settings).build());
     }
 

@@ -101,6 +101,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         DemoSettings settings = settings();
+        output.note("otedama-pool: starts a chain, a pool and its miners; this takes some seconds");
         if (members > 1) {
             Object payout = options.options().get("payout");
             return new DemoMembers(settings, members, payout == null ? null : payout.toString(), output, stop).run();

@@ -29,7 +29,7 @@ public final class EnvironmentSettings {
     private static final String KUBERNETES = "tcp://";
 
     private final Map<String, String> variables = new TreeMap<>();
-    private final Map<String, Optional<Object>> values = new HashMap<>();
+    private final Map<String, Optional<Text>> values = new HashMap<>();
     private final Set<String> keys = new TreeSet<>();
 
     /** A value to the letter: nothing in it refers to another variable. */
@@ -65,16 +65,16 @@ public final class EnvironmentSettings {
         return variables.containsKey(name) || variables.keySet().stream().anyMatch(one -> one.startsWith(name + "_"));
     }
 
-    /** A text, a list or a section; null when the variable is not set, or cannot be read, which is noted. */
+    /** Null when the variable is not set, or cannot be read, which is noted. */
     @Nullable
-    Object value(String key, Problems problems) {
+    Text value(String key, Problems problems) {
         String name = name(key);
         keys.add(name);
         return values.computeIfAbsent(name, unread -> Optional.ofNullable(read(name, problems)))
                 .orElse(null);
     }
 
-    private @Nullable Object read(String name, Problems problems) {
+    private @Nullable Text read(String name, Problems problems) {
         String value = variables.get(name);
         String file = variables.get(name + FILE);
         if (value != null && file != null) {
@@ -89,13 +89,19 @@ public final class EnvironmentSettings {
                 return null;
             }
         }
-        String bare = value == null ? "" : EnvironmentText.unquoted(value.strip());
+        return value == null ? null : new Text(value);
+    }
+
+    /** For a key that takes a list or a section: what stands in brackets is YAML there. Null after having noted a mistake. */
+    static @Nullable Object nested(String key, Text text, Problems problems) {
+        String bare = EnvironmentText.unquoted(text.value().strip());
         if (!bare.startsWith("[") && !bare.startsWith("{")) {
-            return value == null ? null : new Text(value);
+            return text;
         }
-        String list = "value: " + bare;
+        String name = name(key);
         return problems.attempt(
-                key -> name, () -> YamlFile.read(Path.of(name), list).get("value"));
+                wrong -> name,
+                () -> YamlFile.read(Path.of(name), "value: " + bare).get("value"));
     }
 
     /** The variable that says what holds for a key, and the place in its value; empty when none does. */

@@ -3,15 +3,16 @@ package io.otedama.examples.input;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.examples.console.CommandOutput;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Collects every mistake in the settings, so that a user repairs them all at once. One thread. */
+/** Collects every mistake in the settings, each once, so that a user repairs them all at once. One thread. */
 public final class Problems {
-    private final List<ConfigProblem> found = new ArrayList<>();
+    private final Set<ConfigProblem> found = new LinkedHashSet<>();
     private final UnaryOperator<String> keyNames;
 
     /**
@@ -58,7 +59,7 @@ public final class Problems {
      */
     public void throwIfAny() {
         if (!found.isEmpty()) {
-            throw new ConfigurationException(found);
+            throw new ConfigurationException(list());
         }
     }
 

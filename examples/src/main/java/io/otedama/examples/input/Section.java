@@ -89,6 +89,14 @@ public final class Section {
         return NOTHING.equals(value) ? null : value;
     }
 
+    /** The same of a key that takes a list or a section. */
+    private @Nullable Object nested(String name) {
+        Object value = raw(name);
+        return value instanceof EnvironmentSettings.Text text
+                ? EnvironmentSettings.nested(key(name), text, problems)
+                : value;
+    }
+
     /** True when the words say that there shall be none. */
     public boolean isOff(String name) {
         return NO.contains(String.valueOf(raw(name)).strip().toLowerCase(Locale.ROOT));
@@ -206,7 +214,7 @@ public final class Section {
 
     /** Texts; one alone need not be a list. */
     public List<String> texts(String name) {
-        Object value = raw(name);
+        Object value = nested(name);
         if (value == null) {
             return List.of();
         }
@@ -345,13 +353,14 @@ public final class Section {
     }
 
     public boolean isSection(String name) {
-        return raw(name) instanceof Map || (raw(name) == null && has(name));
+        Object value = nested(name);
+        return value instanceof Map || (value == null && has(name));
     }
 
     /** A section of its own; empty when it is not set. */
     public Section section(String name) {
         sections.add(name);
-        Object value = raw(name);
+        Object value = nested(name);
         if (value != null && !(value instanceof Map)) {
             wrong(name, "is " + kind(value), "Write its keys below it, indented, or leave it out");
         }
@@ -360,7 +369,7 @@ public final class Section {
 
     /** The elements of a list; a list of one need not be a list. */
     public List<?> elements(String name) {
-        Object value = raw(name);
+        Object value = nested(name);
         return value == null ? List.of() : listOf(value);
     }
 

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -33,6 +35,7 @@ public final class YamlFile {
     /** A settings file is a few kilobytes. */
     public static final int MAX_BYTES = 1 << 20;
 
+    private static final Logger LOG = LoggerFactory.getLogger(YamlFile.class);
     private static final int MAX_DEPTH = 10;
 
     /** From the beginning of a line to its value. */
@@ -50,6 +53,10 @@ public final class YamlFile {
     /** A letter that could not be decoded, before any comment. */
     private static final Pattern LOST = Pattern.compile("(?m)^(?:(?!(?:^|\\h)#).)*?\ufffd");
 
+    /** A secret without quotes, under its key or in a URL, with a comment behind it that looks like its rest. */
+    private static final Pattern CUT_SECRET = Pattern.compile(
+            "(?im)^[^#\n]*?(?:(?:password|passphrase|secret):\\h++(?!['\"]|\\$\\{)[^#\n]+\\h#\\S|:\\h++\\w+://[^#@\n]+\\h#\\S*@)");
+
     private static final String SECRET_SIGNS =
             "A text that begins with one of the signs !&*%@`|>{[ goes in 'single quotes'";
 
@@ -62,6 +69,14 @@ public final class YamlFile {
     public static Map<?, ?> read(Path file) {
         String text = text(file);
         ForeignSettings.refuse(file, text);
+        CUT_SECRET
+                .matcher(text)
+                .results()
+                .forEach(cut -> LOG.warn(
+                        "{}, line {}: ' #' begins a comment. If that belongs to the password, put the whole text in"
+                                + " 'single quotes'",
+                        file,
+                        text.substring(0, cut.end()).lines().count()));
         return read(file, text);
     }
 
@@ -233,16 +248,23 @@ public final class YamlFile {
                         "See docs/operating.md#coming-from-ckpool: it says what becomes of each key"),
                 new Program(
                         keys("rewardRecipients|paymentProcessing|clusterName"), "a file of Miningcore or NOMP", WRITE),
+                new Program(keys("rpcurl|coinbase_tag_primary"), "a file of DATUM Gateway", WRITE),
+                new Program(table("bitcoinrpc"), "a file of Hydrapool or P2Poolv2", WRITE),
                 new Program(lines("BITCOIN_RPC_(?:URL|USER|PASSWORD|PORT)"), "the .env file of public-pool", WRITE),
                 new Program(
                         lines("rpcuser|rpcpassword|rpcauth|rpcport|rpcallowip|server"),
                         "the file of a coin daemon",
-                        "It stays with the daemon. " + WRITE));
+                        "It stays with the daemon. " + WRITE),
+                new Program(table("[A-Za-z][\\w.-]*"), "a file of another program, in TOML or INI", WRITE));
 
         private ForeignSettings() {}
 
         private static Pattern keys(String names) {
             return Pattern.compile("(?m)^[^#\n]*\"(?:" + names + ")\"\\s*:");
+        }
+
+        private static Pattern table(String names) {
+            return Pattern.compile("(?m)^\\[(?:" + names + ")]$");
         }
 
         private static Pattern lines(String names) {

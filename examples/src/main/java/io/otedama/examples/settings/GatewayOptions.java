@@ -44,6 +44,7 @@ public final class GatewayOptions {
      */
     public Settings load(EnvironmentText environment) {
         Map<String, Object> document = YamlFile.document(config);
+        ReadableSecrets.warn(config, document);
         if (store != null) {
             document.put(STORE, store);
         }

@@ -133,7 +133,9 @@ public final class PoolOptions extends SharedOptions {
      * @throws io.otedama.error.ConfigurationException with every mistake
      */
     public PoolSettings load(EnvironmentText environment) {
-        Map<String, Object> document = document();
+        Map<String, Object> document = YamlFile.document(config);
+        ReadableSecrets.warn(config, document);
+        document.putAll(options());
         Problems problems = new Problems(this::written);
         if (cookie != null && nodes == null) {
             problems.add("cookie", "stands alone", "Say with --node whose cookie it is");
@@ -157,13 +159,6 @@ public final class PoolOptions extends SharedOptions {
                                 + " environment files of Docker are not read by a shell. Leave the quotes out there,"
                                 + " unless they belong to it",
                         name));
-        if (config != null && ReadableSecrets.areIn(config, document)) {
-            LOG.warn(
-                    "{} has a password, and every user of this machine can read it: chmod 600 {}, or write the password"
-                            + " as ${NAME}",
-                    config,
-                    config);
-        }
         return settings;
     }
 
@@ -176,13 +171,9 @@ public final class PoolOptions extends SharedOptions {
     /** The daemons alone, of settings that may have mistakes elsewhere. */
     public List<NodeEndpoint> nodes(EnvironmentText environment) {
         Problems unused = new Problems(this::written);
-        return NodeReader.nodes(new Section("", document(), unused, environment.with(variables())));
-    }
-
-    private Map<String, Object> document() {
         Map<String, Object> document = YamlFile.document(config);
         document.putAll(options());
-        return document;
+        return NodeReader.nodes(new Section("", document, unused, environment.with(variables())));
     }
 
     private EnvironmentSettings variables() {

@@ -8,13 +8,30 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds a settings file with a password in it that every user of the machine can read. */
 final class ReadableSecrets {
-    private static final Pattern OF_SECRETS = Pattern.compile("password|passphrase");
+    private static final Logger LOG = LoggerFactory.getLogger(PoolOptions.class);
+    private static final Pattern OF_SECRETS = Pattern.compile("password|passphrase|secret");
     private static final Pattern IN_URL = Pattern.compile("://[^/@:]*:(?!\\$\\{[^}]*}@)[^/]+@|[?&]password=(?!\\$\\{)");
 
     private ReadableSecrets() {}
+
+    /**
+     * @param settings of that file alone, before options replace some
+     */
+    static void warn(@Nullable Path file, Map<?, ?> settings) {
+        if (file != null && areIn(file, settings)) {
+            LOG.warn(
+                    "{} has a password, and every user of this machine can read it: chmod 600 {}, or write the password"
+                            + " as ${NAME}",
+                    file,
+                    file);
+        }
+    }
 
     static boolean areIn(Path file, Map<?, ?> settings) {
         return isForEverybody(file) && hasSecret("", settings);

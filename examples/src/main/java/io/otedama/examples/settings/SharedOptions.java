@@ -6,6 +6,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -15,6 +17,8 @@ import picocli.CommandLine.Option;
  */
 @SuppressWarnings("UnusedVariable") // options are read by the names of their fields
 public class SharedOptions {
+    private static final Pattern PAYOUT_PARAMETER = Pattern.compile("payout\\.[^.]+\\.(.+)");
+
     @Option(
             names = "--listen",
             paramLabel = "HOST:PORT",
@@ -114,10 +118,14 @@ public class SharedOptions {
         return fields;
     }
 
-    /** The option for a key such as {@code difficulty.start}; the key itself where there is none. */
+    /** The option for a key such as {@code difficulty.start}; the key itself where there is none. A parameter of payout terms stands behind it. */
     public String written(String key) {
         Field field = fields().get(root(key));
-        return field == null ? key : field.getAnnotation(Option.class).names()[0];
+        if (field == null) {
+            return key;
+        }
+        Matcher parameter = PAYOUT_PARAMETER.matcher(key);
+        return field.getAnnotation(Option.class).names()[0] + (parameter.matches() ? " " + parameter.group(1) : "");
     }
 
     /** The key at the root of the file, below which a key stands. */

@@ -6,12 +6,19 @@ import io.otedama.chain.Network;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.testkit.CommandRun;
+import io.otedama.examples.testkit.LoggedLines;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pipeline.HashTrial;
+import io.otedama.pow.PowHasher;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWork.CostClass;
 import io.otedama.spi.BootRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.DirectoryStream;
@@ -20,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -113,6 +121,44 @@ class CheckStartTest {
     void aJournalThatCannotBeWritten() throws IOException {
         Files.createSymbolicLink(directory.resolve("snapshots"), Path.of("/proc"));
         assertThat(refusal("--data", directory.toString())).contains("/snapshots cannot be written by ");
+    }
+
+    @Test
+    void aDirectoryThatCannotBeMadeIsOneProblem() throws IOException {
+        Path file = Files.createFile(directory.resolve("file"));
+        assertThat(refusal("--data", file.resolve("data").toString())).contains(file + " is no directory");
+    }
+
+    @Test
+    void aPortThatIsTakenStandsInTheLastLine() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            CommandRun check = CommandRun.of(
+                    "check",
+                    "--node",
+                    node.url(),
+                    "--address",
+                    ADDRESS,
+                    "--listen",
+                    "127.0.0.1:" + taken.getLocalPort());
+            assertThat(check.exitCode()).isZero();
+            assertThat(check.out()).last().isEqualTo("check: ok portsTaken=1");
+            assertThat(check.err()).contains("the pool does not start");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("removal")
+    void hashingThatGainsNothingIsNotMentioned() {
+        record NoQuicker(String name, CostClass costClass, long shareMultiplier, Optional<ProofOfWork> wide)
+                implements ProofOfWork {
+            @Override
+            public PowHasher newHasher() {
+                return (header, at, out, outAt) -> {};
+            }
+        }
+        ProofOfWork wide = new NoQuicker("wide", CostClass.EXPENSIVE, 1, Optional.empty());
+        ProofOfWork both = new NoQuicker("both", CostClass.EXPENSIVE, 1, Optional.of(wide));
+        assertThat(LoggedLines.of(() -> HashTrial.quickest(both))).doesNotContain("not enough");
     }
 
     /** As a copy without {@code -a} leaves it. */

@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EnvironmentSettingsTest {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
@@ -105,6 +107,24 @@ class EnvironmentSettingsTest {
         Map<String, Object> file = Map.of("coinbaseTag", "/of the file/");
         assertThat(read(file).coinbaseTag()).isEqualTo("/of the ${environment}/");
         assertThat(read(file, "coinbaseTag").coinbaseTag()).isEqualTo("/of the file/");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{x9", "[my pool]", "{a: b}", "'[x'"})
+    void aKeyThatTakesATextGetsItWhateverItBeginsWith(String text) throws Exception {
+        variables.put("OTEDAMA_LISTEN", "[::1]:3333");
+        variables.put("OTEDAMA_COINBASETAG", text);
+        variables.put("OTEDAMA_NODES", "http://127.0.0.1:1");
+        variables.put("OTEDAMA_NODES_USER", "a");
+        variables.put(
+                "OTEDAMA_NODES_PASSWORD_FILE",
+                Files.writeString(directory.resolve("password"), text).toString());
+
+        PoolSettings settings = read(Map.of());
+
+        assertThat(settings.coinbaseTag()).isEqualTo(text);
+        assertThat(settings.listen().getPort()).isEqualTo(3333);
+        assertThat(settings.nodes()).hasSize(1);
     }
 
     @Test

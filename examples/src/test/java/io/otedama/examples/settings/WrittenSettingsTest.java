@@ -12,6 +12,7 @@ import io.otedama.examples.input.Problems;
 import io.otedama.examples.input.Section;
 import io.otedama.examples.input.YamlFile;
 import io.otedama.examples.testkit.CommandRun;
+import io.otedama.examples.testkit.LoggedLines;
 import io.otedama.security.RateLimit;
 import io.otedama.stratum.TlsUse;
 import java.io.IOException;
@@ -97,6 +98,9 @@ class WrittenSettingsTest {
         { "coin": "litecoin.json", "rewardRecipients": {} } | is a file of Miningcore or NOMP. Write a pool.yaml
         BITCOIN_RPC_URL=http://192.168.1.100                | is the .env file of public-pool
         rpcuser=otedama                                     | is the file of a coin daemon. It stays with the daemon
+        [bitcoinrpc]                                        | is a file of Hydrapool or P2Poolv2. Write a pool.yaml
+        {"bitcoind": {"rpcuser": "u", "rpcurl": "h:1"}}     | is a file of DATUM Gateway. Write a pool.yaml
+        [upstream.pool]                                     | is a file of another program, in TOML or INI
         """)
     void theFileOfAnotherProgramIsCalledThat(String text, String problem) throws IOException {
         Path file = Files.writeString(directory.resolve("other"), "\n" + text + "\n");
@@ -111,6 +115,7 @@ class WrittenSettingsTest {
         "rw-r-----, password: x, false",
         "rw-r--r--, password: ${SECRET}, false",
         "rw-r--r--, walletPassphrase: x, true",
+        "rw-r--r--, secret: x, true",
         "rw-r--r--, nodes: http://u:p@h:1, true",
         "rw-r--r--, nodes: http://u:${SECRET}@h:1, false",
         "rw-r--r--, nodes: http://h:1, false"
@@ -119,6 +124,41 @@ class WrittenSettingsTest {
         Path file = Files.writeString(directory.resolve("pool.yaml"), "merged:\n  - " + line + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(rights));
         assertThat(ReadableSecrets.areIn(file, YamlFile.read(file))).isEqualTo(found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "check, coinbaseTag: x, --node, http://u:p@127.0.0.1:1, false",
+        "check, nodes: http://u:p@127.0.0.1:1, --node, http://u:${PATH}@127.0.0.1:1, true",
+        "gateway, store: postgres://u:p@127.0.0.1:1/d, --http, off, true"
+    })
+    void onlyTheFilesOwnPasswordsAreBlamedOnIt(String command, String line, String option, String value, boolean told)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("pool.yaml"), line);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        String log = LoggedLines.of(() -> CommandRun.of(command, "--config", file.toString(), option, value));
+        assertThat(log.contains("every user of this machine can read it"))
+                .as(log)
+                .isEqualTo(told);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        password: se #cret             | true
+        walletPassphrase: a se #cret   | true
+        nodes: http://u:se #cret@h:1   | true
+        password: 'se #cret'           | false
+        password: ${SECRET} #remark    | false
+        password: se  # of the node    | false
+        listen: 0.0.0.0:3333 #remark   | false
+        """)
+    void aSecretThatACommentCutsOffIsNamed(String line, boolean told) throws IOException {
+        Path file = Files.writeString(directory.resolve("pool.yaml"), "# password: se #cret\n" + line);
+        String log = LoggedLines.of(() -> YamlFile.read(file));
+        assertThat(log.contains("line 2") && log.contains("single quotes"))
+                .as(log)
+                .isEqualTo(told);
+        assertThat(log).doesNotContain("line 1", "#cret");
     }
 
     @ParameterizedTest

@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks whether a pool could read its files, write where it must and listen where it shall. Leaves nothing behind.
+ * Looks whether a pool could read its files, and write where it must. Leaves nothing behind.
  *
  * @param user whose rights this process has
  */
-record FilesAndPortsCheck(PoolSettings settings, String user, Problems problems, Problems hints) {
+record FilesCheck(PoolSettings settings, String user, Problems problems, Problems hints) {
     private static final int PROBE_BYTES = 1 << 16;
 
     /** What Java calls a user of which the system knows a number alone, as in containers. */
@@ -63,12 +63,10 @@ record FilesAndPortsCheck(PoolSettings settings, String user, Problems problems,
             FirmwareTable.problems(firmware)
                     .forEach(p -> problems.add("firmware", p.key() + ": " + p.problem(), p.remedy()));
         }
-        if (!running) { // else its ports are busy because of itself
-            new ListenCheck(settings).tryPorts(problems, hints);
-        }
     }
 
-    private static boolean isInUse(Path data) {
+    /** Whether a pool runs on that directory. */
+    static boolean isInUse(Path data) {
         Path journal = DataDirectory.journal(data);
         try {
             return Files.isDirectory(journal) && new NioDisk(journal).isLocked();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-class FilesAndPortsCheckTest {
+class FilesCheckTest {
     @TempDir
     private Path directory;
 
@@ -29,7 +29,7 @@ class FilesAndPortsCheckTest {
                         + "listen: 127.0.0.1:0\ndata: " + data);
         PoolSettings settings = CommandLine.populateCommand(new PoolOptions(), "--config=" + file)
                 .load(new EnvironmentText(name -> null));
-        new FilesAndPortsCheck(settings, user, problems, hints).check();
+        new FilesCheck(settings, user, problems, hints).check();
     }
 
     /** The directory above it is other programs' too: it must stay with its owner. */
