@@ -6,6 +6,7 @@ import javax.net.ssl.SSLSocket;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
@@ -14,14 +15,18 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 
-/** Sets the HTTP library up for one daemon: it repeats, follows and remembers nothing by itself. */
+/** Connections to one daemon, by an HTTP library that repeats, follows and remembers nothing by itself. Any thread. */
 final class HttpConnections {
     /** Nodes drop a connection that was idle for 30 s; we drop it first. */
     private static final TimeValue KEEP_ALIVE = TimeValue.ofSeconds(20);
 
     private static final TimeValue CHECK_AFTER_IDLE = TimeValue.ofMilliseconds(500);
 
-    private HttpConnections() {}
+    /** Of several warm ones only the last is used, and the node drops the others. */
+    private static final TimeValue CHECK_WARM_AFTER_IDLE = TimeValue.ofSeconds(10);
+
+    private final PoolingHttpClientConnectionManager kept;
+    private final CloseableHttpClient client;
 
     /** Made for the first connection to a daemon behind TLS: it reads every certificate that Java trusts, and most daemons need none. */
     private static final class LateTls implements TlsSocketStrategy {
@@ -42,27 +47,37 @@ final class HttpConnections {
     }
 
     /**
-     * @param warm they are used every few seconds, and nobody looks first whether they still stand: that takes a millisecond
+     * @param warm one is used every few seconds, and nobody looks first whether it still stands: that takes a millisecond
      */
-    static CloseableHttpClient open(RpcLimits limits, boolean warm) {
+    HttpConnections(RpcLimits limits, boolean warm) {
         ConnectionConfig connection = ConnectionConfig.custom()
                 .setConnectTimeout(Timeout.of(limits.connectTimeout()))
                 .setSocketTimeout(Timeout.of(limits.responseTimeout()))
-                .setValidateAfterInactivity(warm ? TimeValue.NEG_ONE_MILLISECOND : CHECK_AFTER_IDLE)
+                .setValidateAfterInactivity(warm ? CHECK_WARM_AFTER_IDLE : CHECK_AFTER_IDLE)
                 .setTimeToLive(warm ? null : KEEP_ALIVE)
                 .build();
-        return HttpClients.custom()
-                .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
-                        .setDefaultConnectionConfig(connection)
-                        .setTlsSocketStrategy(new LateTls())
-                        .setMaxConnTotal(JsonRpcClient.MAX_CONNECTIONS)
-                        .setMaxConnPerRoute(JsonRpcClient.MAX_CONNECTIONS)
-                        .build())
+        this.kept = PoolingHttpClientConnectionManagerBuilder.create()
+                .setDefaultConnectionConfig(connection)
+                .setTlsSocketStrategy(new LateTls())
+                .setMaxConnTotal(JsonRpcClient.MAX_CONNECTIONS)
+                .setMaxConnPerRoute(JsonRpcClient.MAX_CONNECTIONS)
+                .build();
+        this.client = HttpClients.custom()
+                .setConnectionManager(kept)
                 .disableAutomaticRetries()
                 .disableRedirectHandling()
                 .disableCookieManagement()
                 .setDefaultCookieSpecRegistry(name -> null) // else it reads the list of all public domains
                 .disableContentCompression()
                 .build();
+    }
+
+    CloseableHttpClient client() {
+        return client;
+    }
+
+    /** The next call gets a new connection. */
+    void dropIdle() {
+        kept.closeIdle(TimeValue.ZERO_MILLISECONDS);
     }
 }

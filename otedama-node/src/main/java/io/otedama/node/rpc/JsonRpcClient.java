@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.RequestConfig;
-import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.RequestFailedException;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpEntity;
@@ -42,8 +41,8 @@ public final class JsonRpcClient implements AutoCloseable {
     private final CallSlots slots;
     private final RetryBudget retries = new RetryBudget();
     private final HttpHost host;
-    private final CloseableHttpClient http;
-    private final CloseableHttpClient warm;
+    private final HttpConnections http;
+    private final HttpConnections warm;
     private final Set<HttpPost> underWay = ConcurrentHashMap.newKeySet();
     private final AtomicLong nextId = new AtomicLong(1);
     private volatile boolean closed;
@@ -67,8 +66,8 @@ public final class JsonRpcClient implements AutoCloseable {
         this.guest = guest;
         this.slots = CallSlots.of(endpoint.name());
         this.host = new HttpHost(endpoint.scheme(), endpoint.host(), endpoint.port());
-        this.http = HttpConnections.open(limits, false);
-        this.warm = HttpConnections.open(limits, true);
+        this.http = new HttpConnections(limits, false);
+        this.warm = new HttpConnections(limits, true);
     }
 
     /**
@@ -178,7 +177,7 @@ public final class JsonRpcClient implements AutoCloseable {
     }
 
     private JsonNode attempt(
-            CloseableHttpClient via,
+            HttpConnections via,
             String login,
             Kind kind,
             Duration responseTimeout,
@@ -215,15 +214,11 @@ public final class JsonRpcClient implements AutoCloseable {
     }
 
     private Answer exchangeOrRepeat(
-            CloseableHttpClient via,
-            String login,
-            Kind kind,
-            Duration responseTimeout,
-            String method,
-            HttpEntity body) {
+            HttpConnections via, String login, Kind kind, Duration responseTimeout, String method, HttpEntity body) {
         try {
             return exchange(via, login, responseTimeout, body);
         } catch (NoHttpResponseException e) {
+            via.dropIdle(); // the others have waited longer than this one
             if (kind != Kind.URGENT && !retries.tryRetry()) {
                 throw failure(method, responseTimeout, e);
             }
@@ -235,7 +230,7 @@ public final class JsonRpcClient implements AutoCloseable {
 
     /** The node closed an idle connection in the moment we used it; it has not seen the call. */
     private Answer onceMore(
-            CloseableHttpClient via, String login, Duration responseTimeout, String method, HttpEntity body) {
+            HttpConnections via, String login, Duration responseTimeout, String method, HttpEntity body) {
         try {
             return exchange(via, login, responseTimeout, body);
         } catch (IOException e) {
@@ -243,7 +238,7 @@ public final class JsonRpcClient implements AutoCloseable {
         }
     }
 
-    private Answer exchange(CloseableHttpClient via, String login, Duration responseTimeout, HttpEntity body)
+    private Answer exchange(HttpConnections via, String login, Duration responseTimeout, HttpEntity body)
             throws IOException {
         HttpPost post = new HttpPost(endpoint.path());
         post.setHeader("Authorization", login);
@@ -260,7 +255,7 @@ public final class JsonRpcClient implements AutoCloseable {
             if (closed) {
                 throw new BrokenOffException("the connection to " + name() + " is closed");
             }
-            return via.execute(host, post, r -> Answer.read(r, limits.maxResponseBytes(), deadlineNs));
+            return via.client().execute(host, post, r -> Answer.read(r, limits.maxResponseBytes(), deadlineNs));
         } catch (SocketException e) {
             boolean broke = via == warm && !post.isCancelled() && !(e instanceof ConnectException);
             throw broke
@@ -298,8 +293,8 @@ public final class JsonRpcClient implements AutoCloseable {
     public void close() {
         closed = true;
         cancelAll();
-        http.close(CloseMode.IMMEDIATE);
-        warm.close(CloseMode.IMMEDIATE);
+        http.client().close(CloseMode.IMMEDIATE);
+        warm.client().close(CloseMode.IMMEDIATE);
     }
 
     @Override

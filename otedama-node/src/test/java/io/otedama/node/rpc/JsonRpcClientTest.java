@@ -16,9 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -231,6 +234,27 @@ class JsonRpcClientTest {
 
         assertThat(rpc.submitBlock(new byte[100], Duration.ofSeconds(60))).isNotEmpty();
         assertThat(node.calls("submitblock")).isEqualTo(1);
+    }
+
+    @Test
+    void aBlockMeetsNoSecondConnectionThatTheNodeHasClosed() {
+        int kept = 4;
+        CountDownLatch together = new CountDownLatch(kept);
+        node.fault("submitblock", request -> {
+            together.countDown();
+            together.await();
+            return FakeNode.reply(request, 200, "taken", null);
+        });
+        Supplier<String> submit = () -> client.callUrgently(Duration.ofMinutes(5), "submitblock", new byte[80])
+                .asText();
+        Stream.generate(() -> CompletableFuture.supplyAsync(submit, task -> new Thread(task).start()))
+                .limit(kept)
+                .toList()
+                .forEach(CompletableFuture::join);
+        node.stop();
+        node.restart();
+
+        assertThat(submit.get()).isEqualTo("taken");
     }
 
     @Test
