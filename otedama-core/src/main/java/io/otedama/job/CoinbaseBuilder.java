@@ -52,8 +52,8 @@ final class CoinbaseBuilder {
     }
 
     /**
-     * What the coinbases of a job say: one plan for every client class, in ascending order, but classes that are paid alike
-     * share that of the smallest.
+     * What the coinbases of a job say: one plan for every client class that can take what the chain demands, in ascending
+     * order, but classes that are paid alike share that of the smallest.
      *
      * @param merged what the script says of merged chains, empty without any
      * @throws IllegalArgumentException when no legal coinbase can be made
@@ -61,13 +61,22 @@ final class CoinbaseBuilder {
     List<CoinbasePlan> plan(BlockTemplate t, byte @Nullable [] commitment, byte[] merged, long boot, long job) {
         CoinbaseFrame frame = frame(t, commitment, merged, boot, job);
         List<CoinbasePlan> plans = new ArrayList<>();
+        int leastBytes = frame.leastBytes(restBytes);
         for (ClientClass clientClass : ClientClass.all()) {
             int budgetBytes = budgetBytes(t, clientClass, frame.fixedBytes() + restBytes);
+            // asked in any case: sources know by the smallest class that a job begins
             CoinbaseSplit split = splits.split(t.coinbaseValue(), clientClass, budgetBytes);
+            if (leastBytes > clientClass.maxCoinbaseBytes()) {
+                continue;
+            }
             CoinbasePlan plan = new CoinbasePlan(clientClass, frame, split, budgetBytes);
             if (plans.isEmpty() || !plans.get(plans.size() - 1).paysLike(plan)) {
                 plans.add(plan);
             }
+        }
+        if (plans.isEmpty()) {
+            throw new IllegalArgumentException("template " + t.height() + " demands a coinbase of " + leastBytes
+                    + " bytes, which no machine takes");
         }
         return plans;
     }

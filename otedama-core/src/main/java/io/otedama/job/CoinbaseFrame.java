@@ -1,5 +1,6 @@
 package io.otedama.job;
 
+import io.otedama.chain.CompactSize;
 import io.otedama.spi.CoinbaseSplitSource.Output;
 import java.util.List;
 
@@ -28,6 +29,11 @@ record CoinbaseFrame(
                 + demanded.stream()
                         .mapToInt(output -> CoinbaseBytes.outputSize(output.script()))
                         .sum();
+    }
+
+    /** Bytes of a whole coinbase that pays nobody but those that it must, and the rest by an output of that size. */
+    int leastBytes(int restBytes) {
+        return fixedBytes() - MAX_COUNT_BYTES + CompactSize.size(demanded.size() + 1) + restBytes;
     }
 
     /** Base units of all outputs. */

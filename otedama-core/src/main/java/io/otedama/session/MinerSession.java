@@ -6,6 +6,7 @@ import io.otedama.chain.Target;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.Firmware;
+import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.Owner;
 import java.math.BigInteger;
@@ -97,6 +98,20 @@ public final class MinerSession {
     public ClientClass clientClass() {
         Firmware known = firmware;
         return known == null ? ClientClass.STANDARD : known.clientClass();
+    }
+
+    /** Why this client must be turned away instead of being sent that job, for people to read; null when it can take the job. */
+    public @Nullable String refusalOf(MiningJob job) {
+        JobVariant variant = job.variant(clientClass(), owner());
+        int bytes = variant.coinbasePrefix().length
+                + extranonce1Size()
+                + extranonce2Size()
+                + variant.coinbaseSuffix().length;
+        int most = clientClass().maxCoinbaseBytes();
+        return bytes <= most
+                ? null
+                : "block " + job.height() + " needs a coinbase of " + bytes
+                        + " bytes, and for all the pool knows this firmware takes " + most + ": mine elsewhere for now";
     }
 
     /** False for a client that must lose its connection before it makes another. */

@@ -39,7 +39,10 @@ public interface MiningJob {
     /** Siblings of the coinbase on the way to the merkle root. */
     List<Hash256> merkleBranch();
 
-    /** The coinbase for clients of this class that pays the pool what its split leaves. */
+    /**
+     * The coinbase for clients of this class that pays the pool what its split leaves. Where the chain demands more than the class
+     * takes, it is the smallest that there is: front ends ask {@code MinerSession.refusalOf} first.
+     */
     JobVariant variant(ClientClass clientClass);
 
     /**

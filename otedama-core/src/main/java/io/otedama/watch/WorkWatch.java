@@ -3,6 +3,7 @@ package io.otedama.watch;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.job.JobTable;
+import io.otedama.spi.ClientClass;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.MiningJob;
@@ -96,7 +97,7 @@ public final class WorkWatch {
         if (job == null) {
             return withCause(ComponentHealth.down(WORK, "no job yet"), node);
         }
-        ComponentHealth health = ComponentHealth.up(WORK, "mining at height " + job.height());
+        ComponentHealth health = mining(job);
         if (portSeconds > 0 && !isFresh(jobs, node.status(), portSeconds)) {
             health = withCause(
                     ComponentHealth.down(
@@ -110,6 +111,23 @@ public final class WorkWatch {
                     node);
         }
         return health.with("height", job.height()).with("templateAgeSeconds", templateAgeSeconds());
+    }
+
+    /** Some chains leave out the smallest machines for good, which is no trouble. */
+    private static ComponentHealth mining(MiningJob job) {
+        String mining = "mining at height " + job.height();
+        ClientClass smallest = job.variants().get(0).clientClass();
+        if (smallest == ClientClass.all().get(0)) {
+            return ComponentHealth.up(WORK, mining);
+        }
+        String detail = mining + "; machines that take less than " + smallest.maxCoinbaseBytes()
+                + " bytes of coinbase are turned away";
+        return smallest.compareTo(ClientClass.UNKNOWN) <= 0
+                ? ComponentHealth.up(WORK, detail)
+                : ComponentHealth.degraded(WORK, detail)
+                        .because(
+                                "this block needs a larger coinbase than most machines take",
+                                "Wait for the next block. Name firmware that takes more in a file of your own, with the key firmware.");
     }
 
     private static ComponentHealth withCause(ComponentHealth work, ComponentHealth node) {

@@ -245,7 +245,14 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
 
     @Override
     public void refused(String why) {
-        onLoop(() -> answer(request -> request.error(UNAUTHORIZED, why)));
+        onLoop(() -> {
+            answer(request -> request.error(UNAUTHORIZED, why));
+            if (authorized) { // it would go on with work that no pool takes
+                write(NotifyEncoder.message(why));
+                channel.flush();
+                end();
+            }
+        });
     }
 
     private void answer(Function<MachineRequest, byte[]> words) {

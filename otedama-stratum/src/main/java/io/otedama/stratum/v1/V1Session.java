@@ -2,7 +2,6 @@ package io.otedama.stratum.v1;
 
 import io.otedama.chain.ShareTarget;
 import io.otedama.security.GuardedWorker;
-import io.otedama.session.MinerConnection;
 import io.otedama.session.MinerSession;
 import io.otedama.session.PortDifficulty;
 import io.otedama.session.Worker;
@@ -17,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *   connected -- configure, subscribe, authorize, in any order --&gt; subscribed and authorized: first job, clean
  *     version mask, difficulty, job; no mask where none was agreed on
  *   silence: version mask or difficulty is repeated, so that nobody takes the pool for dead
+ *   a coinbase that is too large for the firmware: the login is refused; later a message, and the connection ends
  *   slow: the job is held back; when the socket has room the newest one goes out, clean if any held one was
  * </pre>
  */
@@ -27,13 +27,14 @@ final class V1Session {
     private final V1Loop loop;
     private final V1Outbound out;
     private final AuthorizedWorkers workers;
-    private final MinerConnection connection;
+    private final V1Connection connection;
     private final PortDifficulty port;
     private final PeerGuard guard;
 
     private @Nullable MinerSession session;
     private boolean subscribed;
     private String remark = "";
+    private String lastUser = "";
     private boolean started;
     private long lastJob = -1;
     private boolean held;
@@ -44,7 +45,7 @@ final class V1Session {
             V1Loop loop,
             V1Outbound out,
             AuthorizedWorkers workers,
-            MinerConnection connection,
+            V1Connection connection,
             PeerGuard guard,
             PortDifficulty port) {
         this.guard = guard;
@@ -103,6 +104,11 @@ final class V1Session {
             }
             return opened.refusal();
         }
+        EncodedJob job = loop.currentJob();
+        String tooLarge = subscribed && job != null ? opened.refusalOf(job.job()) : null;
+        if (tooLarge != null) {
+            return tooLarge;
+        }
         if (workers.knows(user)) {
             return guard.refusal(worker.name()); // which may be another than he has sent
         }
@@ -111,6 +117,7 @@ final class V1Session {
             return "worker is banned from this address";
         }
         workers.add(user, worker, guarded);
+        lastUser = user;
         remark = opened.remark();
         loop.terms().log().unclearWish(user, connection.remoteAddress(), remark);
         return null;
@@ -211,6 +218,13 @@ final class V1Session {
             return;
         }
         MiningJob job = encoded.job();
+        String tooLarge = s.refusalOf(job);
+        if (tooLarge != null) {
+            out.line(NotifyEncoder.message(tooLarge));
+            tellRefused(lastUser, tooLarge);
+            connection.drop();
+            return;
+        }
         boolean clean = lastJob < 0 || heldClean || job.purpose() == MiningJob.Purpose.NEW_BLOCK;
         if (lastJob < 0 && s.versionMask() != 0) {
             out.line(NotifyEncoder.versionMask(

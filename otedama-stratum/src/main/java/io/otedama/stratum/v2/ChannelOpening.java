@@ -18,10 +18,14 @@ import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Opens, changes and closes the channels of one connection. Event loop only. */
 final class ChannelOpening {
+    private static final String COINBASE_TOO_LARGE = "coinbase-too-large-for-firmware";
+
     private final V2Loop loop;
     private final V2Outbound out;
     private final V2Connection connection;
@@ -155,11 +159,42 @@ final class ChannelOpening {
         prepare(session, user, hashrate, maxTarget);
         channel.open(session, worker, guarded);
         channel.easiestTarget = maxTarget;
+        return assignFirstJob(requestId, channel);
+    }
+
+    private @Nullable MiningChannel assignFirstJob(long requestId, MiningChannel channel) {
         V2Job job = loop.currentJob();
         if (job != null) {
-            session.assign(job.job());
+            if (isTooLarge(job, channel)) {
+                end(channel);
+                return refuse(requestId, COINBASE_TOO_LARGE);
+            }
+            channel.session().assign(job.job());
         }
         return channel;
+    }
+
+    /** Tells the operator when it is: the protocol has a code for it, and no words. */
+    private boolean isTooLarge(V2Job job, MiningChannel channel) {
+        String reason = channel.refusalOf(job.job());
+        if (reason != null) {
+            String worker = Objects.requireNonNull(channel.worker()).name();
+            loop.terms().log().refusedWorker(worker, connection.remoteAddress(), reason);
+        }
+        return reason != null;
+    }
+
+    /**
+     * Ends the channels whose firmware cannot take the coinbase of a new job, and says so.
+     *
+     * @return true when there were any
+     */
+    boolean dismissFrom(V2Job job) {
+        List<MiningChannel> unable = channels.all().stream()
+                .filter(channel -> isTooLarge(job, channel))
+                .toList();
+        unable.forEach(channel -> dismiss(channel, COINBASE_TOO_LARGE));
+        return !unable.isEmpty();
     }
 
     /** What a session must know before its first job is assigned. For what was not understood the protocol has no words. */
@@ -274,12 +309,14 @@ final class ChannelOpening {
     void expel(GuardedWorker culprit) {
         for (MiningChannel channel : channels.copy()) {
             if (channel.guarded().equals(culprit)) {
-                shares.forget(channel);
-                out.send(new CloseChannel(channel.id(), BannedChannel.REASON));
-                channels.remove(channel);
-                end(channel);
+                dismiss(channel, BannedChannel.REASON);
             }
         }
+    }
+
+    private void dismiss(MiningChannel channel, String code) {
+        close(channel);
+        out.send(new CloseChannel(channel.id(), code));
     }
 
     private void end(MiningChannel channel) {

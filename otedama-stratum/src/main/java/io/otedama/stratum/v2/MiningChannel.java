@@ -143,6 +143,12 @@ final class MiningChannel implements MinerConnection {
         return wide ? WideCoinbase.of(variant, session().extranonce2Size()) : variant;
     }
 
+    /** Why the channel cannot be sent that job; null when it can, or never sees the pool's coinbase. */
+    @Nullable
+    String refusalOf(MiningJob job) {
+        return extended && !ownWork ? session().refusalOf(job) : null;
+    }
+
     /** The part of the extranonce that the pool chose: all of it for a standard channel. */
     byte[] extranoncePrefix() {
         MinerSession s = session();

@@ -253,9 +253,11 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         if (job.job().purpose() == MiningJob.Purpose.NEW_BLOCK) {
             shares.acknowledgeAll(); // a chapter ends; whoever found the block hears so
         }
+        ChannelOpening open = opening;
+        boolean dismissed = open != null && open.dismissFrom(job);
         boolean written = jobs.onJob(job);
         boolean taken = dialog.onNewJob(); // behind the target that its shares must meet
-        return written || taken;
+        return dismissed || written || taken;
     }
 
     @Override

@@ -1,0 +1,142 @@
+package io.otedama.stratum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Target;
+import io.otedama.job.ExtranonceLayout;
+import io.otedama.job.Job;
+import io.otedama.job.JobFactory;
+import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
+import io.otedama.spi.MiningJob.Purpose;
+import io.otedama.stratum.proxy.EdgeProxy;
+import io.otedama.stratum.proxy.ProxyConfig;
+import io.otedama.stratum.proxy.UpstreamAddress;
+import io.otedama.stratum.v2.message.MiningMessages.CloseChannel;
+import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
+import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannel;
+import io.otedama.stratum.v2.message.MiningMessages.OpenMiningChannelError;
+import io.otedama.stratum.v2.message.SetupFlags;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A chain demands more of a coinbase than some machines take: they are told so and sent away, and all others mine on. */
+class LargeCoinbaseTest extends V2ServerTest {
+    private static final byte[] SCRIPT = Hex.decode("76a914" + "fe".repeat(20) + "88ac");
+    private static final String SMALL = "NerdMinerV2/1.8";
+    private static final String LARGE = "whatsminer/v1";
+    private static final String CODE = "coinbase-too-large-for-firmware";
+    private static final String JOB = "mining.notify\",\"params";
+    private static final String SUBSCRIBE = "{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"%s\"]}";
+    private static final String AUTHORIZE = "{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"rig\",\"x\"]}";
+
+    private final JobFactory factory = new JobFactory(
+            new ExtranonceLayout(4, 4, 0, 0), SCRIPT, "", (value, kind, budget) -> CoinbaseSplit.POOL_ONLY, s -> {}, 1);
+
+    /** 34 bytes for each: 30 are more than unknown firmware takes. */
+    private Job job(int payees) {
+        BlockTemplate template = BlockTemplate.builder()
+                .height(100)
+                .previousBlock(Hash256.ZERO)
+                .bits(0x1d00ffff)
+                .minTime(1_700_000_000)
+                .curTime(1_700_000_000)
+                .coinbaseValue(5_000_000_000L)
+                .requiredPayments(Collections.nCopies(payees, new BlockTemplate.Payment(1, SCRIPT)))
+                .build();
+        return factory.make(template, Purpose.NEW_BLOCK, 1_700_000_000);
+    }
+
+    private static MinerSocket logIn(MinerSocket miner, String userAgent) throws IOException {
+        return miner.send(SUBSCRIBE.formatted(userAgent)).send(AUTHORIZE);
+    }
+
+    /** The next line with that text; no job comes before it. */
+    private static String readUpTo(MinerSocket miner, String text) throws IOException {
+        String line = miner.read();
+        while (line != null && !line.contains(text)) {
+            assertThat(line).doesNotContain(JOB);
+            line = miner.read();
+        }
+        assertThat(line).as(text).isNotNull();
+        return String.valueOf(line);
+    }
+
+    @Test
+    void overV1TheLoginIsRefusedWithBothSizes() throws IOException {
+        engine.job = job(5);
+        start();
+
+        assertThat(readUpTo(logIn(connect(), SMALL), "\"id\":2"))
+                .contains("[24,", "coinbase of 278 bytes", "takes 250");
+        readUpTo(connect().send(AUTHORIZE).send(SUBSCRIBE.formatted(SMALL)), "coinbase of 278 bytes");
+        readUpTo(logIn(connect(), "unheard-of/1"), JOB);
+    }
+
+    @Test
+    void overV1ASuperblockEndsOnlyThoseThatCannotTakeIt() throws IOException {
+        engine.job = job(5);
+        start();
+        MinerSocket usual = logIn(connect(), "Antminer S19/1");
+        MinerSocket large = logIn(connect(), LARGE);
+        readUpTo(usual, JOB);
+        readUpTo(large, JOB);
+
+        engine.publish(job(30));
+
+        readUpTo(large, JOB);
+        assertThat(readUpTo(usual, "client.show_message")).contains("takes 750");
+        assertThat(usual.read()).isNull();
+        assertThat(logged.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.contains("'rig'") && line.contains("takes 750"));
+    }
+
+    @Test
+    void overV2OnlyChannelsThatSeeTheCoinbaseAreEnded() throws IOException {
+        engine.job = job(0);
+        startV2();
+        V2Peer extended = miner(0);
+        long channel = openExtended(extended, "rig").channelId();
+        firstExtendedJob(extended);
+        V2Peer standard = miner(SetupFlags.REQUIRES_STANDARD_JOBS);
+        openStandard(standard, "rig");
+        firstStandardJob(standard);
+
+        engine.publish(job(30));
+
+        assertThat(extended.expect(CloseChannel.class)).isEqualTo(new CloseChannel(channel, CODE));
+        extended.send(new OpenExtendedMiningChannel(2, "rig", 1e12f, Target.MAX, 4));
+        assertThat(extended.expect(OpenMiningChannelError.class).errorCode()).isEqualTo(CODE);
+        standard.expect(NewMiningJob.class);
+    }
+
+    @Test
+    void behindTheProxyTheMachineHearsItToo() throws IOException {
+        engine.job = job(0);
+        UpstreamAddress pool =
+                new UpstreamAddress("127.0.0.1", startV2().localAddress().getPort(), authority.publicKey());
+        EdgeProxy proxy = closing(new EdgeProxy(
+                ProxyConfig.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of(pool))));
+        proxy.start();
+        MinerSocket small = logIn(closing(new MinerSocket(proxy.localAddress())), SMALL);
+        MinerSocket large = logIn(closing(new MinerSocket(proxy.localAddress())), LARGE);
+        readUpTo(small, JOB);
+        readUpTo(large, JOB);
+
+        engine.publish(job(5));
+
+        readUpTo(large, JOB);
+        assertThat(readUpTo(small, "client.show_message")).contains(CODE);
+        assertThat(small.read()).isNull();
+        assertThat(readUpTo(logIn(closing(new MinerSocket(proxy.localAddress())), SMALL), "\"id\":2"))
+                .contains(CODE);
+    }
+}
