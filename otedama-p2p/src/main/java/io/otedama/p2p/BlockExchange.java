@@ -20,6 +20,7 @@ import io.otedama.p2p.wire.Message.Tip;
 import io.otedama.p2p.wire.Message.Transactions;
 import io.otedama.p2p.wire.Message.Verdict;
 import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.MessageCodec;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.FoundBlock;
@@ -220,7 +221,7 @@ class BlockExchange {
         int[] missing = rebuild.missing();
         if (missing.length == 0) {
             finish(rebuild);
-        } else if (rebuilds.size() >= MAX_REBUILDS) {
+        } else if (rebuilds.size() >= MAX_REBUILDS || missing.length > MessageCodec.MAX_TRANSACTIONS) {
             fetch.ask(from, hash);
         } else {
             rebuilds.put(hash, rebuild);

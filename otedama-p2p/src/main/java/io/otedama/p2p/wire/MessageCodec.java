@@ -41,8 +41,8 @@ public final class MessageCodec {
     /** A coinbase is at most a small part of a block. */
     static final int MAX_COINBASE_BYTES = 100_000;
 
-    /** More transactions than fit into a block. */
-    static final int MAX_TRANSACTIONS = 65_536;
+    /** Most transactions that are asked for one by one. */
+    public static final int MAX_TRANSACTIONS = 65_536;
 
     /** Of a text: what is longer is cut. */
     public static final int MAX_TEXT_BYTES = 255;
@@ -242,7 +242,7 @@ public final class MessageCodec {
         byte[] header = exactly(in, BlockHeader.BYTES);
         boolean witness = in.readBoolean();
         byte[] coinbase = bytes(in, MAX_COINBASE_BYTES);
-        byte[] shortIds = bytes(in, MAX_TRANSACTIONS * ShortIds.BYTES);
+        byte[] shortIds = bytes(in, MAX_FRAME_BYTES);
         byte[] mweb = bytes(in, MAX_FRAME_BYTES);
         if (shortIds.length % ShortIds.BYTES != 0) {
             throw new CorruptedFrameException("short ids of " + shortIds.length + " bytes");

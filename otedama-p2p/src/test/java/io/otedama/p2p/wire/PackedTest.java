@@ -75,6 +75,14 @@ class PackedTest {
         assertThat(read.sizeBytes()).isEqualTo(message.sizeBytes());
     }
 
+    /** 32 MB of the smallest transactions, as eCash and Bitcoin Cash allow. */
+    @Test
+    void theShortFormOfTheFullestBlockIsRead() {
+        byte[] shortIds = new byte[492_000 * ShortIds.BYTES];
+        Message block = new CompactBlock(1, new byte[80], false, block(100, 32), shortIds, new byte[0]);
+        assertThat(MessageCodec.read(bytes(block)).sizeBytes()).isEqualTo(block.sizeBytes());
+    }
+
     @ParameterizedTest
     @MethodSource("whatDoesNot")
     void whatDoesNotPayGoesAsItIs(Message message) {
