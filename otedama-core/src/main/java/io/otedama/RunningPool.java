@@ -165,6 +165,7 @@ final class RunningPool {
     }
 
     private void startWork(SharePipeline ring, ProofOfWork pow, JobFactory factory, CoinbaseSplitSource splits) {
+        factory.keepVersionsOf(Objects.requireNonNull(network));
         JobPublishing publishing =
                 new JobPublishing(jobs, ring, events, settings, pow.shareMultiplier(), network, splits, meters.sink());
         TemplateFollower templates =

@@ -9,6 +9,7 @@ import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.Job;
 import io.otedama.job.JobFactory;
 import io.otedama.job.Solution;
+import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
@@ -32,7 +33,7 @@ public final class BlockProposal {
     public static byte[] of(BlockTemplate template, byte[] poolScript, CoinbaseSplit split) {
         Job job = new JobFactory(ExtranonceLayout.DEFAULT, poolScript, "", (v, c, b) -> split, s -> {}, 0)
                 .make(template, Purpose.NEW_BLOCK, template.curTime());
-        JobVariant variant = job.variants().get(0);
+        JobVariant variant = job.variant(ClientClass.STANDARD); // smaller ones may have no room for the split
         byte[] prefix = variant.coinbasePrefix();
         byte[] suffix = variant.coinbaseSuffix();
         byte[] coinbase = ByteBuffer.allocate(prefix.length + ExtranonceLayout.DEFAULT.totalSize() + suffix.length)
@@ -40,8 +41,9 @@ public final class BlockProposal {
                 .put(prefix.length + ExtranonceLayout.DEFAULT.totalSize(), suffix)
                 .array();
         Hash256 root = MerkleTree.fold(Sha256d.of(coinbase), job.merkleBranch());
-        byte[] header =
-                new BlockHeader(job.version(), job.previousBlock(), root, (int) job.curTime(), job.bits(), 0).toBytes();
+        byte[] header = new BlockHeader(
+                        template.version(), job.previousBlock(), root, (int) job.curTime(), job.bits(), 0)
+                .toBytes();
         return BlockAssembler.assemble(new Solution(job, variant, Hash256.ZERO, header, coinbase, 0))
                 .toBytes();
     }

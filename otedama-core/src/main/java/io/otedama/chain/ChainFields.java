@@ -33,6 +33,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
             "rules",
             "outputs",
             "payees",
+            "awaited",
             "payload",
             "blockTarget",
             "decimals",
@@ -40,6 +41,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
             "blockSeconds",
             "subsidy",
             "halving",
+            "extraHalving",
             "versionMask",
             "chainId",
             "forbiddenParentBits",
@@ -111,15 +113,16 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
                         "blockNames",
                         "[a-z0-9][a-z0-9-]{0,31}",
                         "Write the name of an algorithm: x11",
-                        ChainRules.USUAL_NAMES));
+                        ChainRules.USUAL_NAMES),
+                number("extraHalving", 1, MAX_NUMBER, 0));
     }
 
     private CoinbaseDemands demands() {
         List<CoinbaseDemands.Payees> payees = new ArrayList<>();
         for (String text : list("payees")) {
-            if (text.matches(FIELD + " " + FIELD + " " + FIELD)) {
+            if (text.matches(FIELD + " " + FIELD + " " + FIELD + "( extra)?")) {
                 String[] fields = text.split(" ", -1);
-                payees.add(new CoinbaseDemands.Payees(fields[0], fields[1], fields[2]));
+                payees.add(new CoinbaseDemands.Payees(fields[0], fields[1], fields[2], fields.length > 3));
             } else {
                 problems.accept(
                         "payees has '" + text + "'",
@@ -134,7 +137,8 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
                 payees,
                 blank < 0 ? "" : payload.substring(0, blank),
                 blank < 0 ? 0 : Integer.parseUnsignedInt(payload.substring(blank + 1), 16),
-                optional("blockTarget", FIELD, "Write the name of a field of getblocktemplate: rtt.nexttarget"));
+                optional("blockTarget", FIELD, "Write the name of a field of getblocktemplate: rtt.nexttarget"),
+                words("awaited", FIELD, "Write names of fields of getblocktemplate, with commas between"));
     }
 
     /** Null where block 0 tells the chain apart. */
@@ -155,7 +159,10 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
         if (landmark != null) {
             return landmark.hash();
         }
-        if (twins.stream().anyMatch(twin -> hasAddressesOf(twin, bech32, cashaddr))) {
+        boolean regtest = Network.isRegtest(name); // which its daemons say of themselves
+        if (twins.stream()
+                .filter(twin -> twin.isRegtest() == regtest)
+                .anyMatch(twin -> hasAddressesOf(twin, bech32, cashaddr))) {
             problems.accept(
                     "another chain has the same genesis, and nothing tells them apart",
                     "Add block: with height and hash of a block that only this chain has");

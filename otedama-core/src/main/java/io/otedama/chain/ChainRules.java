@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param demands what templates ask of a coinbase besides
  * @param decimals of the amounts that daemons write
  * @param blockNames the algorithm whose hash of a header is the name of its block
+ * @param extraHalving height from which the subsidy is half of what its rule gives; 0: there is none
  */
 public record ChainRules(
         String ticker,
@@ -49,7 +50,8 @@ public record ChainRules(
         int retargetBlocks,
         CoinbaseDemands demands,
         int decimals,
-        String blockNames) {
+        String blockNames,
+        int extraHalving) {
 
     /** Of nearly all chains, whatever their proof of work is. */
     static final String USUAL_NAMES = "sha256d";
@@ -68,6 +70,48 @@ public record ChainRules(
         algorithms = List.copyOf(algorithms);
         templateRules = List.copyOf(templateRules);
         templateOutputs = List.copyOf(templateOutputs);
+    }
+
+    /** Of a chain whose subsidy follows its rule. */
+    public ChainRules(
+            String ticker,
+            List<String> algorithms,
+            List<String> templateRules,
+            String cashaddrPrefix,
+            int coinbaseMaturity,
+            int blockSeconds,
+            long firstSubsidy,
+            int versionMask,
+            OptionalInt chainId,
+            @Nullable Landmark landmark,
+            @Nullable Hash256 id,
+            List<String> templateOutputs,
+            int forbiddenParentBits,
+            @Nullable DaemonVersion oldestDaemon,
+            int retargetBlocks,
+            CoinbaseDemands demands,
+            int decimals,
+            String blockNames) {
+        this(
+                ticker,
+                algorithms,
+                templateRules,
+                cashaddrPrefix,
+                coinbaseMaturity,
+                blockSeconds,
+                firstSubsidy,
+                versionMask,
+                chainId,
+                landmark,
+                id,
+                templateOutputs,
+                forbiddenParentBits,
+                oldestDaemon,
+                retargetBlocks,
+                demands,
+                decimals,
+                blockNames,
+                0);
     }
 
     /** Of a chain that asks for nothing more. */
@@ -134,7 +178,8 @@ public record ChainRules(
                 sameBlock0 ? retargetBlocks : 0,
                 demands,
                 decimals,
-                blockNames);
+                blockNames,
+                extraHalving);
     }
 
     /** The same, with another number of confirmations after which a coinbase may be spent. */

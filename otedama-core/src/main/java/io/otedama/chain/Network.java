@@ -86,6 +86,15 @@ public record Network(
         return BUILT_IN.stream().filter(n -> n.name.equals(name)).findFirst().orElseThrow();
     }
 
+    /** Whether it is a chain that everybody begins for himself, as its name says. */
+    public boolean isRegtest() {
+        return isRegtest(name);
+    }
+
+    static boolean isRegtest(String name) {
+        return name.endsWith("-regtest");
+    }
+
     /** Whether it is known here what a block creates. */
     public boolean hasSubsidyRule() {
         return rules.firstSubsidy() > 0;
@@ -101,6 +110,7 @@ public record Network(
             throw new IllegalStateException("it is not known here what a block of " + name + " creates");
         }
         int halvings = subsidyHalvingInterval == 0 ? 0 : height / subsidyHalvingInterval;
+        halvings += rules.extraHalving() > 0 && height >= rules.extraHalving() ? 1 : 0;
         return rules.firstSubsidy() >> Math.min(Long.SIZE - 1, halvings);
     }
 

@@ -3,6 +3,7 @@ package io.otedama.job;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.MerkleTree;
+import io.otedama.chain.Network;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.JobVariant;
@@ -29,6 +30,7 @@ public final class JobFactory {
     private final boolean perOwner;
     private final OwnerCache owners = new OwnerCache(OwnerCache.MAX_KEPT);
     private Supplier<@Nullable MergedCommitment> merged = () -> null;
+    private int cleared = ROLLABLE;
     private long nextNumber;
 
     private @Nullable BlockTemplate cachedTemplate;
@@ -67,6 +69,11 @@ public final class JobFactory {
     /** Makes each job solve blocks of other chains as well: those that are given when it is made. Before the first job. */
     public void mergeWith(Supplier<@Nullable MergedCommitment> source) {
         merged = source;
+    }
+
+    /** Leaves all bits of a template's version that this chain does not give to miners: they may be its number. Before the first job. */
+    public void keepVersionsOf(Network chain) {
+        cleared = ROLLABLE & chain.rules().versionMask();
     }
 
     /** Takes work that miners select themselves; null when coinbases are made per owner, which such work is not. */
@@ -133,6 +140,6 @@ public final class JobFactory {
      */
     private int versionOf(BlockTemplate template) {
         int version = template.version();
-        return version >>> 29 == BIP9_TOP_BITS ? version & ~ROLLABLE : version;
+        return version >>> 29 == BIP9_TOP_BITS ? version & ~cleared : version;
     }
 }

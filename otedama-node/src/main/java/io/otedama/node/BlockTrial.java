@@ -8,6 +8,8 @@ import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.NodeTemplate;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * What a daemon says to one block that the pool makes of its template (BIP 23, {@code mode: proposal}). That settles whom else a coinbase
@@ -27,7 +29,7 @@ public record BlockTrial(Outcome outcome, String said) {
         TAKEN,
         REFUSED,
 
-        /** The daemon judges no proposals, or has another best block by now. */
+        /** The daemon judges no proposals, or has another best block by now, or mined blocks differ in what it does not judge. */
         OPEN
     }
 
@@ -50,16 +52,38 @@ public record BlockTrial(Outcome outcome, String said) {
         }
     }
 
+    /** As {@link #of(CoinRpc, BlockTemplate)}. Daemons look at a chain's number in the version only together with the work. */
+    public static BlockTrial of(CoinRpc rpc, NodeTemplate answer) {
+        BlockTrial trial = of(rpc, answer.template());
+        if (trial.outcome != Outcome.TAKEN || answer.unknownBits() == 0) {
+            return trial;
+        }
+        return new BlockTrial(
+                Outcome.OPEN,
+                "if those bits are the chain's number, it takes none. Then write chainId, and no versionMask, into the"
+                        + " description of the chain");
+    }
+
     /** What there is to say of a template whose block was tried, without the daemon's name; empty when all is well. */
     public String about(NodeTemplate tried) {
-        String unknown = tried.unknownFields().isEmpty()
+        List<String> parts = unknownParts(tried);
+        String unknown = parts.isEmpty()
                 ? ""
-                : "its template has fields that this pool does not know: " + String.join(", ", tried.unknownFields());
+                : "its template has fields that this pool does not know: " + String.join(", ", parts);
         return switch (outcome) {
             case TAKEN -> unknown.isEmpty() ? "" : unknown + ". It takes the pool's blocks all the same";
             case REFUSED -> "it refuses the pool's blocks: " + said + (unknown.isEmpty() ? "" : "; " + unknown);
             case OPEN ->
                 unknown.isEmpty() ? "" : unknown + ". Whether it takes the pool's blocks it does not say: " + said;
         };
+    }
+
+    /** What only the daemon can judge. */
+    static List<String> unknownParts(NodeTemplate answer) {
+        List<String> parts = new ArrayList<>(answer.unknownFields());
+        if (answer.unknownBits() != 0) {
+            parts.add("bits " + Hex.encode8(answer.unknownBits()) + " of version, which pool and miners change");
+        }
+        return parts;
     }
 }

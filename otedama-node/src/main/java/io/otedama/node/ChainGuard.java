@@ -27,7 +27,7 @@ final class ChainGuard {
      */
     ChainGuard(@Nullable Network forced, @Nullable String algorithm) {
         this.algorithm = algorithm;
-        this.forced = forced == null ? null : minedWith(forced, algorithm);
+        this.forced = forced == null ? null : ChainSearch.minedWith(forced, algorithm);
     }
 
     /** The chain, or null while no node has told. */
@@ -119,7 +119,7 @@ final class ChainGuard {
     private synchronized @Nullable Mismatch compare(Hash256 genesis, Optional<Network> found) {
         Network mined = expected();
         if (mined == null) {
-            network = minedWith(found.orElseThrow(), algorithm);
+            network = ChainSearch.minedWith(found.orElseThrow(), algorithm);
             return null;
         }
         if (!found.map(Network::name).equals(Optional.of(mined.name()))) {
@@ -130,9 +130,5 @@ final class ChainGuard {
         }
         network = mined;
         return null;
-    }
-
-    private static Network minedWith(Network found, @Nullable String algorithm) {
-        return algorithm != null && found.rules().algorithms().contains(algorithm) ? found.minedWith(algorithm) : found;
     }
 }

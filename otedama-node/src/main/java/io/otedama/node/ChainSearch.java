@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Which of the known chains a daemon is on. Block 0 decides where one chain alone has it; of several, the daemon has the block that only
- * one of them has, or takes only one's addresses.
+ * one of them has, or takes only one's addresses, or says that it is on a regtest.
  */
 public final class ChainSearch {
     private static final byte[] KEY_HASH = new byte[20];
@@ -47,6 +47,11 @@ public final class ChainSearch {
                 .filter(n -> n.genesis().equals(genesis))
                 .filter(n -> expected == null || !n.name().equals(expected.name()))
                 .forEach(possible::add);
+        if (expected == null
+                && possible.stream().map(Network::isRegtest).distinct().count() > 1) {
+            boolean regtest = rpc.chainName().equals("regtest");
+            possible.removeIf(network -> network.isRegtest() != regtest);
+        }
         boolean told = possible.size() < 2; // by block 0
         for (Network network : List.copyOf(possible)) {
             Landmark landmark = network.rules().landmark();
@@ -62,6 +67,11 @@ public final class ChainSearch {
         }
         Optional<Network> found = told ? possible.stream().findFirst() : byAddress(possible, expected);
         return found.or(() -> possible.stream().filter(n -> n.equals(expected)).findFirst());
+    }
+
+    /** The chain as it is asked for work where that algorithm is set; as it is when none is set, or one that it does not know. */
+    public static Network minedWith(Network found, @Nullable String algorithm) {
+        return algorithm != null && found.rules().algorithms().contains(algorithm) ? found.minedWith(algorithm) : found;
     }
 
     /** An application's own, told apart by block 0 alone: it may be a known chain under another name. */

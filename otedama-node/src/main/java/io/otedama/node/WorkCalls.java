@@ -5,6 +5,7 @@ import io.otedama.error.NodeException;
 import io.otedama.node.rpc.NodeTemplate;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -27,13 +28,14 @@ final class WorkCalls {
     NodeTemplate ask(CoinDaemon daemon, Network network) {
         NodeTemplate answer = daemon.ask(rpc -> rpc.template(network));
         Set<String> known = tried.computeIfAbsent(daemon, d -> new HashSet<>());
-        if (!known.containsAll(answer.unknownFields())) {
-            BlockTrial trial = daemon.ask(rpc -> BlockTrial.of(rpc, answer.template()));
+        List<String> unknown = BlockTrial.unknownParts(answer);
+        if (!known.containsAll(unknown)) {
+            BlockTrial trial = daemon.ask(rpc -> BlockTrial.of(rpc, answer));
             if (trial.outcome() == BlockTrial.Outcome.REFUSED) {
                 throw new NodeException(daemon + ": " + trial.about(answer));
             }
             LOG.warn("{}: {}", daemon, trial.about(answer));
-            known.addAll(answer.unknownFields());
+            known.addAll(unknown);
         }
         return answer;
     }

@@ -57,6 +57,17 @@ class ChainSearchTest {
         }
     }
 
+    @Test
+    void aRegtestThatIsLikeTheTestNetworkIsToldByTheDaemonsWord() {
+        try (FakeNode fake = new FakeNode(Network.named("luckycoin-testnet").orElseThrow())) {
+            for (String word : List.of("test", "regtest")) {
+                Map<String, Object> state = Map.of("chain", word);
+                fake.fault("getblockchaininfo", request -> FakeNode.reply(request, 200, state, null));
+                assertThat(found(fake)).startsWith("luckycoin-" + word);
+            }
+        }
+    }
+
     /** Without the call the first chain that fits would be taken: Namecoin's regtest became Bitcoin's. */
     @Test
     void whatIsOpenIsSaidAndNotGuessed() {

@@ -32,7 +32,7 @@ class DemandedOutputsTest {
     private static final long VALUE = 312_500_000L;
     private static final String FUND = "a914d37c4c809fe9840e7bfa77b86bd47163f6fb6c6087";
     private static final String STAKER = "76a91476a04053bda0a88bda5177b86a15c3b29f55987388ac";
-    private static final Network ECASH = Network.named("ecash").orElseThrow();
+    private static final Network ECASH = Network.named("ecash-testnet").orElseThrow();
 
     private static final Network DASH = Network.named("dash").orElseThrow();
 
@@ -126,6 +126,17 @@ class DemandedOutputsTest {
                 .hasSize(2);
     }
 
+    @Test
+    void aFundWithoutAddressesDemandsNothing() {
+        ObjectNode json = template(ECASH);
+        json.putObject("coinbasetxn")
+                .putObject("minerfund")
+                .put("minimumvalue", 100_000_000)
+                .putArray("addresses");
+
+        assertThat(proposed(ECASH, json).outputs().values()).containsExactly(VALUE);
+    }
+
     /** Values of a template in Dash's documentation of getblocktemplate. */
     @Test
     void dashPaysAMasternodeAndASuperblockAndHasAPayload() {
@@ -162,7 +173,7 @@ class DemandedOutputsTest {
                 .putObject("minerfund")
                 .put("minimumvalue", VALUE + 1)
                 .putArray("addresses")
-                .add("ecash:qpm2qsznhks23z7629mms6s4cwef74vcwva87rkuu2");
+                .add(STAKER);
         assertThatThrownBy(() -> proposed(ECASH, json)).hasMessageContaining("less than the coinbase must pay others");
         json.putObject("coinbasetxn")
                 .putObject("minerfund")

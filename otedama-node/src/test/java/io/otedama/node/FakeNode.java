@@ -1,5 +1,7 @@
 package io.otedama.node;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
@@ -29,7 +31,11 @@ public final class FakeNode implements AutoCloseable {
     public static final String PASSWORD = "s3cret-pa55word";
 
     private static final int NO_ANSWER = -1;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build());
 
     private final FakeChain chain;
     private final Map<String, Fault> faults = new ConcurrentHashMap<>();

@@ -13,6 +13,7 @@ import io.otedama.examples.settings.NodeReader;
 import io.otedama.examples.settings.PoolOptions;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.node.CoreNode;
+import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.p2p.Federation;
 import io.otedama.pipeline.HashTrial;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +67,7 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
             StartCheck start = new StartCheck(settings, problems, hints);
             start.ofMachine(taken);
             new StoreCheck(settings, problems).check();
-            List<NodeReport> reports = ask(settings.nodes());
+            List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
             ChainCheck.addFailures(reports, problems);
             Network network = start.ofChain(reports);
             callMembers(settings.federation(), network);
@@ -101,16 +103,16 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
             if (e.problems().stream().allMatch(problem -> problem.key().equals(address))) {
                 Problems all = new Problems(options::written);
                 all.addAll(e, key -> key);
-                ChainCheck.addFailures(ask(options.nodes(environment)), all);
+                ChainCheck.addFailures(ask(options.nodes(environment), null), all);
                 all.throwIfAny();
             }
             throw e;
         }
     }
 
-    private List<NodeReport> ask(List<NodeEndpoint> nodes) {
+    private List<NodeReport> ask(List<NodeEndpoint> nodes, @Nullable String algorithm) {
         List<NodeReport> reports = new ArrayList<>();
-        nodes.forEach(node -> reports.add(NodeReport.ask(node)));
+        nodes.forEach(node -> reports.add(NodeReport.ask(node, algorithm)));
         reports.stream()
                 .filter(report -> report.network() != null)
                 .forEach(report -> output.contract("check: node " + report.line()));
@@ -140,7 +142,9 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
 
     /** Looks at the daemons as a pool does when it starts, which warns of one that is on another branch, or alone on an old one. */
     private static void compareBranches(PoolSettings settings) {
-        try (CoreNode nodes = NodeReader.builder(settings.nodes(), List.of()).build()) {
+        CoreNodeBuilder builder = NodeReader.builder(settings.nodes(), List.of());
+        Optional.ofNullable(settings.algorithmName()).ifPresent(builder::algorithm);
+        try (CoreNode nodes = builder.build()) {
             nodes.start();
         } catch (NodeException e) {
             LOG.warn("{}", e.getMessage());

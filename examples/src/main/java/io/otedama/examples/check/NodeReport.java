@@ -1,6 +1,5 @@
 package io.otedama.examples.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
@@ -19,10 +18,8 @@ import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.node.rpc.RpcRights;
 import io.otedama.node.rpc.UnauthorizedException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,12 +60,16 @@ record NodeReport(
         static final Work UNKNOWN = new Work(List.of(), null, null, "");
     }
 
-    /** Asks a daemon; blocks up to its time-outs, never throws because of it. */
-    static NodeReport ask(NodeEndpoint endpoint) {
+    /**
+     * Asks a daemon; blocks up to its time-outs, never throws because of it.
+     *
+     * @param algorithm that is set; null: the chain's usual one
+     */
+    static NodeReport ask(NodeEndpoint endpoint, @Nullable String algorithm) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
             CoinRpc rpc = new CoinRpc(client);
             List<String> forbidden = new RpcRights(client).forbiddenMethods();
-            return forbidden.isEmpty() ? ask(endpoint.name(), client, rpc) : forbidden(endpoint, forbidden);
+            return forbidden.isEmpty() ? ask(endpoint.name(), client, rpc, algorithm) : forbidden(endpoint, forbidden);
         } catch (UnauthorizedException e) {
             return failed(
                     endpoint, "the node refuses the user and password or cookie", NodeRemedy.of(endpoint.name(), e));
@@ -96,9 +97,12 @@ record NodeReport(
         return new NodeReport(name, null, 0, false, 0, Work.UNKNOWN, failure, "");
     }
 
-    private static NodeReport ask(String name, JsonRpcClient client, CoinRpc rpc) {
+    private static NodeReport ask(String name, JsonRpcClient client, CoinRpc rpc, @Nullable String algorithm) {
         Hash256 genesis = rpc.genesis();
-        Network network = new ChainSearch(rpc).find(genesis, null).orElse(null);
+        Network network = new ChainSearch(rpc)
+                .find(genesis, null)
+                .map(found -> ChainSearch.minedWith(found, algorithm))
+                .orElse(null);
         if (network == null) {
             return unusable(
                     name,
@@ -111,7 +115,7 @@ record NodeReport(
         Work work = Work.UNKNOWN;
         Failure failure = null;
         try {
-            work = askForWork(client, rpc, network);
+            work = askForWork(rpc, network);
             if (work.block() == BlockTrial.Outcome.REFUSED) {
                 failure = new Failure(work.note(), "Name another daemon: none of the pool's blocks would count");
             }
@@ -135,14 +139,10 @@ record NodeReport(
     }
 
     /** As the pool asks for it and reads it. */
-    private static Work askForWork(JsonRpcClient client, CoinRpc rpc, Network network) {
-        List<String> rules = new ArrayList<>();
-        JsonNode answer =
-                client.call("getblocktemplate", Map.of("rules", network.rules().templateRules()));
-        answer.path("rules").forEach(rule -> rules.add(rule.asText()));
+    private static Work askForWork(CoinRpc rpc, Network network) {
         NodeTemplate template = rpc.template(network);
-        BlockTrial trial = BlockTrial.of(rpc, template.template());
-        return new Work(rules, null, trial.outcome(), trial.about(template));
+        BlockTrial trial = BlockTrial.of(rpc, template);
+        return new Work(template.rules(), null, trial.outcome(), trial.about(template));
     }
 
     private static boolean isCutOff(NodeException refusal, ChainState state) {

@@ -41,7 +41,7 @@ public record PoolCheck(PoolSettings settings, Problems problems, Problems hints
         }
         if (network != null) {
             checkDonation(network);
-            checkProxies();
+            checkProxies(network);
         }
         if (settings.payout() == null) {
             checkWalletsAlone();
@@ -116,21 +116,21 @@ public record PoolCheck(PoolSettings settings, Problems problems, Problems hints
     }
 
     /** As nginx does by default: nothing shows it before the first block is lost. Daemons speak no TLS themselves. */
-    private void checkProxies() {
+    private void checkProxies(Network network) {
         List<NodeEndpoint> nodes = settings.nodes();
         for (int i = 0; i < nodes.size(); i++) {
-            if (nodes.get(i).scheme().equals("https") && !takesFullBlocks(nodes.get(i))) {
+            if (nodes.get(i).scheme().equals("https") && !takesFullBlocks(nodes.get(i), network)) {
                 problems.add(
                         "nodes[" + i + "]",
                         nodes.get(i).name() + ": the proxy before the node refuses full blocks (HTTP 413)",
-                        "Let it take 20 MB (nginx: client_max_body_size 20m)");
+                        "Let it take " + RpcRights.PROXY_SIZE);
             }
         }
     }
 
-    private static boolean takesFullBlocks(NodeEndpoint node) {
+    private static boolean takesFullBlocks(NodeEndpoint node, Network network) {
         try (JsonRpcClient client = new JsonRpcClient(node, RpcLimits.DEFAULT)) {
-            return new RpcRights(client).takesFullBlocks();
+            return new RpcRights(client).takesFullBlocks(network);
         } catch (NodeException e) {
             return true; // a node that cannot be asked is named elsewhere
         }

@@ -25,8 +25,9 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
         Problems problems = new Problems(keyNames);
         StartCheck check = new StartCheck(settings, problems, new Problems(keyNames));
         check.ofMachine(problems);
-        List<NodeReport> reports =
-                settings.nodes().stream().map(NodeReport::ask).toList();
+        List<NodeReport> reports = settings.nodes().stream()
+                .map(node -> NodeReport.ask(node, settings.algorithmName()))
+                .toList();
         if (reports.stream().noneMatch(NodeReport::givesWork)) {
             ChainCheck.addFailures(reports, problems);
             reports.stream()

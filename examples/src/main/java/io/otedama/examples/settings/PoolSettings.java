@@ -187,4 +187,9 @@ public record PoolSettings(
             return new ShareDifficulty(difficulty, VardiffConfig.defaults(), difficulty, difficulty);
         }
     }
+
+    /** Null when none is set. */
+    public @Nullable String algorithmName() {
+        return algorithm == null ? null : algorithm.name();
+    }
 }

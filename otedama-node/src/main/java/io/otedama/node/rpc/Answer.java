@@ -1,9 +1,9 @@
 package io.otedama.node.rpc;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
+import java.util.Arrays;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpEntity;
 
@@ -27,19 +27,23 @@ record Answer(int status, byte[] body) {
         if (entity.getContentLength() > maxBytes) {
             throw new ResponseTooLargeException(maxBytes);
         }
-        ByteArrayOutputStream out = new ByteArrayOutputStream(CHUNK_BYTES);
+        // of the size that is announced, or a full block would be copied again and again while the room doubles
+        byte[] body = new byte[entity.getContentLength() < 0 ? CHUNK_BYTES : (int) entity.getContentLength()];
+        int size = 0;
         InputStream in = entity.getContent();
         byte[] chunk = new byte[CHUNK_BYTES];
         for (int n = in.read(chunk); n >= 0; n = in.read(chunk)) {
-            if (out.size() + n > maxBytes) {
+            if (size + n > maxBytes) {
                 throw new ResponseTooLargeException(maxBytes);
             }
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new SocketTimeoutException("answer trickles");
             }
-            out.write(chunk, 0, n);
+            body = size + n > body.length ? Arrays.copyOf(body, 2 * (size + n)) : body;
+            System.arraycopy(chunk, 0, body, size, n);
+            size += n;
         }
-        return new Answer(response.getCode(), out.toByteArray());
+        return new Answer(response.getCode(), size == body.length ? body : Arrays.copyOf(body, size));
     }
 
     /** An answer larger than we are ready to hold. */

@@ -258,6 +258,10 @@ public final class CoinRpc {
 
     private JsonNode askForTemplate(Network network) {
         Map<String, Object> request = request(network.rules().templateRules());
+        if (!network.rules().demands().awaited().isEmpty()) {
+            // Bitcoin ABC works its staker out for a long poll, and answers at once when that names another block
+            request.put("longpollid", Hash256.ZERO + "0");
+        }
         return network.rules().algorithms().size() > 1
                 ? client.call(TEMPLATE, request, network.algorithm())
                 : client.call(TEMPLATE, request);

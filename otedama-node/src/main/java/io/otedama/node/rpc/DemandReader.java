@@ -9,6 +9,7 @@ import io.otedama.chain.CoinbaseDemands.Payees;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.error.AddressException;
+import io.otedama.error.NodeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -59,6 +60,17 @@ final class DemandReader {
         }
     }
 
+    /** @throws NodeException that passes by itself, while the node does not know all that its template needs */
+    void requireAwaited() {
+        List<String> awaited = demands.awaited();
+        if (!awaited.isEmpty()
+                && awaited.stream().allMatch(path -> at(fields.object(), path).isEmpty())) {
+            throw new EarlyTemplateException(
+                    fields.where() + " has no " + String.join(" or ", awaited)
+                            + " yet, without which other nodes drop a block; a node learns that from its peers after its start");
+        }
+    }
+
     /** Whether a field says something that the chain's file does not explain. */
     boolean isUnmet(String field) {
         return says(fields.object().path(field), field);
@@ -89,23 +101,39 @@ final class DemandReader {
     }
 
     List<BlockTemplate.Payment> payments() {
+        return demands.payees().stream()
+                .flatMap(payees -> payments(payees).stream())
+                .toList();
+    }
+
+    /** Base units of the payments that {@code coinbasevalue} includes. */
+    long partOfValue() {
+        return demands.payees().stream()
+                .filter(payees -> !payees.extra())
+                .flatMap(payees -> payments(payees).stream())
+                .mapToLong(BlockTemplate.Payment::value)
+                .sum();
+    }
+
+    private List<BlockTemplate.Payment> payments(Payees payees) {
         List<BlockTemplate.Payment> payments = new ArrayList<>();
-        for (Payees payees : demands.payees()) {
-            JsonNode those = at(fields.object(), payees.field());
-            for (JsonNode payee : those.isArray() ? those : List.of(those)) {
-                JsonNode amount = at(payee, payees.amount());
-                if (amount.canConvertToLong() && amount.longValue() > 0 && amount.longValue() <= Amount.MAX_UNITS) {
-                    payments.add(new BlockTemplate.Payment(amount.longValue(), script(payees, payee)));
-                } else if (says(amount, "")) {
-                    throw fields.wrong(payees.field(), "has no amount that can be paid: " + amount);
-                }
+        JsonNode those = at(fields.object(), payees.field());
+        for (JsonNode payee : those.isArray() ? those : List.of(those)) {
+            JsonNode amount = at(payee, payees.amount());
+            JsonNode whom = at(payee, payees.script());
+            if (whom.isArray() && whom.isEmpty()) {
+                continue; // a fund that is turned off still has its amount
+            }
+            if (amount.canConvertToLong() && amount.longValue() > 0 && amount.longValue() <= Amount.MAX_UNITS) {
+                payments.add(new BlockTemplate.Payment(amount.longValue(), script(payees, whom)));
+            } else if (says(amount, "")) {
+                throw fields.wrong(payees.field(), "has no amount that can be paid: " + amount);
             }
         }
         return payments;
     }
 
-    private byte[] script(Payees payees, JsonNode payee) {
-        JsonNode script = at(payee, payees.script());
+    private byte[] script(Payees payees, JsonNode script) {
         String text = (script.isArray() ? script.path(0) : script).asText("");
         if (text.matches("([0-9a-f]{2})+")) {
             return fields.decode(payees.field(), text);
@@ -132,6 +160,19 @@ final class DemandReader {
         return compact.matches("[0-9a-f]{8}")
                 ? Optional.of(Target.ofCompact(Integer.parseUnsignedInt(compact, 16)))
                 : Optional.empty();
+    }
+
+    private static final class EarlyTemplateException extends NodeException {
+        private static final long serialVersionUID = 1L;
+
+        EarlyTemplateException(String message) {
+            super(message);
+        }
+
+        @Override
+        public boolean isTransient() {
+            return true;
+        }
     }
 
     private static JsonNode at(JsonNode object, String path) {

@@ -30,11 +30,14 @@ public record RpcLimits(Duration connectTimeout, Duration responseTimeout, int m
     /** Of silence after a block was submitted; the node validates all of it first. */
     public static final Duration SUBMIT_TIMEOUT = Duration.ofSeconds(60);
 
-    /** A full block is 8 MB of hex, its transaction list about 3 MB of JSON beside that. */
+    /** Of an answer without a block of more than 4 MB, such as a wallet's. */
     public static final int MAX_RESPONSE_BYTES = 32 << 20;
+
+    /** A full block of eCash or Bitcoin Cash is 64 MB of hex, and in a template about 35 MB of JSON beside that. */
+    static final int MAX_TEMPLATE_BYTES = 128 << 20;
 
     /** How many response time-outs a whole answer may take, however steadily it trickles. */
     public static final int TOTAL_FACTOR = 4;
 
-    public static final RpcLimits DEFAULT = new RpcLimits(CONNECT_TIMEOUT, RESPONSE_TIMEOUT, MAX_RESPONSE_BYTES);
+    public static final RpcLimits DEFAULT = new RpcLimits(CONNECT_TIMEOUT, RESPONSE_TIMEOUT, MAX_TEMPLATE_BYTES);
 }

@@ -34,7 +34,7 @@ final class RpcMessage {
     private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_NESTING)
-                            .maxStringLength(RpcLimits.MAX_RESPONSE_BYTES)
+                            .maxStringLength(RpcLimits.MAX_TEMPLATE_BYTES)
                             .build())
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -114,8 +114,8 @@ final class RpcMessage {
                         said + "; it does not know the path of this URL: daemons of merged coins have one wallet,"
                                 + " and no /wallet/NAME");
             case 413 ->
-                new NodeException(said + "; a proxy before it refuses what is as long as a block: let it take 20 MB"
-                        + " (nginx: client_max_body_size 20m)");
+                new NodeException(said + "; a proxy before it refuses what is as long as a block: let it take "
+                        + RpcRights.PROXY_SIZE);
             case 503 -> new NodeException(said + "; it is overloaded or shutting down: " + text(answer));
             default -> new NodeException(said + ": " + text(answer));
         };

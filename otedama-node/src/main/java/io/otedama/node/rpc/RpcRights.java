@@ -1,6 +1,7 @@
 package io.otedama.node.rpc;
 
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +13,9 @@ import java.util.Map;
 
 /** What a daemon lets this pool call ({@code rpcwhitelist}). */
 public final class RpcRights {
+    /** What a proxy before a daemon must let through, for people to read. */
+    public static final String PROXY_SIZE = "20 MB (nginx: client_max_body_size 20m), for Bitcoin Cash and eCash 70 MB";
+
     /** {@code waitfornewblock} beside these brings new blocks sooner and may be missing. */
     private static final Map<String, List<Object>> NEEDED = needed();
 
@@ -76,7 +80,23 @@ public final class RpcRights {
      * @throws NodeException when there is no answer
      */
     public boolean takesFullBlocks() {
-        byte[] unreadable = new byte[BLOCK_BYTES];
+        return takes(BLOCK_BYTES);
+    }
+
+    /** As {@link #takesFullBlocks()}, of the size that templates of this chain allow. */
+    public boolean takesFullBlocks(Network chain) {
+        long weight;
+        try {
+            weight = new CoinRpc(client).template(chain).template().weightLimit();
+        } catch (NodeException e) {
+            return takesFullBlocks(); // it gives no work yet
+        }
+        long bytes = chain.rules().segwit() ? weight : weight / TemplateParser.WEIGHT_OF_BYTE;
+        return takes((int) Math.min(bytes, RpcLimits.MAX_TEMPLATE_BYTES / 2));
+    }
+
+    private boolean takes(int blockBytes) {
+        byte[] unreadable = new byte[blockBytes];
         Arrays.fill(unreadable, (byte) 0xff);
         try {
             client.callUrgently(client.responseTimeout(), "submitblock", unreadable);

@@ -7,6 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.NodeException;
+import io.otedama.session.SessionTerms;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,9 @@ final class TemplateParser {
             "mutable",
             "mweb",
             "noncerange",
+            "odokey",
+            "pow_algo",
+            "pow_algo_id",
             "previousbits",
             "previousblockhash",
             "rules",
@@ -60,7 +64,7 @@ final class TemplateParser {
     private static final long DEFAULT_WEIGHT_LIMIT = 4_000_000;
 
     /** Where there are no witnesses, and nodes count bytes. */
-    private static final int WEIGHT_OF_BYTE = 4;
+    static final int WEIGHT_OF_BYTE = 4;
 
     private final Fields fields;
     private final List<String> rules;
@@ -85,7 +89,20 @@ final class TemplateParser {
         TemplateParser parser = new TemplateParser(fields, rules, network);
         BlockTemplate template = parser.template();
         String longPollId = fields.has("longpollid") ? fields.text("longpollid") : null;
-        return new NodeTemplate(template, longPollId, parser.unknownFields());
+        List<String> inForce =
+                result.path("rules").valueStream().map(JsonNode::asText).toList();
+        int rolled = network == null ? 0 : network.rules().versionMask() & SessionTerms.BIP320_MASK;
+        int unknownBits = template.version() & rolled & ~parser.votes();
+        return new NodeTemplate(template, longPollId, parser.unknownFields(), inForce, unknownBits);
+    }
+
+    /** Bits of the version by which blocks may vote for new rules (BIP 9). */
+    private int votes() {
+        int bits = 0;
+        for (JsonNode bit : fields.object().path("vbavailable")) {
+            bits |= 1 << bit.asInt();
+        }
+        return bits;
     }
 
     private List<String> unknownFields() {
@@ -101,10 +118,10 @@ final class TemplateParser {
     private BlockTemplate template() {
         checkRules();
         demands.refuseUnmet();
+        demands.requireAwaited();
         List<BlockTemplate.Payment> payments = demands.payments();
         long value = fields.number("coinbasevalue", 0, Amount.MAX_UNITS);
-        long left = value
-                - payments.stream().mapToLong(BlockTemplate.Payment::value).sum();
+        long left = value - demands.partOfValue();
         if (left < 0) {
             throw fields.wrong("coinbasevalue", "is " + value + ", less than the coinbase must pay others");
         }

@@ -1,0 +1,251 @@
+package io.otedama.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.otedama.Pool;
+import io.otedama.chain.Address;
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.ChainRules.Landmark;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
+import io.otedama.chain.Sha256d;
+import io.otedama.error.NodeException;
+import io.otedama.job.Job;
+import io.otedama.job.Solution;
+import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeTemplate;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.spi.ClientClass;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.JobVariant;
+import io.otedama.testkit.CoinbaseText;
+import io.otedama.testkit.FakeFrontEnd;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A whole pool makes work of what daemons of main networks answer; {@code main/README.md} says where that is from. */
+@SuppressWarnings("removal")
+class MainTemplatesTest {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final byte[] SCRIPT = Hex.decode("76a914" + "fe".repeat(20) + "88ac");
+    private static final byte[] EXTRANONCE = new byte[12];
+
+    private final FakeFrontEnd miners = new FakeFrontEnd();
+
+    @TempDir
+    private Path data;
+
+    private Network network;
+    private FakeNode daemon;
+    private ObjectNode answer;
+    private Pool pool;
+
+    static Stream<String> coins() {
+        return Network.known().stream().filter(chain -> !chain.test()).map(Network::name);
+    }
+
+    private void daemonOf(String coin) throws IOException {
+        network = Network.named(coin).orElseThrow();
+        daemon = new FakeNode(network);
+        try (InputStream in = MainTemplatesTest.class.getResourceAsStream("main/" + coin + ".json")) {
+            answer = (ObjectNode) MAPPER.readTree(Objects.requireNonNull(in, coin));
+        }
+        answer.put("previousblockhash", daemon.chain().tip().toString());
+        daemon.fault(
+                "getblockhash",
+                request -> FakeNode.reply(
+                        request, 200, blockAt(request.at("/params/0").asInt()), null));
+        daemon.fault(
+                "getblocktemplate",
+                request -> FakeNode.reply(request, 200, request.at("/params/0").has("data") ? null : answer, null));
+    }
+
+    /** As far as chains are told apart by it. */
+    private String blockAt(int height) {
+        Landmark landmark = network.rules().landmark();
+        if (height == 0) {
+            return network.genesis().toString();
+        }
+        return (landmark != null && landmark.height() == height ? landmark.hash() : Hash256.ZERO).toString();
+    }
+
+    private Job firstJob() {
+        pool = Pool.builder()
+                .node(CoreNode.builder().endpoint(daemon.url()).network(network).build())
+                .payoutAddress(Address.ofScript(SCRIPT, network).orElseThrow().toString())
+                .dataDirectory(data)
+                .frontEnd(miners)
+                .build();
+        pool.start();
+        return (Job) Objects.requireNonNull(miners.ingress().currentJob());
+    }
+
+    @AfterEach
+    void close() {
+        if (pool != null) {
+            pool.close();
+        }
+        daemon.close();
+    }
+
+    private NodeTemplate template() {
+        try (JsonRpcClient client = new JsonRpcClient(daemon.endpoint(), RpcLimits.DEFAULT)) {
+            return new CoinRpc(client).template(network);
+        }
+    }
+
+    private static List<ClientClass> served(Job job) {
+        return ClientClass.all().stream()
+                .filter(kind -> CoinbaseText.bytes(job.variant(kind), EXTRANONCE).length <= kind.maxCoinbaseBytes())
+                .toList();
+    }
+
+    private static String outputs(Job job) {
+        return Hex.encode(job.variant(ClientClass.STANDARD).coinbaseSuffix());
+    }
+
+    private ComponentHealth work() {
+        return pool.health().components().stream()
+                .filter(part -> part.component().equals("work"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @MethodSource("coins")
+    void everyClassThatCanTakeTheCoinbaseHasWork(String coin) throws IOException {
+        daemonOf(coin);
+        assertThat(template().unknownFields()).isEmpty();
+
+        Job job = firstJob();
+
+        int tooSmall = List.of("dash", "digibyte").contains(coin) ? 1 : 0;
+        assertThat(served(job))
+                .isEqualTo(ClientClass.all().stream().skip(tooSmall).toList());
+        assertThat(job.version()).isEqualTo(answer.path("version").asInt());
+        assertThat(outputs(job))
+                .contains(answer.path("coinbase_payload").asText())
+                .contains(answer.path("default_oracle_commitment").asText())
+                .contains(answer.path("default_witness_commitment").asText());
+        assertThat(work().status()).isEqualTo(ComponentHealth.Status.UP);
+    }
+
+    @Test
+    void aSuperblockOfDashIsLeftToLargeMachinesAndHealthSaysSo() throws IOException {
+        daemonOf("dash");
+        ArrayNode payees = answer.putArray("superblock");
+        for (int i = 0; i < 30; i++) {
+            payees.addObject().put("script", "76a914%040x88ac".formatted(i)).put("amount", 1_000);
+        }
+
+        assertThat(served(firstJob()))
+                .containsExactly(ClientClass.ANTMINER_S21, ClientClass.WHATSMINER, ClientClass.STANDARD);
+        assertThat(work().status()).isEqualTo(ComponentHealth.Status.DEGRADED);
+        assertThat(work().detail()).contains("less than 2250 bytes");
+    }
+
+    @Test
+    void junkcoinsFundComesOnTopOfTheMinersValue() throws IOException {
+        daemonOf("junkcoin");
+
+        JobVariant variant = firstJob().variant(ClientClass.STANDARD);
+
+        assertThat(new CoinbaseText(CoinbaseText.bytes(variant, EXTRANONCE)).values)
+                .containsExactly(250_000_000L, 62_500_000L);
+    }
+
+    @Test
+    void fractalHalvesTwiceAtOnce() throws IOException {
+        daemonOf("fractal");
+
+        assertThat(Stream.of(2_099_999, 2_100_000, 4_199_999, 4_200_000).map(network::subsidy))
+                .containsExactly(2_500_000_000L, 625_000_000L, 625_000_000L, 312_500_000L);
+    }
+
+    /** Bitcoin ABC works the winner out when it is asked with the id of a long poll, and answers at once when that is old. */
+    @Test
+    void ecashGivesNoWorkBeforeItsStakerIsKnown() throws IOException {
+        daemonOf("ecash");
+        ObjectNode early = answer.deepCopy();
+        early.withObjectProperty("coinbasetxn").remove("stakingrewards");
+        daemon.fault("getblocktemplate", request -> FakeNode.reply(request, 200, early, null));
+        assertThatThrownBy(this::template)
+                .isInstanceOfSatisfying(
+                        NodeException.class, e -> assertThat(e.isTransient()).isTrue())
+                .hasMessageContaining("stakingrewards");
+
+        daemon.fault("getblocktemplate", request -> {
+            String id = request.at("/params/0/longpollid").asText();
+            boolean old =
+                    id.length() > 64 && !id.startsWith(daemon.chain().tip().toString());
+            return FakeNode.reply(request, 200, old ? answer : early, null);
+        });
+
+        assertThat(outputs(firstJob()))
+                .contains(answer.at("/coinbasetxn/stakingrewards/payoutscript/hex")
+                        .asText());
+    }
+
+    /** What both daemons put into a template unless told otherwise: 16 MB. Bitcoin Cash goes the same way, without the funds. */
+    @Test
+    void aFullBlockOfEcashReachesJobArchiveAndDaemon() throws Exception {
+        daemonOf("ecash");
+        int transactionBytes = fill(80_000);
+        CompletableFuture<Integer> submitted = new CompletableFuture<>();
+        daemon.fault("submitblock", request -> {
+            submitted.complete(request.at("/params/0").asText().length() / 2);
+            return FakeNode.reply(request, 200, null, null);
+        });
+        Job job = firstJob();
+        JobVariant variant = job.variant(ClientClass.UNKNOWN);
+        byte[] coinbase = CoinbaseText.bytes(variant, EXTRANONCE);
+        byte[] header = new BlockHeader(job.version(), job.previousBlock(), Hash256.ZERO, 0, job.bits(), 0).toBytes();
+
+        job.solutions().onSolution(new Solution(job, variant, Hash256.ZERO, header, coinbase, 0));
+
+        int blockBytes = BlockHeader.BYTES + 5 + coinbase.length + transactionBytes;
+        assertThat(submitted).succeedsWithin(Duration.ofMinutes(5)).isEqualTo(blockBytes);
+        await().atMost(Duration.ofMinutes(5))
+                .until(() -> Stream.of(Objects.requireNonNull(
+                                data.resolve("blocks").toFile().listFiles()))
+                        .map(File::length)
+                        .anyMatch(length -> length == blockBytes));
+    }
+
+    /** Returns their bytes. */
+    private int fill(int count) {
+        ArrayNode transactions = answer.putArray("transactions");
+        ByteBuffer bytes = ByteBuffer.allocate(200);
+        for (int i = 0; i < count; i++) {
+            String id = Sha256d.of(bytes.putInt(0, i).array()).toString();
+            transactions
+                    .addObject()
+                    .put("data", Hex.encode(bytes.array()))
+                    .put("txid", id)
+                    .put("hash", id)
+                    .put("fee", 200)
+                    .put("sigchecks", 1);
+        }
+        return count * bytes.capacity();
+    }
+}
