@@ -143,7 +143,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   maxIdBytes: 64                      # longest request id
 #   maxOddIds: 64                       # requests under way whose id is no plain number
 #   maxInFlightSubmits: 256             # shares of one connection without an answer yet
-#   maxRequestsPerSecond: 1000          # of one connection; above it the connection is read later
+#   maxRequestsPerSecond: 1000          # of one connection; above it shares are refused, but for blocks
 #   requestBurst: 2000
 #   maxMalformedLines: 10               # the last of them ends the connection
 #   maxOutboundBytes: 262144            # waiting for one slow miner; above it the connection ends

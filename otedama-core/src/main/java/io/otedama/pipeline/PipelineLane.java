@@ -83,9 +83,14 @@ final class PipelineLane implements IngressLane {
         }
         long receivedNs = clock.nanoTime();
         if (validator == null) {
-            return enter(session, s, receivedNs);
+            boolean worthless = s.aboveLimit && scratch.refusal == ShareVerdict.STALE;
+            return worthless ? refused(s.worker, ShareVerdict.STALE) : enter(session, s, receivedNs);
         }
         ShareVerdict verdict = validator.validate(scratch, wallSeconds(receivedNs));
+        s.isSolution = scratch.isSolution;
+        if (s.aboveLimit && verdict.isAccepted() && !s.isSolution) {
+            verdict = ShareVerdict.OVERLOADED;
+        }
         try {
             return verdict.isAccepted() ? enter(session, s, receivedNs) : refused(s.worker, verdict);
         } finally { // a block goes out whatever fails, but behind its share: the books have to see that first

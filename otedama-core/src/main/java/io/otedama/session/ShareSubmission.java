@@ -43,6 +43,15 @@ public final class ShareSubmission {
     /** Earliest header time that this miner was told, beside the job's own; unsigned 32 bit, 0 when it was told none. */
     public int minTime;
 
+    /**
+     * Its connection sends more than it may: a good share is {@code OVERLOADED} unless it solves a block. Where a hash is expensive,
+     * a stale one is not looked at, and any other is taken as always.
+     */
+    public boolean aboveLimit;
+
+    /** Set by the lane where it has looked at the hash: it solves a block of some chain. */
+    public boolean isSolution;
+
     /** Comes back with the verdict. */
     public long token;
 

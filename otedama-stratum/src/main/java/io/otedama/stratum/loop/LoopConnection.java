@@ -6,7 +6,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.ReferenceCountUtil;
 import io.otedama.security.GuardedConnection;
 import io.otedama.security.Misbehaviour;
-import io.otedama.security.TokenBucket;
 import io.otedama.stratum.transport.ConnectionTimes;
 import io.otedama.stratum.transport.StratumLimits;
 import java.io.IOException;
@@ -37,7 +36,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     private final Channel channel;
     private final InetAddress address;
     private final Outbound out;
-    private final TokenBucket pace;
+    private final RequestPace pace;
     private final GuardedConnection guarded;
     private final PeerGuard guard;
     private final ConnectionTimes times;
@@ -55,7 +54,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         this.address = address;
         this.out = out;
         long now = loop.beginTurn();
-        this.pace = new TokenBucket(limits.requestBurst(), limits.maxRequestsPerSecond(), now);
+        this.pace = new RequestPace(limits, now);
         this.times = new ConnectionTimes(limits, now);
         this.guarded = loop.terms().guard().open(address);
         this.guard = new PeerGuard(guarded, this, loop::nowNs, loop.terms().log(), address.getHostAddress());
@@ -64,6 +63,10 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     /** What is done about misbehaviour. */
     protected final PeerGuard guard() {
         return guard;
+    }
+
+    protected final RequestPace pace() {
+        return pace;
     }
 
     /** IP address of the peer, as text. */
@@ -216,13 +219,13 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     }
 
     private boolean isInPace() {
-        return pace.waitNs(1, loop.nowNs()) == 0 && guarded.waitNs(loop.nowNs()) == 0;
+        return pace.isReady(loop.nowNs()) && guarded.waitNs(loop.nowNs()) == 0;
     }
 
     /** A message is about to be handled. */
     protected final void countMessage() {
         times.onMessage();
-        pace.tryTake(1, loop.nowNs());
+        pace.onRequest(loop.nowNs());
     }
 
     // ---- pace

@@ -1,6 +1,9 @@
 package io.otedama.stratum.loop;
 
 import io.otedama.session.IngressLane;
+import io.otedama.session.MinerSession;
+import io.otedama.session.ShareSubmission;
+import io.otedama.share.ShareVerdict;
 import java.util.function.Predicate;
 
 /**
@@ -29,8 +32,19 @@ public final class TurnShares {
         this.endOfTurn = endOfTurn;
     }
 
+    /** Gives a share to the engine, and tells the pace of its connection what it was. */
+    public ShareVerdict submit(MinerSession session, ShareSubmission share, RequestPace pace, long nowNs) {
+        next();
+        share.aboveLimit = pace.isExceeded();
+        share.isSolution = false;
+        ShareVerdict verdict = lane.submit(session, share);
+        share.aboveLimit = false;
+        pace.onShare(verdict, share.isSolution, nowNs);
+        return verdict;
+    }
+
     /** A share is about to be submitted. */
-    public void next() {
+    void next() {
         if (shares == 0) {
             lane.beginTurn();
             endIsComing = endIsComing || endOfTurn.test(end);

@@ -15,7 +15,8 @@ import java.util.List;
  * @param maxOddIds submits of one connection under way whose id is a string, a fraction or has more than 18 digits; at
  *     the bound the connection is not read
  * @param maxInFlightSubmits submits of one connection without an answer yet; at the bound the connection is not read
- * @param maxRequestsPerSecond requests per second of one connection; above it the connection is read later, never punished
+ * @param maxRequestsPerSecond requests per second of one connection; above it shares that solve no block are refused, and other
+ *     requests are read later; never punished
  * @param requestBurst requests that one connection may send at once
  * @param maxMalformedLines malformed requests of one connection; the last of them closes it
  * @param maxWorkers workers that one connection may authorize

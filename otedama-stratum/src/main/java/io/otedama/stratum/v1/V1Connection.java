@@ -47,7 +47,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         this.decoder = new LineDecoder(limits.maxLineBytes(), limits.maxPendingInboundBytes(), loop.scratch().line);
         AuthorizedWorkers workers = new AuthorizedWorkers();
         this.session = new V1Session(loop, out, workers, this, guard(), port);
-        this.shares = new V1Shares(loop, out, ids, workers, guard());
+        this.shares = new V1Shares(loop, out, ids, workers, guard(), pace());
         this.dialog = new V1Dialog(loop, out, ids, session, shares, guard());
     }
 

@@ -7,6 +7,7 @@ import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.loop.InFlight;
 import io.otedama.stratum.loop.PeerGuard;
+import io.otedama.stratum.loop.RequestPace;
 import org.jspecify.annotations.Nullable;
 
 /** The submits of one connection: from decoded fields into the engine, and the verdicts back. Event loop only. */
@@ -20,8 +21,10 @@ final class V1Shares {
     private final AuthorizedWorkers workers;
     private final InFlight inFlight;
     private final PeerGuard guard;
+    private final RequestPace pace;
 
-    V1Shares(V1Loop loop, V1Outbound out, IdTable ids, AuthorizedWorkers workers, PeerGuard guard) {
+    V1Shares(V1Loop loop, V1Outbound out, IdTable ids, AuthorizedWorkers workers, PeerGuard guard, RequestPace pace) {
+        this.pace = pace;
         this.guard = guard;
         this.loop = loop;
         this.out = out;
@@ -77,8 +80,7 @@ final class V1Shares {
             return;
         }
         submission.token = token;
-        loop.turnShares().next();
-        ShareVerdict verdict = loop.lane().submit(session, submission);
+        ShareVerdict verdict = loop.turnShares().submit(session, submission, pace, loop.nowNs());
         if (worker != null) {
             worker.onShare(loop.nowNs());
         }

@@ -4,6 +4,7 @@ import io.otedama.job.Job;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.loop.PeerGuard;
+import io.otedama.stratum.loop.RequestPace;
 import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.SubmittedShare;
@@ -15,11 +16,13 @@ final class ChannelShares {
     private final V2Outbound out;
     private final ChannelTable channels;
     private final PeerGuard guard;
+    private final RequestPace pace;
     private final int maxInFlight;
     private int inFlight;
     private @Nullable MiningChannel parked;
 
-    ChannelShares(V2Loop loop, V2Outbound out, ChannelTable channels, PeerGuard guard) {
+    ChannelShares(V2Loop loop, V2Outbound out, ChannelTable channels, PeerGuard guard, RequestPace pace) {
+        this.pace = pace;
         this.guard = guard;
         this.loop = loop;
         this.out = out;
@@ -71,8 +74,7 @@ final class ChannelShares {
         }
         channel.guarded().onShare(loop.nowNs());
         s.token = (s.jobNumber << 32) | share.sequenceNumber;
-        loop.turnShares().next();
-        ShareVerdict verdict = loop.lane().submit(channel.session(), s);
+        ShareVerdict verdict = loop.turnShares().submit(channel.session(), s, pace, loop.nowNs());
         if (verdict == ShareVerdict.PENDING) {
             channel.inFlight().add(loop.nowNs());
             inFlight++;

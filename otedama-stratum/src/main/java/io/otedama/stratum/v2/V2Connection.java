@@ -70,7 +70,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         this.out = out;
         this.decoder = new FrameDecoder(in, Sv2Settings.MAX_PAYLOAD_BYTES, loop.buffers(), this);
         this.channels = new ChannelTable(loop.settings().maxChannels());
-        this.shares = new ChannelShares(loop, out, channels, guard());
+        this.shares = new ChannelShares(loop, out, channels, guard(), pace());
         this.jobs = new ChannelJobs(loop, out, channels);
         int close = loop.terms().limits().maxMalformedLines();
         this.strikes = new StrikeCounter((close + 1) / 2, close, STRIKE_FORGOTTEN_NS, loop.nowNs());

@@ -1,0 +1,76 @@
+package io.otedama.stratum.loop;
+
+import io.otedama.metrics.RejectReason;
+import io.otedama.security.TokenBucket;
+import io.otedama.share.ShareVerdict;
+import io.otedama.stratum.transport.StratumLimits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How fast one connection is read. To read a miner's shares later makes them stale, and holds back the blocks among them. So above
+ * the limit a connection is read on while it sends nothing but honest shares, which are refused unless they solve a block. Event
+ * loop only.
+ *
+ * <pre>
+ *   the last request                                                  the next one is read
+ *   a share that is good, stale or a block, and was cheap to judge    at once, up to {@value #SHARE_FACTOR} times the limit
+ *   anything else                                                     when the limit has room for it
+ * </pre>
+ */
+public final class RequestPace {
+    /** So many times the limit may come as honest shares: more than a processor finds where every hash is one. */
+    static final int SHARE_FACTOR = 100;
+
+    private final StratumLimits limits;
+    private final TokenBucket requests;
+    private @Nullable TokenBucket sharesAbove; // few connections ever need it
+    private boolean owed; // the last request was above the limit, and is not counted yet
+    private boolean mining;
+
+    RequestPace(StratumLimits limits, long nowNs) {
+        this.limits = limits;
+        this.requests = new TokenBucket(limits.requestBurst(), limits.maxRequestsPerSecond(), nowNs);
+    }
+
+    /** Whether the next request may be read. */
+    boolean isReady(long nowNs) {
+        owed = owed && !requests.tryTake(1, nowNs);
+        return !owed && (mining || requests.waitNs(1, nowNs) == 0);
+    }
+
+    /** A request is about to be handled. */
+    void onRequest(long nowNs) {
+        owed = !requests.tryTake(1, nowNs);
+        mining = false;
+    }
+
+    /** Whether the request that is being handled is above the limit. */
+    public boolean isExceeded() {
+        return owed;
+    }
+
+    /**
+     * That request was a share.
+     *
+     * @param verdict what the engine has said at once
+     * @param solution it is known to solve a block
+     */
+    public void onShare(ShareVerdict verdict, boolean solution, long nowNs) {
+        boolean judged = solution || verdict == ShareVerdict.OVERLOADED || verdict.reason() == RejectReason.STALE;
+        if (owed && judged) {
+            owed = !sharesAbove(nowNs).tryTake(1, nowNs);
+        }
+        mining = !owed && (judged || verdict == ShareVerdict.PENDING);
+    }
+
+    private TokenBucket sharesAbove(long nowNs) {
+        if (sharesAbove == null) {
+            sharesAbove = new TokenBucket(times(limits.requestBurst()), times(limits.maxRequestsPerSecond()), nowNs);
+        }
+        return sharesAbove;
+    }
+
+    private static long times(long limit) {
+        return Math.min(limit * SHARE_FACTOR, TokenBucket.MAX_TOKENS);
+    }
+}

@@ -1,0 +1,59 @@
+package io.otedama.stratum.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.share.ShareVerdict;
+import io.otedama.stratum.transport.StratumLimits;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** How much of a flood is read in ten seconds, where the limit lets 110 requests through. */
+class RequestPaceTest {
+    private static final int LIMIT = 110;
+
+    /** The kinds come in turn; null is a request that is no share. */
+    private static int read(@Nullable ShareVerdict... kinds) {
+        RequestPace pace = new RequestPace(
+                StratumLimits.builder()
+                        .requestBurst(10)
+                        .maxRequestsPerSecond(10)
+                        .build(),
+                0);
+        int count = 0;
+        for (long nowNs = 0; nowNs <= 10_000_000_000L; nowNs += 1_000_000) {
+            while (pace.isReady(nowNs)) {
+                pace.onRequest(nowNs);
+                ShareVerdict verdict = kinds[count++ % kinds.length];
+                if (verdict != null) {
+                    pace.onShare(verdict, false, nowNs);
+                }
+            }
+        }
+        return count;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOW_DIFFICULTY", "BAD_EXTRANONCE2", "UNAUTHORIZED", "TIME_TOO_NEW", "PENDING"})
+    void whatIsWrongOrCostsTheEngineStaysWithinTheLimit(ShareVerdict verdict) {
+        assertThat(read(verdict)).isBetween(LIMIT, LIMIT + 1);
+    }
+
+    @Test
+    void honestSharesInBetweenBuyNoOtherRequests() {
+        assertThat(read(new ShareVerdict[] {null})).isEqualTo(LIMIT);
+        assertThat(read(ShareVerdict.STALE, null) / 2).isLessThanOrEqualTo(LIMIT);
+        ShareVerdict[] many = new ShareVerdict[10];
+        Arrays.fill(many, 0, 9, ShareVerdict.OVERLOADED);
+        assertThat(read(many) / 10).isLessThanOrEqualTo(LIMIT);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OVERLOADED", "STALE", "JOB_NOT_FOUND"})
+    void honestSharesHaveALimitToo(ShareVerdict verdict) {
+        int most = LIMIT * (1 + RequestPace.SHARE_FACTOR) + 1;
+        assertThat(read(verdict)).isBetween(most - LIMIT, most);
+    }
+}
