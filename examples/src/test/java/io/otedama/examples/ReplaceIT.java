@@ -1,6 +1,7 @@
 package io.otedama.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.testkit.CommandRun;
@@ -13,6 +14,8 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pow.Sha256dProofOfWork;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -37,12 +40,15 @@ class ReplaceIT {
 
             try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 String busy = "127.0.0.1:" + taken.getLocalPort();
-                refuse(old, "--http: " + busy, run(node.url(), "--address", ADDRESS, "--http", busy));
+                refuse(oldPort, "--http: " + busy, run(node.url(), "--address", ADDRESS, "--http", busy));
             }
             String dead = "http://u:p@127.0.0.1:" + FreePort.find();
-            refuse(old, "--node: ", run(dead, "--address", ADDRESS));
-            refuse(old, "--address: ", run(node.url(), "--address", "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9"));
-            refuse(old, "--wallet: ", run(node.url(), "--address", ADDRESS, "--payout", "pplns", "--wallet", dead));
+            refuse(oldPort, "--node: ", run(dead, "--address", ADDRESS));
+            refuse(oldPort, "--address: ", run(node.url(), "--address", "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9"));
+            refuse(oldPort, "--wallet: ", run(node.url(), "--address", ADDRESS, "--payout", "pplns", "--wallet", dead));
+            Path member = Files.writeString(
+                    data.resolve("member.yaml"), "replica: {name: a, members: [a@127.0.0.1:1, b@127.0.0.1:2]}");
+            refuse(oldPort, "finds no group key", run(node.url(), "--address", ADDRESS, "--config", member.toString()));
 
             String[] withDeadSpare = {
                 "--address", ADDRESS, "--node", dead, "--http", "127.0.0.1:" + oldPort, "--replace"
@@ -58,14 +64,14 @@ class ReplaceIT {
         }
     }
 
-    private static void refuse(PoolProcess old, String problem, String[] command) {
+    private static void refuse(int oldPort, String problem, String[] command) {
         CommandRun wrong = CommandRun.of(
                 Stream.concat(Stream.of(command), Stream.of("--replace")).toArray(String[]::new));
         assertThat(wrong.exitCode()).as(wrong.err()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(wrong.err()).contains(problem);
-        assertThat(ProcessHandle.of(old.pid()))
+        assertThatCode(() -> new Socket("127.0.0.1", oldPort).close())
                 .as("a pool that would not start ends no other")
-                .isPresent();
+                .doesNotThrowAnyException();
     }
 
     private String[] run(String node, String... more) {

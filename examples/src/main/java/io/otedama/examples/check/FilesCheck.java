@@ -1,5 +1,6 @@
 package io.otedama.examples.check;
 
+import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.settings.DataDirectory;
@@ -35,7 +36,6 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
 
     void check() {
         Path data = settings.data();
-        boolean running = data != null && isInUse(data);
         if (data != null) {
             checkDirectory("data", data.toAbsolutePath());
             if (user.equals("root")) {
@@ -45,10 +45,15 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
                         "If the pool runs as another user, run check as that one");
             }
         }
-        if (data != null && !running && Files.isWritable(data)) {
-            checkParts(data.toAbsolutePath());
+        if (data != null && Files.isWritable(data)) {
+            if (!isInUse(data)) {
+                checkParts(data.toAbsolutePath());
+            }
             if (settings.http() != null) {
                 checkHttpKeys(data);
+            }
+            if (settings.replica() == null) {
+                checkAlone(data);
             }
         }
         Sv2Port sv2 = settings.sv2();
@@ -72,6 +77,14 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
             return Files.isDirectory(journal) && new NioDisk(journal).isLocked();
         } catch (IOException e) {
             return false; // said of the directory
+        }
+    }
+
+    private void checkAlone(Path data) {
+        try {
+            DataDirectory.requireAlone(data);
+        } catch (JournalException e) {
+            problems.add("data", String.valueOf(e.getMessage()), "Or name this machine and the others with replica");
         }
     }
 

@@ -3,7 +3,10 @@ package io.otedama.examples.check;
 import io.otedama.chain.Network;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.pool.PoolAssembly;
+import io.otedama.examples.replica.GroupKey;
+import io.otedama.examples.replica.ReplicaEngine;
 import io.otedama.examples.settings.PoolSettings;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +28,13 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
         Problems problems = new Problems(keyNames);
         StartCheck check = new StartCheck(settings, problems, new Problems(keyNames));
         check.ofMachine(problems);
+        Path data = settings.data();
+        if (settings.replica() != null && data != null) { // check may come before the group is founded
+            problems.attempt(key -> key, () -> {
+                ReplicaEngine.require();
+                return GroupKey.ofMember(data);
+            });
+        }
         List<NodeReport> reports = settings.nodes().stream()
                 .map(node -> NodeReport.ask(node, settings.algorithmName()))
                 .toList();

@@ -161,6 +161,12 @@ class CheckStartTest {
         assertThat(LoggedLines.of(() -> HashTrial.quickest(both))).doesNotContain("not enough");
     }
 
+    @Test
+    void aMembersDirectoryWithoutItsGroup() throws IOException {
+        Files.createDirectories(DataDirectory.replicaMembers(directory));
+        assertThat(refusal("--data", directory.toString())).contains("--data: ", "is shared with other machines");
+    }
+
     /** As a copy without {@code -a} leaves it. */
     @Test
     void aKeyFileOfTheDashboardThatOthersCanRead() throws IOException {
