@@ -101,7 +101,7 @@ public final class MockNode implements AutoCloseable {
     }
 
     /** Height of the tip. */
-    public int height() {
+    int height() {
         return chain.height();
     }
 

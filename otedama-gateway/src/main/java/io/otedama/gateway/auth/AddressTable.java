@@ -31,7 +31,7 @@ public final class AddressTable<T> {
     }
 
     /** Addresses in it. */
-    public synchronized int size() {
+    synchronized int size() {
         return table.size();
     }
 

@@ -266,7 +266,7 @@ public final class Dht {
     }
 
     /** All that is kept: records, places in the table, questions under way. */
-    public int size() {
+    int size() {
         return addresses.size() + questions.size();
     }
 }

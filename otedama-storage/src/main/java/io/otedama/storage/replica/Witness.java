@@ -28,7 +28,7 @@ public final class Witness implements AutoCloseable {
     }
 
     /** As {@link Replica#found}. */
-    public static Witness found(ReplicaConfig config) {
+    static Witness found(ReplicaConfig config) {
         return new Witness(config, ReplicaServer.Start.FOUND);
     }
 

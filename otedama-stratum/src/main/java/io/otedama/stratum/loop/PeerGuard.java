@@ -88,11 +88,6 @@ public final class PeerGuard {
         act(guarded.onFailedLogin(), null, Misbehaviour.FAILED_LOGIN);
     }
 
-    /** A worker misbehaved otherwise than by a share. */
-    public void misbehaved(GuardedWorker worker, Misbehaviour kind) {
-        act(worker.onMisbehaviour(kind), worker, kind);
-    }
-
     /** A share of the worker was answered. */
     public void answered(GuardedWorker worker, ShareVerdict verdict) {
         if (verdict.isAccepted()) {

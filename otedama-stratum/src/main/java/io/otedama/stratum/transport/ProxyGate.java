@@ -95,7 +95,7 @@ public final class ProxyGate {
     }
 
     /** Connections that wait for their header now. */
-    public int waiting() {
+    int waiting() {
         return waiting.get();
     }
 

@@ -107,7 +107,7 @@ public final class TlsHandshakes implements AutoCloseable {
     }
 
     /** Handshakes under way now. */
-    public int underWay() {
+    int underWay() {
         return underWay.get();
     }
 

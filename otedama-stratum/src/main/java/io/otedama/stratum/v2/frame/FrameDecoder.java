@@ -70,7 +70,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     }
 
     /** Bytes that wait, sealed or opened; what an unfinished frame holds. */
-    public int heldBytes() {
+    int heldBytes() {
         return (pending == null ? 0 : pending.capacity()) + payload.length;
     }
 

@@ -113,17 +113,17 @@ public final class Certificate {
         }
     }
 
-    public int version() {
+    int version() {
         return version;
     }
 
     /** Seconds since 1970. */
-    public long validFrom() {
+    long validFrom() {
         return validFrom;
     }
 
     /** Seconds since 1970. */
-    public long notValidAfter() {
+    long notValidAfter() {
         return notValidAfter;
     }
 

@@ -93,7 +93,7 @@ public final class CipherState implements FrameCipher {
     }
 
     /** How many pieces were sealed or opened; unsigned. */
-    public long nonce() {
+    long nonce() {
         return nonce;
     }
 

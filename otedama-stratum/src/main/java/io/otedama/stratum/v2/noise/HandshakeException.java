@@ -11,7 +11,7 @@ public class HandshakeException extends Exception {
         this.reason = reason;
     }
 
-    public Reason reason() {
+    Reason reason() {
         return reason;
     }
 

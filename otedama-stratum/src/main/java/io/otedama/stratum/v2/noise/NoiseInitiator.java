@@ -97,7 +97,8 @@ public final class NoiseInitiator {
     }
 
     /** The certificate of the server; null before {@link #finish} has returned. */
-    public @Nullable Certificate certificate() {
+    @Nullable
+    Certificate certificate() {
         return certificate;
     }
 }

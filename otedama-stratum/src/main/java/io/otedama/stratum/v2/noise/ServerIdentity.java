@@ -50,7 +50,7 @@ public final class ServerIdentity {
     }
 
     /** What miners configure. */
-    public AuthorityKey authorityKey() {
+    AuthorityKey authorityKey() {
         return authority.publicKey();
     }
 
