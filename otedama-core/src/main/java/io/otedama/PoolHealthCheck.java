@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks every part of a pool how it is. Any thread. */
 final class PoolHealthCheck implements AutoCloseable {
-    /** A batch that is being written for longer than this, milliseconds, is on a disk that hangs. */
-    static final long MAX_COMMIT_MS = 2_000;
 
     private static final String PIPELINE = "pipeline";
     private static final long LOOK_MS = 1_000;
@@ -188,11 +186,11 @@ final class PoolHealthCheck implements AutoCloseable {
         if (pipeline == null || ingress == null) {
             return;
         }
-        long used = pipeline.ringUsed();
+
         ComponentHealth health;
         if (isCommitStuck()) {
             health = hanging(ComponentHealth.degraded(PIPELINE, "waits for the journal's disk"));
-        } else if (used >= pipeline.ringSize()) {
+        } else if (pipeline.isFull()) {
             health = ComponentHealth.degraded(PIPELINE, "the ring is full: miners wait")
                     .because(
                             "shares come faster than they are booked",
@@ -204,7 +202,7 @@ final class PoolHealthCheck implements AutoCloseable {
             health = ComponentHealth.up(PIPELINE, "takes shares");
         }
         all.add(health.with("ringSlots", pipeline.ringSize())
-                .with("ringUsed", used)
+                .with("ringUsed", pipeline.ringUsed())
                 .with("hashedTogether", pipeline.hashedTogether())
                 .with("parked", ingress.parked())
                 .with("sessions", ingress.connections()));
@@ -216,6 +214,7 @@ final class PoolHealthCheck implements AutoCloseable {
     }
 
     private boolean isCommitStuck() {
-        return commitMillis() > MAX_COMMIT_MS;
+        SharePipeline pipeline = ring;
+        return pipeline != null && pipeline.isStuck();
     }
 }

@@ -254,7 +254,7 @@ class PoolHealthTest {
             };
             frontEnd.lane().submit(miner.session, share(miner, 1));
             await().until(() -> {
-                clock.advance(Duration.ofMillis(PoolHealthCheck.MAX_COMMIT_MS));
+                clock.advance(Duration.ofSeconds(2));
                 return !pool.health().ready();
             });
             assertThat(pool.health().reasons()).containsExactly("shares cannot be kept: the journal's disk hangs");

@@ -196,7 +196,7 @@ final class PipelineLane implements IngressLane {
 
     private boolean publish(
             MinerSession session, @Nullable Worker worker, ShareCandidate from, long token, long receivedNs) {
-        long sequence = pipeline.tryNext();
+        long sequence = pipeline.tryNextForShare(validator != null && from.isBlock);
         if (sequence < 0) {
             return false;
         }

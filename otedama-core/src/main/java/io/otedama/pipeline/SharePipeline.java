@@ -31,6 +31,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +45,21 @@ import org.jspecify.annotations.Nullable;
 public final class SharePipeline implements BooksGate, AutoCloseable {
     private static final long WAIT_STEP_NS = 100_000;
 
+    /** A batch that is being written for longer is on a disk that hangs. */
+    private static final long MAX_COMMIT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** One slot in so many is not for shares: while they wait for a disk, jobs, blocks and payments still find room. */
+    private static final int RESERVED_PART = 16;
+
     private final RingBuffer<ShareEvent> ring;
     private final int maxBatch;
+
+    /** Slots that shares leave free. */
+    private final int reserved;
+
+    /** Those of them that only records take; the others are for questions and the shares of blocks as well. */
+    private final int forRecords;
+
     private final @Nullable PatientWaitStrategy patient;
     private final PipelineMetrics metrics;
     private final ErrorHandler errors;
@@ -92,6 +106,8 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         this.patient = waiting instanceof PatientWaitStrategy strategy ? strategy : null;
         this.maxBatch = Math.min(config.maxBatch(), config.ringSize());
         this.ring = RingBuffer.create(ProducerType.MULTI, ShareEvent::new, config.ringSize(), waiting);
+        this.reserved = config.ringSize() / RESERVED_PART;
+        this.forRecords = reserved * 3 / 4;
         this.metrics = new PipelineMetrics(sink);
         this.errors = errors;
         this.accounting = accounting;
@@ -160,6 +176,16 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return metrics.commitNs(clock.nanoTime());
     }
 
+    /** Whether the journal's disk hangs. Any thread. */
+    public boolean isStuck() {
+        return commitNs() > MAX_COMMIT_NS;
+    }
+
+    /** Whether shares have to wait for room. Any thread. */
+    public boolean isFull() {
+        return ring.remainingCapacity() <= reserved;
+    }
+
     /** True when shares are validated in the ring and not on the lanes. */
     public boolean validatesInRing() {
         return quickest != null;
@@ -205,7 +231,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      */
     public CompletableFuture<Long> publish(RecordView record, @Nullable Job job) {
         CompletableFuture<Long> recorded = new CompletableFuture<>();
-        if (!claimed(event -> {
+        if (!claimed(0, () -> false, event -> {
             event.kind = ShareEvent.Kind.RECORD;
             event.record = record;
             event.job = job;
@@ -225,7 +251,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     public <T extends @Nullable Object> CompletableFuture<T> query(
             java.util.function.Function<Accounting, T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        if (!claimed(event -> {
+        if (!claimed(forRecords, this::isStuck, event -> {
             event.kind = ShareEvent.Kind.QUERY;
             event.query = () -> {
                 try {
@@ -236,19 +262,27 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
             };
             event.answer = answer;
         })) {
-            answer.completeExceptionally(new IllegalStateException("the pipeline is closed"));
+            answer.completeExceptionally(
+                    new IllegalStateException(isStopped() ? "the pipeline is closed" : "the journal's disk hangs"));
         }
         return answer;
     }
 
-    private boolean claimed(java.util.function.Consumer<ShareEvent> fill) {
+    /**
+     * @param leave slots that stay free
+     * @param givesUp asked while there is no room
+     */
+    private boolean claimed(int leave, BooleanSupplier givesUp, java.util.function.Consumer<ShareEvent> fill) {
         while (!closed && !failed.get()) {
-            long sequence = tryNext();
+            long sequence = tryNext(leave);
             if (sequence >= 0) {
                 fill.accept(ring.get(sequence));
                 ring.publish(sequence);
                 wake(); // a found block's record does not wait for the end of a loop's turn
                 return !closed; // the walk of close() may have passed it already
+            }
+            if (givesUp.getAsBoolean()) {
+                return false;
             }
             LockSupport.parkNanos(WAIT_STEP_NS);
         }
@@ -271,10 +305,19 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         wake();
     }
 
-    /** A slot to fill and publish, or -1 when there is none. Never blocks. */
-    long tryNext() {
+    /**
+     * A slot to fill with a share and publish, or -1 when there is none. Never blocks.
+     *
+     * @param isBlock the record of its block finds room, and the books have to see the share first
+     */
+    long tryNextForShare(boolean isBlock) {
+        return tryNext(isBlock ? forRecords : reserved);
+    }
+
+    /** Threads that ask at the same moment may each take one slot too many. */
+    private long tryNext(int leave) {
         try {
-            return ring.tryNext();
+            return ring.hasAvailableCapacity(leave + 1) ? ring.tryNext() : -1;
         } catch (com.lmax.disruptor.InsufficientCapacityException e) {
             return -1;
         }

@@ -8,12 +8,16 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.share.ShareVerdict;
 import io.otedama.testkit.FakeProofOfWork;
 import io.otedama.testkit.FaultyJournal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -103,6 +107,59 @@ class OverloadTest {
         assertThat(first.count(ShareVerdict.ACCEPTED)).isEqualTo((int) sent);
         assertThat(second.count(ShareVerdict.ACCEPTED)).isEqualTo(1);
         assertThat(rig.ingress.awaitUnparked(1)).isTrue();
+    }
+
+    @Test
+    void neitherSharesNorQuestionsTakeTheRoomOfJobs() {
+        open(
+                PipelineRig.SHA256D,
+                0x1d00ffff,
+                new FaultyJournal(),
+                PipelineRig.config().withRingSize(256));
+        Job job = rig.issue(1);
+        PipelineRig.Miner miner = rig.loop().miner("miner");
+        miner.session.assign(job);
+        long sent = fill(miner, job);
+
+        CompletableFuture<Job> newest = CompletableFuture.supplyAsync(() -> {
+            while (!rig.pipeline.query(books -> 1).isCompletedExceptionally()) {
+                Thread.onSpinWait(); // as a page that is asked again and again
+            }
+            return IntStream.rangeClosed(2, 4).mapToObj(rig::issue).toList().get(2);
+        });
+
+        assertThat(newest).succeedsWithin(Duration.ofSeconds(60)).isSameAs(rig.jobs.newest());
+        gate.countDown();
+        while (!miner.loop.lane.retryParked(miner.session)) {
+            miner.loop.drainNow();
+        }
+        miner.awaitAll();
+        assertThat(miner.count(ShareVerdict.ACCEPTED)).isEqualTo((int) sent);
+    }
+
+    @Test
+    void theShareOfABlockEntersTheRingBeforeThoseThatWait() {
+        open(
+                PipelineRig.SHA256D,
+                0x1d00ffff,
+                new FaultyJournal(),
+                PipelineRig.config().withRingSize(256));
+        Job hard = rig.issue(1);
+        PipelineRig.Loop loop = rig.loop();
+        PipelineRig.Miner filler = loop.miner("filler");
+        filler.session.assign(hard);
+        fill(filler, hard);
+        rig.bits = 0x2100ffff; // nearly every hash is a block
+        Job easy = CompletableFuture.supplyAsync(() -> rig.issue(2))
+                .orTimeout(60, TimeUnit.SECONDS)
+                .join();
+        PipelineRig.Miner finder = loop.miner("finder");
+        finder.session.assign(easy);
+
+        finder.submit(easy, 0);
+
+        assertThat(solved).hasSize(1);
+        assertThat(finder.session.isParked()).isFalse();
     }
 
     @Test
