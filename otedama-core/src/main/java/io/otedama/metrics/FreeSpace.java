@@ -1,5 +1,6 @@
 package io.otedama.metrics;
 
+import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import java.io.IOException;
@@ -8,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Free bytes of a disk, asked for when somebody wants to know, at most every {@value #FRESH_MS} ms and by one thread at a time:
- * on a disk that hangs one caller waits, the others get the last answer at once. Any thread.
+ * on a disk that hangs one caller waits for a while, the others get the last answer at once. Any thread.
  */
 public final class FreeSpace {
     /** With less than this, bytes, an operator should act: at 10,000 shares a second it is a quarter of an hour. */
@@ -19,6 +20,9 @@ public final class FreeSpace {
 
     /** Nothing is known. */
     public static final long UNKNOWN = -1;
+
+    /** Whoever asks may be the one that has to tell that the disk hangs. */
+    private static final long PATIENCE_MS = 5_000;
 
     private final Reading reading;
     private final PoolClock clock;
@@ -43,17 +47,27 @@ public final class FreeSpace {
         long now = clock.nanoTime();
         boolean old = !asked || now - askedNs > TimeUnit.MILLISECONDS.toNanos(FRESH_MS);
         if (old && asking.compareAndSet(false, true)) {
+            Thread thread = Threads.of("otedama-free-space", () -> ask(now));
             try {
-                bytes = reading.freeBytes();
-            } catch (IOException | RuntimeException e) {
-                bytes = UNKNOWN;
-            } finally {
-                askedNs = now;
-                asked = true;
+                thread.start();
+            } catch (OutOfMemoryError e) { // no more threads: the next caller tries again
                 asking.set(false);
             }
+            Threads.join(thread, PATIENCE_MS);
         }
         return bytes;
+    }
+
+    private void ask(long nowNs) {
+        try {
+            bytes = reading.freeBytes();
+        } catch (IOException | RuntimeException e) {
+            bytes = UNKNOWN;
+        } finally {
+            askedNs = nowNs;
+            asked = true;
+            asking.set(false);
+        }
     }
 
     public boolean isLow() {

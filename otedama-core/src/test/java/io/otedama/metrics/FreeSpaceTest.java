@@ -7,6 +7,7 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.testkit.VirtualClock;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -55,6 +56,19 @@ class FreeSpaceTest {
         assertThat(space.health("disk").status()).isEqualTo(Status.DEGRADED);
         assertThat(space.bytes()).isEqualTo(FreeSpace.UNKNOWN);
         assertThat(space.isLow()).isFalse();
+    }
+
+    @Test
+    void onADiskThatHangsNobodyWaitsForEver() {
+        CompletableFuture<Long> answer = new CompletableFuture<>();
+        FreeSpace hanging = new FreeSpace(answer::join, clock);
+        try {
+            assertThat(CompletableFuture.supplyAsync(hanging::bytes))
+                    .succeedsWithin(Duration.ofMinutes(1))
+                    .isEqualTo(FreeSpace.UNKNOWN);
+        } finally {
+            answer.complete(42L);
+        }
     }
 
     @Test

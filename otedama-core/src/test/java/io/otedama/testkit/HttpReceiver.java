@@ -7,7 +7,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /** A web server that keeps what is posted to it. */
 public final class HttpReceiver implements AutoCloseable {
@@ -17,18 +19,27 @@ public final class HttpReceiver implements AutoCloseable {
         }
     }
 
+    /** What a post is told. */
+    public record Answer(int status, Map<String, String> headers, String body) {}
+
     private final HttpServer server;
     private final List<Post> posts = new CopyOnWriteArrayList<>();
-    private volatile int status = 200;
+    private volatile Function<Post, Answer> answers = post -> new Answer(200, Map.of(), "");
 
     public HttpReceiver() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            int answer = status;
-            posts.add(new Post(exchange.getRequestURI().toString(), body, exchange));
+            Post post = new Post(exchange.getRequestURI().toString(), body, exchange);
+            Answer answer = answers.apply(post);
+            posts.add(post);
+            answer.headers().forEach(exchange.getResponseHeaders()::add);
+            byte[] said = answer.body().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Location", url() + "/elsewhere");
-            exchange.sendResponseHeaders(answer, -1);
+            exchange.sendResponseHeaders(answer.status(), said.length == 0 ? -1 : said.length);
+            if (said.length > 0) {
+                exchange.getResponseBody().write(said);
+            }
             exchange.close();
         });
         server.start();
@@ -39,7 +50,11 @@ public final class HttpReceiver implements AutoCloseable {
     }
 
     public void answer(int code) {
-        status = code;
+        answer(post -> new Answer(code, Map.of(), ""));
+    }
+
+    public void answer(Function<Post, Answer> how) {
+        answers = how;
     }
 
     public List<Post> posts() {

@@ -10,7 +10,7 @@ interface Delivery {
     /**
      * Returns when the target's server has taken the message.
      *
-     * @throws IOException with the reason, fit for the log
+     * @throws IOException with the reason, fit for the log; a {@link NotTakenException} when the server has answered
      */
     void send(Digest digest) throws IOException, InterruptedException;
 }

@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record Digest(Kind kind, long count, List<News> newest) {
-    /** News that are told in full. */
-    static final int SHOWN = 5;
 
     Digest {
         newest = List.copyOf(newest);
@@ -27,7 +25,7 @@ record Digest(Kind kind, long count, List<News> newest) {
     Digest with(News news) {
         List<News> all = new ArrayList<>(newest);
         all.add(news);
-        return new Digest(kind, count + 1, all.subList(Math.max(0, all.size() - SHOWN), all.size()));
+        return new Digest(kind, count + 1, all.subList(Math.max(0, all.size() - kind.shown()), all.size()));
     }
 
     /** What has come since another state of the same digest; its count is 0 when nothing has. */

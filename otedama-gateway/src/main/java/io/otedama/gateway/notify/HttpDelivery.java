@@ -1,7 +1,8 @@
 package io.otedama.gateway.notify;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.otedama.security.RepeatLog;
+import io.otedama.gateway.view.PoolCard;
+import io.otedama.spi.PoolClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -29,12 +31,16 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Posts news to a web hook, in the form that its server takes. Follows no redirect: only the operator says where news go. */
 final class HttpDelivery implements Delivery {
     /** Has the HMAC-SHA256 of the body, by the target's secret. */
     static final String SIGNATURE = "Otedama-Signature";
 
+    private static final Logger LOG = LoggerFactory.getLogger(HttpDelivery.class);
+    private static final String VERSION = PoolCard.of("").version();
     private static final String TELEGRAM = "https://api.telegram.org";
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -47,7 +53,7 @@ final class HttpDelivery implements Delivery {
     /** Discord shows no preview of what a text links to. */
     private static final int SUPPRESS_EMBEDS = 4;
 
-    private static final int MAX_ANSWER = 300;
+    private static final int MAX_ANSWER = 1_000;
 
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -55,13 +61,35 @@ final class HttpDelivery implements Delivery {
             .connectTimeout(Duration.ofMillis(TIMEOUT_MS))
             .build();
     private final NotifyTarget target;
+    private final PoolClock clock;
+    private String chat;
 
     HttpDelivery(NotifyTarget target) {
+        this(target, PoolClock.system());
+    }
+
+    HttpDelivery(NotifyTarget target, PoolClock clock) {
         this.target = target;
+        this.clock = clock;
+        this.chat = target.to();
     }
 
     @Override
     public void send(Digest digest) throws IOException, InterruptedException {
+        Optional<HttpRefusal> refusal = post(digest);
+        Optional<String> moved = refusal.flatMap(HttpRefusal::newChat);
+        if (moved.isPresent()) {
+            chat = moved.get();
+            LOG.warn("{} has the number {} now: write that into notify.to", target.name(), chat);
+            refusal = post(digest);
+        }
+        if (refusal.isPresent()) {
+            throw refusal.get().exception(clock.epochMillis());
+        }
+    }
+
+    /** Empty when the message was taken. */
+    private Optional<HttpRefusal> post(Digest digest) throws IOException, InterruptedException {
         AtomicBoolean taken =
                 new AtomicBoolean(); // by the head of the answer: what follows may break off, or never end
         CompletableFuture<HttpResponse<String>> answer = client.sendAsync(request(digest), info -> {
@@ -70,15 +98,14 @@ final class HttpDelivery implements Delivery {
         });
         try {
             HttpResponse<String> response = answer.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-            if (!taken.get()) {
-                throw new IOException("answers " + response.statusCode() + " " + RepeatLog.clean(response.body()));
-            }
+            return taken.get() ? Optional.empty() : Optional.of(new HttpRefusal(target.form(), response));
         } catch (ExecutionException e) {
             if (!taken.get()) {
                 boolean isMute = e.getCause() instanceof ConnectException; // has no message
                 String reason = isMute ? "cannot be reached: is its address right?" : String.valueOf(e.getCause());
                 throw new IOException(reason, e.getCause());
             }
+            return Optional.empty();
         } catch (TimeoutException e) {
             throw new IOException("has not answered within " + TIMEOUT_MS / 1_000 + " s", e);
         } finally {
@@ -120,7 +147,7 @@ final class HttpDelivery implements Delivery {
                         .build();
             case DISCORD ->
                 json(
-                        target.to(),
+                        waiting(target.to()),
                         Map.of(
                                 "content",
                                 "**" + digest.title() + "**\n" + plain(cut(digest.text(), MAX_DISCORD_TEXT)),
@@ -134,7 +161,7 @@ final class HttpDelivery implements Delivery {
                                 + "/sendMessage",
                         Map.of(
                                 "chat_id",
-                                target.to(),
+                                chat,
                                 "text",
                                 cut(digest.title() + "\n" + digest.text(), MAX_TEXT),
                                 "link_preview_options",
@@ -143,16 +170,28 @@ final class HttpDelivery implements Delivery {
         };
     }
 
+    /** Else Discord answers before it has saved the message, and tells no error of that. */
+    private static String waiting(String url) {
+        return url.matches(".*[?&]wait=.*") ? url : url + (url.contains("?") ? "&" : "?") + "wait=true";
+    }
+
+    /** Discord demands this form of the name, and may block others. */
+    private HttpRequest.Builder to(String url) {
+        String agent = target.form() == NotifyTarget.Form.DISCORD
+                ? "DiscordBot (urn:otedama, " + VERSION + ")"
+                : "Otedama/" + VERSION;
+        return HttpRequest.newBuilder(URI.create(url)).header("User-Agent", agent);
+    }
+
     /** ntfy asks for a token where a topic is protected. */
     private HttpRequest.Builder authorized(String url) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url));
+        HttpRequest.Builder request = to(url);
         return target.secret().isEmpty() ? request : request.header("Authorization", "Bearer " + target.secret());
     }
 
     private HttpRequest json(String url, Map<String, Object> content) throws IOException {
         byte[] body = JSON.writeValueAsBytes(content);
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(url)).header("Content-Type", "application/json");
+        HttpRequest.Builder request = to(url).header("Content-Type", "application/json");
         if (target.form() == NotifyTarget.Form.WEBHOOK && !target.secret().isEmpty()) {
             request.header(SIGNATURE, "sha256=" + signature(target.secret(), body));
         }

@@ -1,5 +1,7 @@
 package io.otedama.gateway.notify;
 
+import io.otedama.gateway.notify.NotTakenException.Scope;
+import io.otedama.security.RepeatLog;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -7,49 +9,142 @@ import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Properties;
+import javax.net.SocketFactory;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
-/** Sends news as e-mails of plain text, encrypted where the server can, and always with a password. */
+/** Sends news as e-mails of plain text, encrypted where the server can. A password goes only to a server with a trusted certificate. */
 final class MailDelivery implements Delivery {
+    /** A server may scan a mail for so long before it says that it has it (RFC 5321, 4.5.3.2.6); giving up sooner makes doubles. */
+    private static final int SCAN_MS = (int) Duration.ofMinutes(10).toMillis();
+
+    private static final String END_OF_TEXT = ".";
+
     private final NotifyTarget target;
-    private final Session session;
     private final URI server;
+    private final int timeoutMs;
 
     MailDelivery(NotifyTarget target) {
+        this(target, TIMEOUT_MS);
+    }
+
+    /**
+     * @param timeoutMs for each answer until the pool is let in
+     */
+    MailDelivery(NotifyTarget target, int timeoutMs) {
         this.target = target;
         this.server = URI.create(target.server());
+        this.timeoutMs = timeoutMs;
+    }
+
+    private Session session(Socket socket) {
         String protocol = "mail." + server.getScheme() + ".";
         Properties properties = new Properties();
         for (String wait : new String[] {"connectiontimeout", "timeout", "writetimeout"}) {
-            properties.setProperty(protocol + wait, String.valueOf(TIMEOUT_MS));
+            properties.setProperty(protocol + wait, String.valueOf(timeoutMs));
         }
+        properties.put(protocol + "socketFactory", new GivenSocket(socket));
+        properties.setProperty(protocol + "socketFactory.fallback", "false");
+        properties.setProperty(protocol + "quitwait", "false");
         properties.setProperty(protocol + "starttls.enable", "true");
-        // a password is never sent where others can read it
-        properties.setProperty(
-                protocol + "starttls.required", String.valueOf(!target.secret().isEmpty()));
-        properties.setProperty(protocol + "ssl.checkserveridentity", "true");
-        this.session = Session.getInstance(properties);
+        properties.setProperty(protocol + "starttls.required", String.valueOf(hasPassword()));
+        boolean mayBePlain = !hasPassword() && server.getScheme().equals("smtp");
+        properties.setProperty(protocol + "ssl.checkserveridentity", String.valueOf(!mayBePlain));
+        if (mayBePlain) { // any certificate is better than none
+            properties.setProperty(protocol + "ssl.trust", "*");
+        }
+        return Session.getInstance(properties);
+    }
+
+    private boolean hasPassword() {
+        return !target.secret().isEmpty();
     }
 
     @Override
     public void send(Digest digest) throws IOException {
-        try (Transport transport = session.getTransport(server.getScheme())) {
+        try (Socket socket = new Socket()) {
+            Session session = session(socket);
             MimeMessage mail = new MimeMessage(session);
             mail.setFrom(new InternetAddress(target.from()));
             mail.setRecipient(RecipientType.TO, new InternetAddress(target.to()));
             mail.setSubject("Otedama: " + digest.title(), StandardCharsets.UTF_8.name());
             mail.setText(digest.text(), StandardCharsets.UTF_8.name());
             mail.saveChanges();
-            if (target.secret().isEmpty()) {
-                transport.connect(server.getHost(), server.getPort(), null, null);
-            } else {
-                transport.connect(server.getHost(), server.getPort(), target.from(), target.secret());
+            Transport transport = session.getTransport(server.getScheme());
+            try {
+                if (hasPassword()) {
+                    String user = target.user().isEmpty() ? target.from() : target.user();
+                    transport.connect(server.getHost(), server.getPort(), user, target.secret());
+                } else {
+                    transport.connect(server.getHost(), server.getPort(), null, null);
+                }
+                socket.setSoTimeout(SCAN_MS);
+                transport.sendMessage(mail, mail.getAllRecipients());
+                socket.setSoTimeout(timeoutMs);
+            } finally {
+                quit(transport);
             }
-            transport.sendMessage(mail, mail.getAllRecipients());
         } catch (MessagingException e) {
-            throw new IOException(e.getMessage(), e);
+            throw refusal(e);
+        }
+    }
+
+    private static void quit(Transport transport) {
+        try {
+            transport.close();
+        } catch (MessagingException e) {
+            // the server has the mail or not, however it parts
+        }
+    }
+
+    /** Only the answer to its text is about one mail. */
+    private static IOException refusal(MessagingException e) {
+        String reason = RepeatLog.clean(String.valueOf(e.getMessage()).strip());
+        if (e instanceof SMTPSendFailedException refused
+                && END_OF_TEXT.equals(refused.getCommand())
+                && refused.getReturnCode() > 0) {
+            Scope scope = refused.getReturnCode() >= 500 ? Scope.THIS_MESSAGE_FOR_GOOD : Scope.THIS_MESSAGE;
+            return new NotTakenException(reason, scope, Duration.ZERO);
+        }
+        return new IOException(reason, e);
+    }
+
+    /** Hands the library a socket whose time-out can be changed on the way; the library connects it, and puts TLS over it. */
+    private static final class GivenSocket extends SocketFactory {
+        private final Socket socket;
+
+        GivenSocket(Socket socket) {
+            this.socket = socket;
+        }
+
+        @Override
+        public Socket createSocket() {
+            return socket;
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(String host, int port, InetAddress from, int fromPort) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress from, int fromPort) {
+            throw new UnsupportedOperationException();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.gateway.notify;
 
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -35,6 +36,16 @@ record News(Kind kind, long epochMillis, String text, Map<String, Object> facts)
         /** By which settings choose it; empty: it is told in any case. */
         String topic() {
             return topic;
+        }
+
+        /** How long after a message news of this kind wait for more. A second trouble does not wait for as long as a second block. */
+        Duration gathered(Duration pause) {
+            return this == COMPONENT_DOWN ? pause.dividedBy(12) : pause;
+        }
+
+        /** How many of a message are told in full. Each trouble is told only once, and has a remedy of its own. */
+        int shown() {
+            return this == COMPONENT_DOWN ? 12 : 5;
         }
 
         String title(long count) {

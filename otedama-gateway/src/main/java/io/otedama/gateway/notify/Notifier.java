@@ -3,6 +3,9 @@ package io.otedama.gateway.notify;
 import io.otedama.Pool;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +30,7 @@ public final class Notifier implements AutoCloseable {
     static final Duration PAUSE = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
+    private static final String NAME = "news";
     private static final long LOOK_MS = 1_000;
     private static final long CLOSE_MS = 5_000;
 
@@ -35,10 +41,15 @@ public final class Notifier implements AutoCloseable {
     private final Duration pause;
     private final RepeatLog repeats = new RepeatLog(LOG);
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-news");
-    private final List<TargetQueue> queues = new ArrayList<>();
+
+    /** Never waits for the disk: it may have to tell of that very disk. */
+    private final ScheduledExecutorService watcher = Threads.scheduler("otedama-news-health");
+
+    private final List<TargetQueue> queues = new CopyOnWriteArrayList<>();
+    private final Map<ScheduledExecutorService, String> failures = new ConcurrentHashMap<>();
     private @Nullable Outbox outbox;
     private @Nullable JournalNews blocksAndPayments; // the thread's
-    private @Nullable PoolNews conduct; // the thread's
+    private @Nullable PoolNews conduct; // the watcher's
 
     /**
      * @param file for what is not delivered yet
@@ -63,31 +74,54 @@ public final class Notifier implements AutoCloseable {
                 .map(NotifyTarget::workerSilence)
                 .filter(silence -> !silence.isZero())
                 .toList();
-        conduct = new PoolNews(pool, silences, System.currentTimeMillis());
+        PoolNews said = new PoolNews(pool, silences, System.currentTimeMillis());
+        conduct = said;
         for (NotifyTarget target : targets) {
-            TargetQueue queue = new TargetQueue(target, box, pause);
+            TargetQueue queue = new TargetQueue(target, box, pause, PoolClock.system());
             queues.add(queue);
             queue.start();
         }
-        var unused = thread.scheduleWithFixedDelay(() -> look(box), 0, LOOK_MS, TimeUnit.MILLISECONDS);
-    }
-
-    /** A journal that cannot be read keeps no alarm back: it may be of that very disk. */
-    private void look(Outbox box) {
-        attempt(() -> {
-            if (conduct != null) {
-                box.add(targets, conduct.look(System.currentTimeMillis()));
-            }
+        repeat(watcher, () -> box.add(targets, said.look(System.currentTimeMillis())));
+        repeat(thread, () -> {
+            box.saveChanges(); // also while the journal cannot be read
+            readJournal(box);
         });
-        attempt(() -> readJournal(box));
+        pool.addHealth(() -> watcher.isShutdown() ? null : health(box));
     }
 
-    private void attempt(Runnable part) {
-        try {
-            part.run();
-        } catch (RuntimeException | Error e) { // either would end the rounds
-            repeats.error("news", "news are not read: " + e.getMessage(), null);
+    private void repeat(ScheduledExecutorService on, Runnable part) {
+        Runnable attempt = () -> {
+            try {
+                part.run();
+                failures.remove(on);
+            } catch (RuntimeException | Error e) { // either would end the rounds
+                String words = "news are not read: " + e.getMessage();
+                failures.put(on, words);
+                repeats.error("news", words, null);
+            }
+        };
+        var unused = on.scheduleWithFixedDelay(attempt, 0, LOOK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** With a part for each target, which has its place in the settings for a name: its address may be a secret. */
+    private ComponentHealth health(Outbox box) {
+        List<ComponentHealth> parts = new ArrayList<>();
+        for (TargetQueue queue : queues) {
+            ComponentHealth its = queue.health();
+            parts.add(its.named(its.component() + " " + (parts.size() + 1)));
         }
+        long reached = parts.stream().filter(part -> part.status() == Status.UP).count();
+        String failure = failures.values().stream().findFirst().orElseGet(box::failure);
+        ComponentHealth health = failure == null
+                ? ComponentHealth.of(
+                        NAME,
+                        reached == parts.size() ? Status.UP : Status.DEGRADED,
+                        "reach " + reached + " of " + parts.size() + " receivers")
+                : ComponentHealth.degraded(NAME, failure)
+                        .because(
+                                "news cannot be read or kept",
+                                "See whether the data directory has room, and may be read and written.");
+        return health.withParts(parts);
     }
 
     private void readJournal(Outbox box) {
@@ -111,6 +145,7 @@ public final class Notifier implements AutoCloseable {
     /** What is under way is sent again by the next start. */
     @Override
     public void close() {
+        Threads.end(watcher, CLOSE_MS);
         if (!Threads.end(thread, CLOSE_MS)) {
             LOG.warn("news are still being read");
         }
@@ -138,7 +173,7 @@ public final class Notifier implements AutoCloseable {
                 "somebody has called 'notify test' for this pool",
                 Map.of());
         try {
-            TargetQueue.delivery(target).send(Digest.of(news));
+            TargetQueue.delivery(target, PoolClock.system()).send(Digest.of(news));
             return null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

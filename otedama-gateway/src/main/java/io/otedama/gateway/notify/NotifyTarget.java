@@ -16,12 +16,20 @@ import java.util.regex.Pattern;
  * @param to URL of a web hook, of an ntfy topic or of a Discord web hook; number of a Telegram chat; an e-mail address
  * @param secret signs what a web hook gets; else the token or password by which the receiver's server lets the pool in
  * @param server for outgoing mail, or instead of Telegram's own
- * @param from address that e-mails come from; it is the user name there, too
+ * @param from address that e-mails come from
  * @param only topics that are told; empty: all
  * @param workerSilence without a share for so long a worker is news; 0: never
+ * @param user by which the mail server knows the pool; empty: {@code from}
  */
 public record NotifyTarget(
-        Form form, String to, String secret, String server, String from, List<String> only, Duration workerSilence) {
+        Form form,
+        String to,
+        String secret,
+        String server,
+        String from,
+        List<String> only,
+        Duration workerSilence,
+        String user) {
     /** What {@code only} can name. */
     public static final List<String> TOPICS = List.of("blocks", "payments", "alarms", "components", "workers");
 
@@ -79,6 +87,18 @@ public record NotifyTarget(
         if (!problems.isEmpty()) {
             throw new ConfigurationException(problems);
         }
+    }
+
+    /** With {@code from} as the user of the mail server. */
+    public NotifyTarget(
+            Form form,
+            String to,
+            String secret,
+            String server,
+            String from,
+            List<String> only,
+            Duration workerSilence) {
+        this(form, to, secret, server, from, only, workerSilence, "");
     }
 
     /** A web hook that hears of everything but silent workers. */

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What targets have not got yet, and how far the journal was read for it; on disk, so that a restart loses none. For each target and
- * kind of news there is one digest: it never holds more than that. Any thread.
+ * kind of news there is one digest: it never holds more than that. Any thread; only the one that reads the journal waits for the disk, so
+ * that a disk that hangs can be told of.
  */
 final class Outbox {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
@@ -36,6 +37,9 @@ final class Outbox {
     private Set<String> sentPayments = Set.of();
     private long sequence;
     private long savedSequence;
+    private boolean changed;
+    private final Object writing = new Object();
+    private volatile @Nullable String failure;
 
     /** As it is on disk. */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -97,13 +101,14 @@ final class Outbox {
     }
 
     /** Takes news of the journal and how far it was read for them, both or none. */
-    synchronized void add(Collection<NotifyTarget> targets, List<News> news, long readUpTo, Set<String> sent) {
-        sequence = readUpTo;
-        sentPayments = Set.copyOf(sent);
-        add(targets, news);
-        if (news.isEmpty() && readUpTo - savedSequence >= MAX_UNSAVED) {
-            save();
+    void add(Collection<NotifyTarget> targets, List<News> news, long readUpTo, Set<String> sent) {
+        synchronized (this) {
+            sequence = readUpTo;
+            sentPayments = Set.copyOf(sent);
+            add(targets, news);
+            changed |= readUpTo - savedSequence >= MAX_UNSAVED;
         }
+        saveChanges();
     }
 
     /** Takes news that the journal does not have. */
@@ -114,9 +119,7 @@ final class Outbox {
                     .filter(one -> hears(target, one))
                     .forEach(one -> digests.merge(one.kind(), Digest.of(one), (old, first) -> old.with(one)));
         }
-        if (!news.isEmpty()) {
-            save();
-        }
+        changed |= !news.isEmpty();
     }
 
     private static boolean hears(NotifyTarget target, News news) {
@@ -138,22 +141,49 @@ final class Outbox {
         of(target)
                 .computeIfPresent(
                         digest.kind(), (kind, now) -> now.count() == digest.count() ? null : now.since(digest));
-        save();
+        changed = true;
     }
 
     private Map<Kind, Digest> of(NotifyTarget target) {
         return waiting.computeIfAbsent(key(target), key -> new EnumMap<>(Kind.class));
     }
 
+    void saveChanges() {
+        if (hasChanged() || failure != null) {
+            save();
+        }
+    }
+
+    private synchronized boolean hasChanged() {
+        return changed;
+    }
+
     /** A disk that takes nothing now may cost news at the next start, and none before. */
-    synchronized void save() {
+    void save() {
+        synchronized (writing) {
+            try {
+                WholeFile.writeSecret(file, JSON.writeValueAsBytes(content()));
+                failure = null;
+            } catch (IOException e) {
+                if (failure == null) {
+                    LOG.warn("{} cannot be written: {}", file, e.toString());
+                }
+                failure = file + " cannot be written: " + e;
+            }
+        }
+    }
+
+    /** Why the last state is not on disk; null when it is. */
+    @Nullable
+    String failure() {
+        return failure;
+    }
+
+    private synchronized Content content() {
         savedSequence = sequence;
+        changed = false;
         Map<String, List<Digest>> lists = new HashMap<>();
         waiting.forEach((target, digests) -> lists.put(target, List.copyOf(digests.values())));
-        try {
-            WholeFile.writeSecret(file, JSON.writeValueAsBytes(new Content(sequence, lists, sentPayments)));
-        } catch (IOException e) {
-            LOG.warn("{} cannot be written: {}", file, e.toString());
-        }
+        return new Content(sequence, lists, sentPayments);
     }
 }

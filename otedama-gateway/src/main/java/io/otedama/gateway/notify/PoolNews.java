@@ -5,12 +5,9 @@ import io.otedama.WorkerSnapshot;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.notify.News.Kind;
-import io.otedama.spi.ComponentHealth;
-import io.otedama.spi.ComponentHealth.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -20,8 +17,6 @@ import java.util.TreeSet;
  * fallen silent. Events come on the pool's thread, all else is one thread's.
  */
 final class PoolNews implements PoolListener, AutoCloseable {
-    /** Trouble that ends sooner is none. */
-    static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** The fact that says how long a worker has been silent. */
     static final String SECONDS = "seconds";
@@ -35,8 +30,7 @@ final class PoolNews implements PoolListener, AutoCloseable {
     private final Pool pool;
     private final TreeSet<Duration> silences;
     private final List<News> alarms = new ArrayList<>(); // guarded by itself
-    private final Map<String, Long> troubleSince = new HashMap<>();
-    private final TreeSet<String> toldTroubles = new TreeSet<>();
+    private final TroubleNews troubles = new TroubleNews();
     private final long startMillis;
     private long lookedMillis;
 
@@ -70,31 +64,12 @@ final class PoolNews implements PoolListener, AutoCloseable {
             news.addAll(alarms);
             alarms.clear();
         }
-        for (ComponentHealth component : pool.health().components()) {
-            look(component, nowMillis, news);
-        }
+        news.addAll(troubles.look(pool.health(), nowMillis));
         if (!silences.isEmpty() && nowMillis - lookedMillis >= WORKERS_MS) {
             pool.snapshot().workers().forEach(worker -> look(worker, nowMillis, news));
             lookedMillis = nowMillis;
         }
         return news;
-    }
-
-    private void look(ComponentHealth component, long nowMillis, List<News> news) {
-        String name = component.component();
-        boolean pays = name.startsWith("payments");
-        Map<String, Object> facts =
-                Map.of("component", name, "status", component.status().name());
-        if (component.status() == Status.UP) {
-            troubleSince.remove(name);
-            if (toldTroubles.remove(name)) {
-                news.add(new News(Kind.COMPONENT_UP, nowMillis, name + ": " + component.detail(), facts));
-            }
-        } else if (nowMillis - troubleSince.computeIfAbsent(name, key -> nowMillis) >= PATIENCE.toMillis()
-                && toldTroubles.add(name)) {
-            Kind kind = pays ? Kind.PAYMENTS_HELD : Kind.COMPONENT_DOWN;
-            news.add(new News(kind, nowMillis, name + ": " + component.detail(), facts));
-        }
     }
 
     /** A worker is told of when its silence becomes long enough between two looks. After a start it has as long to come back. */

@@ -1,91 +1,188 @@
 package io.otedama.gateway.notify;
 
 import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.NotTakenException.Scope;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.internal.Backoff;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings one target its news, on a thread of its own: a server that hangs holds up nobody else. */
+/**
+ * Brings one target its news, on a thread of its own: a server that hangs holds up nobody else. While the server takes nothing, all news
+ * wait in their order. While it refuses one message, only news of that kind wait.
+ */
 final class TargetQueue implements AutoCloseable {
+    /** A message that is refused for good so often is put aside. */
+    static final int MAX_REFUSALS = 3;
+
     private static final Logger LOG = LoggerFactory.getLogger(TargetQueue.class);
     private static final RepeatLog REPEATS = new RepeatLog(LOG);
+    private static final String NAME = "receiver";
     private static final long LOOK_MS = 500;
     private static final long CLOSE_MS = 1_000;
+
+    /** A message that was put aside is a trouble for so long, and then until another one has arrived. */
+    private static final long LOSS_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final NotifyTarget target;
     private final Outbox outbox;
     private final Delivery delivery;
-    private final long pauseNs;
-    private final ScheduledExecutorService thread;
-    private final Backoff backoff =
-            new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(15), 20, new SplittableRandom());
-    private final Map<Kind, Long> sentNs = new EnumMap<>(Kind.class);
-    private boolean failed;
+    private final Duration pause;
+    private final PoolClock clock;
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-notify");
+    private final Attempts all;
+    private final Map<Kind, Attempts> kinds = new EnumMap<>(Kind.class);
+    private @Nullable Loss loss;
+    private long deliveredNs;
+    private volatile ComponentHealth health;
+
+    private record Loss(String words, long atNs) {}
+
+    /** How the last attempts fared, and when the next one is due. */
+    private final class Attempts {
+        private final Backoff backoff =
+                new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(15), 20, new SplittableRandom());
+        private long dueNs = clock.nanoTime();
+        private int refusals;
+        private @Nullable String failure;
+
+        boolean isDue() {
+            return clock.nanoTime() - dueNs >= 0;
+        }
+
+        void waitAtLeast(long nanos) {
+            long now = clock.nanoTime();
+            dueNs = now + Math.max(dueNs - now, nanos);
+        }
+
+        void failed(String words) {
+            failure = words;
+            waitAtLeast(backoff.failed());
+        }
+
+        void ended() {
+            failure = null;
+            refusals = 0;
+            backoff.succeeded();
+        }
+    }
 
     /**
      * @param pause for so long after a message all news of its kind are gathered for the next one
      */
-    TargetQueue(NotifyTarget target, Outbox outbox, Duration pause) {
+    TargetQueue(NotifyTarget target, Outbox outbox, Duration pause, PoolClock clock) {
         this.target = target;
         this.outbox = outbox;
-        this.delivery = delivery(target);
-        this.pauseNs = pause.toNanos();
-        this.thread = Threads.scheduler("otedama-notify");
+        this.delivery = delivery(target, clock);
+        this.pause = pause;
+        this.clock = clock;
+        this.all = new Attempts();
+        this.deliveredNs = clock.nanoTime();
+        this.health = ComponentHealth.up(NAME, target.name());
     }
 
-    static Delivery delivery(NotifyTarget target) {
-        return target.form() == Form.EMAIL ? new MailDelivery(target) : new HttpDelivery(target);
+    static Delivery delivery(NotifyTarget target, PoolClock clock) {
+        return target.form() == Form.EMAIL ? new MailDelivery(target) : new HttpDelivery(target, clock);
     }
 
     void start() {
-        again(LOOK_MS);
+        var unused = thread.scheduleWithFixedDelay(this::work, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void again(long waitMs) {
-        if (!thread.isShutdown()) {
-            var unused = thread.schedule(this::work, waitMs, TimeUnit.MILLISECONDS);
+    /** Sends one message, if one is due. */
+    void work() {
+        Optional<Digest> next = outbox.next(target, kind -> all.isDue() && of(kind).isDue());
+        next.ifPresent(this::send);
+        if (loss != null && deliveredNs - loss.atNs > 0 && clock.nanoTime() - loss.atNs >= LOSS_NS) {
+            loss = null;
         }
+        ComponentHealth now = Stream.concat(
+                        Stream.concat(Stream.of(all), kinds.values().stream()).map(attempts -> attempts.failure),
+                        Stream.ofNullable(loss).map(Loss::words))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(TargetQueue::failing)
+                .orElseGet(() -> ComponentHealth.up(NAME, target.name()));
+        if (now.status() == ComponentHealth.Status.UP && health.status() != now.status()) {
+            LOG.info("news reach {} again", target.name());
+        }
+        health = now;
     }
 
-    private void work() {
-        long waitMs = LOOK_MS;
+    private Attempts of(Kind kind) {
+        return kinds.computeIfAbsent(kind, first -> new Attempts());
+    }
+
+    private void send(Digest digest) {
+        Attempts its = of(digest.kind());
         try {
-            Optional<Digest> next = outbox.next(target, this::mayBeTold);
-            if (next.isPresent()) {
-                delivery.send(next.get());
-                sentNs.put(next.get().kind(), System.nanoTime());
-                outbox.delivered(target, next.get());
-                backoff.succeeded();
-                if (failed) {
-                    LOG.info("news reach {} again", target.name());
-                }
-                failed = false;
-            }
+            delivery.send(digest);
+            outbox.delivered(target, digest);
+            deliveredNs = clock.nanoTime();
+            all.ended();
+            its.ended();
+            its.waitAtLeast(digest.kind().gathered(pause).toNanos());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return; // closed: the next start sends it
+            Thread.currentThread().interrupt(); // closed: the next start sends it
+        } catch (NotTakenException e) {
+            all.waitAtLeast(e.pause().toNanos());
+            if (e.scope() == Scope.THIS_MESSAGE_FOR_GOOD && ++its.refusals >= MAX_REFUSALS) {
+                putAside(digest, e);
+            } else {
+                keep(e.scope() == Scope.EVERYTHING ? all : its, e);
+            }
         } catch (IOException | RuntimeException e) {
-            waitMs = TimeUnit.NANOSECONDS.toMillis(backoff.failed());
-            failed = true;
-            REPEATS.warn(target.name(), "news do not reach " + target.name() + " and are kept: " + e.getMessage());
+            keep(all, e);
         }
-        again(waitMs);
     }
 
-    private boolean mayBeTold(Kind kind) {
-        Long last = sentNs.get(kind);
-        return last == null || System.nanoTime() - last >= pauseNs;
+    private void keep(Attempts attempts, Exception why) {
+        String words = "news do not reach " + target.name() + " and are kept: " + why.getMessage();
+        attempts.failed(words);
+        REPEATS.warn(target.name(), words);
+    }
+
+    /** The log has what the receiver does not get. */
+    private void putAside(Digest digest, NotTakenException why) {
+        String words =
+                "'" + digest.title() + "' is put aside, as " + target.name() + " refuses it: " + why.getMessage();
+        LOG.warn(
+                "{}; it said: {}",
+                words,
+                digest.newest().stream()
+                        .map(news -> RepeatLog.clean(news.text()))
+                        .toList());
+        outbox.delivered(target, digest);
+        of(digest.kind()).ended();
+        of(digest.kind()).waitAtLeast(pause.toNanos());
+        loss = new Loss(words, clock.nanoTime());
+    }
+
+    private static ComponentHealth failing(String words) {
+        return ComponentHealth.degraded(NAME, words)
+                .because(
+                        "a receiver does not take its news",
+                        "Check its server, and its address and secret under notify; 'notify test' tries each.");
+    }
+
+    /** Any thread. */
+    ComponentHealth health() {
+        return health;
     }
 
     @Override

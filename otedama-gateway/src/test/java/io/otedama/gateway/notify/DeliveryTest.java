@@ -2,6 +2,7 @@ package io.otedama.gateway.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,6 +12,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.otedama.gateway.notify.News.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.testkit.HttpReceiver;
+import io.otedama.testkit.HttpReceiver.Answer;
 import io.otedama.testkit.HttpReceiver.Post;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
@@ -22,10 +24,14 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -147,6 +153,104 @@ class DeliveryTest {
         } finally {
             mail.stop();
         }
+    }
+
+    @Test
+    void aMailIsDeliveredWithTheAnswerToItsTextWhateverBecomesOfTheConnection() throws Exception {
+        try (ScriptedMailServer mail = new ScriptedMailServer(false)) {
+            new MailDelivery(target(Form.EMAIL, "me@home.example", "", mail.url())).send(FOUND);
+
+            assertThat(mail.heard).containsOnlyOnce(".");
+        }
+    }
+
+    @Test
+    void aCertificateThatNobodyVouchesForGetsMailsAndNoPassword() throws Exception {
+        try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
+            MailDelivery withPassword = new MailDelivery(target(Form.EMAIL, "me@home.example", "word", mail.url()));
+            assertThatThrownBy(() -> withPassword.send(FOUND)).hasMessageContaining("TLS");
+            assertThat(mail.heard).noneMatch(line -> line.startsWith("AUTH"));
+
+            new MailDelivery(target(Form.EMAIL, "me@home.example", "", mail.url())).send(FOUND);
+
+            assertThat(mail.heard).containsSubsequence("STARTTLS", "STARTTLS", "DATA", ".");
+        }
+    }
+
+    @Test
+    void aServerMayScanAMailForLongerThanItMayTakeToGreet() throws Exception {
+        int greetingMs = 1_000;
+        try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
+            mail.afterData = () -> CompletableFuture.supplyAsync(
+                            () -> "250 clean",
+                            CompletableFuture.delayedExecutor(2L * greetingMs, TimeUnit.MILLISECONDS))
+                    .join();
+            Delivery delivery = new MailDelivery(target(Form.EMAIL, "me@home.example", "", mail.url()), greetingMs);
+
+            // a busy machine may miss the greeting
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInSameThread()
+                    .ignoreExceptions()
+                    .untilAsserted(() -> delivery.send(FOUND));
+
+            assertThat(mail.heard).containsOnlyOnce(".");
+        }
+    }
+
+    @Test
+    void aMailServerMayKnowThePoolByAnotherNameThanTheSender() throws Exception {
+        SSLContext before = SSLContext.getDefault();
+        try (ScriptedMailServer mail = new ScriptedMailServer(true)) {
+            SSLContext.setDefault(mail.certificate.trusting());
+
+            new MailDelivery(new NotifyTarget(
+                            Form.EMAIL,
+                            "me@home.example",
+                            "word",
+                            mail.url(),
+                            "pool@pool.example",
+                            List.of(),
+                            Duration.ZERO,
+                            "apikey"))
+                    .send(FOUND);
+
+            String signIn = Base64.getEncoder().encodeToString("apikey\0apikey\0word".getBytes(StandardCharsets.UTF_8));
+            assertThat(mail.heard)
+                    .containsSubsequence("STARTTLS", "AUTH PLAIN " + signIn, "MAIL FROM:<pool@pool.example>");
+        } finally {
+            SSLContext.setDefault(before);
+        }
+    }
+
+    @Test
+    void smtpsNeverSpeaksInTheClear() throws Exception {
+        try (ScriptedMailServer mail = new ScriptedMailServer(false)) {
+            Delivery delivery = new MailDelivery(
+                    target(Form.EMAIL, "me@home.example", "", mail.url().replace("smtp", "smtps")));
+
+            assertThatThrownBy(() -> delivery.send(FOUND)).hasRootCauseInstanceOf(SSLException.class);
+        }
+    }
+
+    @Test
+    void discordIsAskedToSaveTheMessageBeforeItAnswers() throws Exception {
+        Post post = sent(Form.DISCORD, receiver.url() + "/hook?thread_id=7", "");
+
+        assertThat(post.path()).isEqualTo("/hook?thread_id=7&wait=true");
+        assertThat(post.header("User-Agent")).matches("DiscordBot \\(\\S+, \\S+\\)");
+    }
+
+    @Test
+    void aGroupOfTelegramIsFollowedToItsNewNumber() throws Exception {
+        String moved = "{\"ok\":false,\"error_code\":400,\"parameters\":{\"migrate_to_chat_id\":-1001234567890}}";
+        receiver.answer(post ->
+                post.body().contains("\"-5\"") ? new Answer(400, Map.of(), moved) : new Answer(200, Map.of(), ""));
+
+        sent(Form.TELEGRAM, "-5", "12:token");
+
+        assertThat(receiver.posts())
+                .last()
+                .satisfies(post -> assertThat(post.body()).contains("-1001234567890"));
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.gateway.notify.News.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -93,6 +95,22 @@ class OutboxTest {
         open(10);
 
         assertThat(open(20).sequence()).isEqualTo(10);
+    }
+
+    /** As commit 8b8e9d66 writes it. */
+    @Test
+    void whatAnOlderVersionHasKeptIsStillToBeSent() throws IOException {
+        Files.writeString(directory.resolve("notify.json"), """
+                {"sequence":42,"waiting":{"WEBHOOK-32fa2b5c":[{"kind":"COMPONENT_DOWN","count":1,
+                "newest":[{"kind":"COMPONENT_DOWN","epochMillis":5,"text":"node: away","facts":{"component":"node"}}]}]},
+                "sentPayments":["ab"]}
+                """);
+
+        Outbox outbox = open(100);
+
+        assertThat(outbox.sequence()).isEqualTo(42);
+        assertThat(outbox.sentPayments()).containsExactly("ab");
+        assertThat(outbox.next(ALL, kind -> true).orElseThrow().text()).isEqualTo("node: away");
     }
 
     @Test

@@ -1,0 +1,81 @@
+package io.otedama.gateway.notify;
+
+import io.otedama.testkit.TestCertificate;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLSocket;
+
+/** A mail server with the habits of real ones that GreenMail lacks. It never answers QUIT. */
+final class ScriptedMailServer implements AutoCloseable {
+    /** Signed by itself. */
+    final TestCertificate certificate = TestCertificate.of("EC", "localhost", Duration.ofDays(1));
+
+    final List<String> heard = new CopyOnWriteArrayList<>();
+    volatile Supplier<String> afterData = () -> "250 queued";
+    private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    private final boolean offersTls;
+
+    ScriptedMailServer(boolean offersTls) throws IOException {
+        this.offersTls = offersTls;
+        Thread thread = new Thread(this::serve, "mail-server");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    String url() {
+        return "smtp://localhost:" + server.getLocalPort();
+    }
+
+    private void serve() {
+        while (!server.isClosed()) {
+            try (Socket socket = server.accept()) {
+                socket.setSoLinger(true, 0);
+                say(socket, "220 ready");
+                talk(socket);
+            } catch (IOException | GeneralSecurityException e) {
+                heard.add(e.toString());
+            }
+        }
+    }
+
+    private void talk(Socket socket) throws IOException, GeneralSecurityException {
+        BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+        boolean isText = false;
+        for (String line = in.readLine(); line != null && !line.equals("QUIT"); line = in.readLine()) {
+            heard.add(line);
+            if (line.equals("STARTTLS")) {
+                say(socket, "220 go on");
+                SSLSocket secured =
+                        (SSLSocket) certificate.serving().getSocketFactory().createSocket(socket, null, true);
+                talk(secured);
+                return;
+            } else if (line.equals("DATA") || line.equals(".")) {
+                isText = line.equals("DATA");
+                say(socket, isText ? "354 go on" : afterData.get());
+            } else if (line.startsWith("EHLO")) {
+                say(socket, "250-here\r\n" + (offersTls ? "250-STARTTLS\r\n" : "") + "250 AUTH PLAIN");
+            } else if (!isText) {
+                say(socket, line.startsWith("AUTH") ? "235 welcome" : "250 ok");
+            }
+        }
+    }
+
+    private static void say(Socket socket, String line) throws IOException {
+        socket.getOutputStream().write((line + "\r\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+}

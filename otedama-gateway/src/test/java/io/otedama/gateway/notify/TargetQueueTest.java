@@ -1,0 +1,163 @@
+package io.otedama.gateway.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.NotifyTarget.Form;
+import io.otedama.spi.ComponentHealth.Status;
+import io.otedama.testkit.HttpReceiver;
+import io.otedama.testkit.HttpReceiver.Answer;
+import io.otedama.testkit.VirtualClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What becomes of news that a receiver does not take. Real servers; only the time is the test's. */
+class TargetQueueTest {
+    private static final Answer YES = new Answer(200, Map.of(), "");
+
+    private final VirtualClock clock = new VirtualClock(1_700_000_000);
+    private final HttpReceiver receiver;
+    private NotifyTarget target;
+    private Outbox outbox;
+    private TargetQueue queue;
+
+    @TempDir
+    Path directory;
+
+    TargetQueueTest() throws IOException {
+        receiver = new HttpReceiver();
+    }
+
+    @AfterEach
+    void close() {
+        receiver.close();
+        queue.close();
+    }
+
+    /** A block that was found waits, and behind it an alarm. */
+    private void open(Form form, String to, String server) {
+        target = new NotifyTarget(
+                form, to, form == Form.TELEGRAM ? "1:a" : "", server, "pool@pool.example", List.of(), Duration.ZERO);
+        outbox = new Outbox(directory.resolve("notify.json"), List.of(target), 0);
+        outbox.add(
+                List.of(target),
+                List.of(new News(Kind.BLOCK_FOUND, 1, "poison", Map.of()), new News(Kind.ALARM, 2, "fire", Map.of())));
+        queue = new TargetQueue(target, outbox, Notifier.PAUSE, clock);
+    }
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            queue.work();
+            clock.advance(Duration.ofSeconds(1));
+        }
+    }
+
+    private long posts(String text) {
+        return receiver.posts().stream().filter(p -> p.body().contains(text)).count();
+    }
+
+    private boolean isEmpty() {
+        return outbox.next(target, kind -> true).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400,true", "413,true", "422,true", "401,false", "403,false", "404,false", "500,false"})
+    void aRefusedMessageHoldsUpNoOther(int status, boolean isPutAside) {
+        receiver.answer(post -> post.body().contains("poison") ? new Answer(status, Map.of(), "no") : YES);
+        open(Form.WEBHOOK, receiver.url() + "/secret", "");
+
+        pass(2);
+        assertThat(posts("fire")).isOne();
+        pass(60);
+
+        assertThat(isEmpty()).isEqualTo(isPutAside);
+        assertThat(queue.health().status()).isEqualTo(Status.DEGRADED);
+        assertThat(queue.health().detail()).contains("answers " + status).doesNotContain("secret");
+    }
+
+    @Test
+    void aMessageThatWasPutAsideIsATroubleUntilOthersHaveArrivedForAWhile() {
+        receiver.answer(400);
+        open(Form.WEBHOOK, receiver.url(), "");
+        pass(3_600);
+        assertThat(posts("poison")).isEqualTo(TargetQueue.MAX_REFUSALS);
+        assertThat(queue.health().detail()).contains("put aside");
+
+        receiver.answer(200);
+        outbox.add(List.of(target), List.of(new News(Kind.PAYMENT_SENT, 3, "paid", Map.of())));
+        pass(1);
+
+        assertThat(queue.health().status()).isEqualTo(Status.UP);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {408, 429, 503})
+    void aReceiverThatIsAwayGetsEverythingLaterAndInOrder(int status) {
+        receiver.answer(status);
+        open(Form.WEBHOOK, receiver.url(), "");
+        pass(3_600);
+        assertThat(posts("fire")).isZero();
+        assertThat(queue.health().status()).isEqualTo(Status.DEGRADED);
+
+        receiver.answer(200);
+        pass(1_000);
+
+        assertThat(isEmpty()).isTrue();
+        assertThat(queue.health().status()).isEqualTo(Status.UP);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            WEBHOOK  | 70                            |
+            WEBHOOK  | Tue, 14 Nov 2023 22:14:30 GMT |
+            DISCORD  |                               | {"message":"slow down","retry_after":69.5}
+            TELEGRAM |                               | {"ok":false,"parameters":{"retry_after":70}}
+            """)
+    void theWaitThatAReceiverAsksForIsKept(Form form, String header, String body) {
+        Map<String, String> headers = header == null ? Map.of() : Map.of("Retry-After", header);
+        receiver.answer(post -> new Answer(429, headers, body == null ? "" : body));
+        open(form, form == Form.TELEGRAM ? "5" : receiver.url(), receiver.url());
+
+        pass(70);
+        assertThat(receiver.posts()).hasSize(1);
+        pass(1);
+        assertThat(receiver.posts()).hasSize(2);
+    }
+
+    @Test
+    void aDeletedHookOfDiscordIsNotCalledAgain() {
+        receiver.answer(404);
+        open(Form.DISCORD, receiver.url(), "");
+
+        pass(10_000);
+
+        assertThat(receiver.posts()).hasSize(1);
+        assertThat(isEmpty()).isFalse();
+        assertThat(queue.health().detail()).contains("restart");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"554 spam,true", "451 later,false"})
+    void onlyAMailThatIsRejectedForGoodIsPutAside(String answer, boolean isPutAside) throws IOException {
+        try (ScriptedMailServer mail = new ScriptedMailServer(false)) {
+            mail.afterData =
+                    () -> mail.heard.lastIndexOf("poison") > mail.heard.lastIndexOf("fire") ? answer : "250 ok";
+            open(Form.EMAIL, "me@home.example", mail.url());
+
+            pass(60);
+
+            assertThat(mail.heard).containsOnlyOnce("fire");
+            assertThat(isEmpty()).isEqualTo(isPutAside);
+            assertThat(queue.health().detail()).contains(answer);
+        }
+    }
+}
