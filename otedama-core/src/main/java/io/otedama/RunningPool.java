@@ -143,12 +143,14 @@ final class RunningPool {
 
     private BlockSubmission openBlocks(CoinBooks own) {
         meters.watch(own);
+        BlockMeters outcomes = new BlockMeters(meters.sink(), settings.clock);
+        health.add(outcomes::health);
         BlockSubmission solved = new BlockSubmission(
                 node.submitters(),
                 settings.blockDirectory(),
                 new PoolBlocks(own, events, settings.clock, node.templates()),
                 errors,
-                new BlockMeters(meters.sink(), settings.clock));
+                outcomes);
         submission = solved;
         return solved;
     }

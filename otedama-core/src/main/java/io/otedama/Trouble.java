@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param status the worst of all that suffer from it
  * @param cause fixed words that everybody may read
  * @param remedy what the operator does, in fixed words that everybody may read
- * @param detail what the component says, for the operator alone
+ * @param detail what all that suffer from it say, for the operator alone
  * @param sinceMillis milliseconds since 1970; null when it is not known
  */
 public record Trouble(
@@ -61,8 +61,8 @@ public record Trouble(
     }
 
     private Trouble and(Trouble later) {
-        return new Trouble(
-                component, later.status == Status.DOWN ? later.status : status, cause, remedy, detail, sinceMillis);
+        Status worst = later.status == Status.DOWN ? later.status : status;
+        return new Trouble(component, worst, cause, remedy, detail + "; " + later.detail, sinceMillis);
     }
 
     /** For those who may not read addresses, paths and the operator's reasons. */

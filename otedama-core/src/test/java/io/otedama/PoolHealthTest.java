@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Hash256;
+import io.otedama.job.Job;
+import io.otedama.job.JobTable;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.PipelineConfig;
@@ -15,6 +18,7 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.ShareJournal;
+import io.otedama.spi.SubmitResult;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
 import io.otedama.testkit.FakeNode;
@@ -142,8 +146,47 @@ class PoolHealthTest {
             assertThat(pool.health().hasWork()).isFalse();
             assertThat(pool.health().troubles())
                     .filteredOn(trouble -> !trouble.component().equals("clock"))
-                    .containsExactly(
-                            new Trouble("node", Status.DOWN, "no work", "Start it.", "node: 10.0.0.1 is away", began));
+                    .containsExactly(new Trouble(
+                            "node",
+                            Status.DOWN,
+                            "no work",
+                            "Start it.",
+                            "node: 10.0.0.1 is away; work: no node has had good work for long: miners are sent away",
+                            began));
+        }
+    }
+
+    @Test
+    void aBlockThatEveryNodeRefusesIsATrouble() throws InterruptedException {
+        FakeNode easy = new FakeNode(FakeNode.EASY_BITS);
+        easy.answer = new SubmitResult(SubmitResult.Outcome.REJECTED, "bad-cb-amount");
+        try (Pool pool = builder(journal).node(easy).build()) {
+            pool.start();
+            FakeMiner miner = miner();
+            MiningJob job = frontEnd.ingress().currentJob();
+
+            miner.submit(miner.solve(job, 1, job.networkTarget(), null));
+
+            await().untilAsserted(() -> assertThat(pool.health().troubles()).anySatisfy(trouble -> {
+                assertThat(trouble.cause()).isEqualTo("every node has refused a found block");
+                assertThat(trouble.detail()).contains("bad-cb-amount");
+            }));
+        }
+    }
+
+    @Test
+    void minersThatStayOnAnOldBlockHaveNoWork() {
+        VirtualClock clock = new VirtualClock(1_700_000_100);
+        try (Pool pool = builder(journal).clock(clock).build()) {
+            pool.start();
+            JobTable jobs = new JobTable();
+            jobs.add((Job) frontEnd.ingress().currentJob());
+            WorkWatch watch = new WorkWatch(clock);
+            watch.onTemplate(node.template(2, Hash256.ofDisplay("ab".repeat(32))));
+
+            clock.advance(Duration.ofSeconds(11));
+
+            assertThat(watch.work(jobs, node.health(), 0).cause()).isEqualTo("miners have no work");
         }
     }
 

@@ -3,16 +3,23 @@ package io.otedama.block;
 import io.otedama.job.Solution;
 import io.otedama.metrics.BlockSubmissionEvent;
 import io.otedama.metrics.FlightEvents;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.spi.MetricsSink.LatencyRecorder;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.SubmitResult;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** How many blocks were found, and how long they were on their way. Any thread. */
 @SuppressWarnings("removal")
 public final class BlockMeters {
+    /** A refused block is a trouble for so long, or until one is taken. */
+    private static final long REFUSAL_NS = TimeUnit.DAYS.toNanos(1);
+
     private final PoolClock clock;
     private final Counter found;
     private final Counter accepted;
@@ -20,6 +27,9 @@ public final class BlockMeters {
     private final Counter unanswered;
     private final LatencyRecorder firstAnswer;
     private final LatencyRecorder allAnswers;
+    private volatile @Nullable Refusal refusal;
+
+    private record Refusal(String words, long atNs) {}
 
     public BlockMeters(MetricsSink sink, PoolClock clock) {
         this.clock = clock;
@@ -30,6 +40,17 @@ public final class BlockMeters {
                 sink.counter("block.submissions.unanswered", "blocks that no node took and not every node refused");
         firstAnswer = sink.latency("block.first.answer.latency", "from a solved hash to the first node's answer");
         allAnswers = sink.latency("block.all.answers.latency", "from a solved hash to the last node's answer");
+    }
+
+    /** Null while there is nothing to say. */
+    public @Nullable ComponentHealth health() {
+        Refusal last = refusal;
+        return last == null || clock.nanoTime() - last.atNs > REFUSAL_NS
+                ? null
+                : ComponentHealth.degraded("found blocks", last.words)
+                        .because(
+                                "every node has refused a found block",
+                                "Search the log for REJECTED and its reason, run 'check', and keep the block's file.");
     }
 
     /** A hash met the network target, now. */
@@ -70,6 +91,16 @@ public final class BlockMeters {
             }
             allAnswers.record(clock.nanoTime() - foundNs);
             (report.isAccepted() ? accepted : report.isRefused() ? refused : unanswered).increment();
+            if (report.isAccepted()) {
+                refusal = null;
+            } else if (report.isRefused()) {
+                List<String> reasons = report.answers().values().stream()
+                        .map(SubmitResult::reason)
+                        .distinct()
+                        .toList();
+                refusal = new Refusal(
+                        "at height " + solution.job().height() + ": " + String.join(", ", reasons), clock.nanoTime());
+            }
             if (recording != null) {
                 recording.end(
                         solution.blockHash().toString(), solution.job().height(), report.nodes(), report.isAccepted());

@@ -193,7 +193,10 @@ public final class BlockTracker implements AutoCloseable {
         }
         return lost == 0
                 ? ComponentHealth.up(NAME, "")
-                : ComponentHealth.degraded(NAME, lost + " mature blocks left the chain: " + LOSS);
+                : ComponentHealth.degraded(NAME, lost + " mature blocks left the chain: " + LOSS)
+                        .because(
+                                "mature blocks have left the chain",
+                                "See whether the node is on the right chain; if so, the pool bears the loss, or 'ledger correct' takes it back.");
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.MergedNode;
 import io.otedama.spi.MergedWork;
 import io.otedama.spi.MetricsSink;
@@ -39,6 +40,9 @@ final class ChildBlocks {
     private final NodeSubmitter submitter;
     private final MetricsSink.Counter refused;
     private volatile String last = "none";
+
+    /** So many blocks in a row do not come too late by chance. */
+    private static final int MAX_UNTAKEN = 3;
 
     /** Blocks found since the daemon last took one. */
     private final AtomicInteger untaken = new AtomicInteger();
@@ -170,7 +174,14 @@ final class ChildBlocks {
     }
 
     ComponentHealth addTo(ComponentHealth health) {
-        return health.with("lastBlock", last.strip()).with("untakenBlocks", untaken.get());
+        int lost = untaken.get();
+        ComponentHealth all = lost < MAX_UNTAKEN || health.status() != Status.UP
+                ? health
+                : health.saying(Status.DEGRADED, "the last " + lost + " blocks were not taken: " + last.strip())
+                        .because(
+                                "a merged chain does not take the pool's blocks",
+                                "See that no other program asks that daemon for merged work, and that it allows submitauxblock.");
+        return all.with("lastBlock", last.strip()).with("untakenBlocks", lost);
     }
 
     /** Takes no more than what is on its way from the books. */

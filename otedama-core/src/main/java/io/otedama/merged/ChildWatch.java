@@ -122,7 +122,10 @@ final class ChildWatch implements AutoCloseable {
     ComponentHealth health() {
         MergedWork now = work;
         if (now == null) {
-            return ComponentHealth.down(chain.name(), "not mined along: " + trouble);
+            return ComponentHealth.down(chain.name(), "not mined along: " + trouble)
+                    .because(
+                            "a merged chain is not mined along",
+                            "Start its daemon, and see that the pool reaches it and that it has peers and the whole chain.");
         }
         long stillMs = clock.epochMillis() - grewMs;
         String concern = stillMs < oldTipMs
@@ -132,7 +135,10 @@ final class ChildWatch implements AutoCloseable {
         ComponentHealth health = concern.isEmpty()
                 ? ComponentHealth.up(
                         chain.name(), "mined along by " + chain.node().name())
-                : ComponentHealth.degraded(chain.name(), chain.node().name() + " " + concern);
+                : ComponentHealth.degraded(chain.name(), chain.node().name() + " " + concern)
+                        .because(
+                                "a merged chain's daemon may be off its network",
+                                "Update that daemon, and see that it has peers.");
         return health.with("height", now.height())
                 .with("templateAgeSeconds", TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis() - answeredMs));
     }

@@ -55,11 +55,14 @@ public final class Refusals {
                 + books.ledger().balance(AccountTable.RESERVE, Bucket.IMMATURE);
         if (spent) {
             return ComponentHealth.down(RESERVE, SPENT)
+                    .because(
+                            "the reserve is spent, and every share is refused",
+                            "Raise reserve= in payout and restart, or wait for a block.")
                     .with("balance", Math.min(balance, 0)); // shares are booked later
         }
         ComponentHealth health = balance < book.deposit() / LITTLE
-                ? ComponentHealth.degraded(
-                        RESERVE, "little is left; once it is spent, every share is refused. Raise reserve= in payout")
+                ? ComponentHealth.degraded(RESERVE, "little is left; once it is spent, every share is refused")
+                        .because("little of the reserve is left", "Raise reserve= in payout and restart.")
                 : ComponentHealth.up(RESERVE, "pays for every share");
         return health.with("balance", balance);
     }

@@ -81,7 +81,9 @@ public final class GuardKeeper implements AutoCloseable {
         String why = inTurn.trouble();
         return why == null
                 ? ComponentHealth.up(NAME, "remembers bans")
-                : ComponentHealth.degraded(NAME, "failed, tried again soon: " + why);
+                : ComponentHealth.degraded(NAME, "failed, tried again soon: " + why)
+                        .because(
+                                "bans cannot be saved", "See whether the data directory has room, and may be written.");
     }
 
     /** Writes what has changed, then closes the store. Once the last connection is gone. */

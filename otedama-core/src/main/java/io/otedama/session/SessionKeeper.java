@@ -111,10 +111,14 @@ public final class SessionKeeper implements AutoCloseable {
     public ComponentHealth health() {
         String why = inTurn.trouble();
         if (why != null) {
-            return ComponentHealth.degraded(NAME, "failed, tried again soon: " + why);
+            return ComponentHealth.degraded(NAME, "failed, tried again soon: " + why)
+                    .because("workers cannot be saved", "See whether the data directory has room, and may be written.");
         }
         return full
                 ? ComponentHealth.degraded(NAME, "is full: not every worker is remembered")
+                        .because(
+                                "there are more workers than can be remembered",
+                                "See whether somebody makes up names of workers, and ban that network; no share is lost.")
                 : ComponentHealth.up(NAME, "remembers workers");
     }
 

@@ -112,9 +112,12 @@ public final class SnapshotKeeper implements AutoCloseable {
         if (!unknown.isEmpty()) {
             holdsOff = true;
             health = ComponentHealth.degraded(
-                    NAME,
-                    "none is taken: the journal has books of " + String.join(", ", unknown)
-                            + ", whose definition is missing; put it back");
+                            NAME,
+                            "none is taken: the journal has books of " + String.join(", ", unknown)
+                                    + ", whose definition is missing; put it back")
+                    .because(
+                            "the definition of a chain in the books is missing",
+                            "Put the chain's file back, and restart.");
             LOG.warn("{}: {}", NAME, health.detail());
         }
     }
@@ -141,9 +144,12 @@ public final class SnapshotKeeper implements AutoCloseable {
         } catch (IllegalStateException | ArithmeticException e) { // also what the books say to a record that cannot be
             differs = true;
             health = ComponentHealth.down(
-                    NAME,
-                    "the books differ from the journal, nothing is kept or deleted any more; stop the pool and run"
-                            + " 'ledger verify': " + e.getMessage());
+                            NAME,
+                            "the books differ from the journal, nothing is kept or deleted any more; stop the pool and run"
+                                    + " 'ledger verify': " + e.getMessage())
+                    .because(
+                            "the books differ from the journal",
+                            "Stop the pool, run 'ledger verify', and make no payment before you know the difference.");
             errors.onError(NAME, e, false);
             return true;
         } catch (RuntimeException | Error e) {
@@ -156,7 +162,11 @@ public final class SnapshotKeeper implements AutoCloseable {
                     e.getMessage(),
                     e instanceof PoolException ? null : e);
             health = ComponentHealth.degraded(
-                    NAME, "the newest is of record " + lastSequence + ", the next one failed: " + e.getMessage());
+                            NAME,
+                            "the newest is of record " + lastSequence + ", the next one failed: " + e.getMessage())
+                    .because(
+                            "no snapshot of the books can be taken",
+                            "See whether the data directory has room, and may be written.");
             tryFromMillis = clock.epochMillis() + RETRY_MS;
             return false;
         }

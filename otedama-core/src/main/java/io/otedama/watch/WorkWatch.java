@@ -19,6 +19,9 @@ public final class WorkWatch {
     /** Clocks further apart than this, seconds, are worth a look. Nodes allow each other 70 minutes, headers two hours. */
     public static final long MAX_SKEW_SECONDS = 30;
 
+    /** A job is made of a template within so many seconds, or not at all. */
+    private static final long MAX_JOB_SECONDS = 10;
+
     /** Name of the component. */
     public static final String WORK = "work";
 
@@ -82,7 +85,7 @@ public final class WorkWatch {
 
     /** Why there is no fresh work, given what the node says. */
     public String reason(JobTable jobs, String node) {
-        return isLeftBehind(jobs, MAX_BLIND_SECONDS)
+        return isLeftBehind(jobs, MAX_JOB_SECONDS)
                 ? "no job can be made of the node's new templates, see the log"
                 : node;
     }
@@ -103,7 +106,7 @@ public final class WorkWatch {
                     ComponentHealth.down(
                             WORK, reason(jobs, "no node has had good work for long") + ": miners are sent away"),
                     node);
-        } else if (!isFresh(jobs, node.status())) {
+        } else if (!isFresh(jobs, node.status()) || isLeftBehind(jobs, MAX_JOB_SECONDS)) {
             health = withCause(
                     ComponentHealth.degraded(
                             WORK,

@@ -5,18 +5,24 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.otedama.PoolHealth;
+import io.otedama.PoolState;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.remote.PoolReporter;
 import io.otedama.gateway.remote.ReportedPool;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.spi.ComponentHealth;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +67,7 @@ class ReportedPoolTest {
     /** What changes between two questions to the same gateway. */
     private static void removeMoments(JsonNode node) {
         if (node instanceof ObjectNode object) {
-            object.remove(List.of("hashrate", "health", "facts", "jobAt", "id", "uptime"));
+            object.remove(List.of("hashrate", "health", "facts", "jobAt", "workAgeSeconds", "id", "uptime"));
         }
         for (Iterator<JsonNode> parts = node.elements(); parts.hasNext(); ) {
             removeMoments(parts.next());
@@ -115,6 +121,31 @@ class ReportedPoolTest {
         try (ReportedPool unknown = new ReportedPool(own.pool.store, new MemoryReports())) {
             unknown.start();
             assertThat(unknown.health().ready()).isFalse();
+        }
+    }
+
+    @Test
+    void aDiskThatHangsIsReportedThoughTheBooksDoNotAnswer() {
+        ComponentHealth hangs = ComponentHealth.down("journal", "for 3 s").because("it hangs", "Look at it.");
+        PoolHealth health = new PoolHealth(PoolState.RUNNING, true, true, false, List.of(), List.of(hangs));
+        CompletableFuture<Object> books = new CompletableFuture<>();
+        PoolSource pool = (PoolSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {PoolSource.class},
+                (self, method, arguments) -> switch (method.getName()) {
+                    case "health" -> health;
+                    case "snapshot" -> books.join();
+                    default -> method.invoke(own.source, arguments);
+                });
+        MemoryReports store = new MemoryReports();
+        try (PoolReporter telling = new PoolReporter(pool, store, own.gateway::about);
+                ReportedPool heard = new ReportedPool(own.pool.store, store)) {
+            telling.start();
+            heard.start();
+
+            await().untilAsserted(() -> assertThat(heard.health().troubles()).containsAll(health.troubles()));
+        } finally {
+            books.cancel(false);
         }
     }
 

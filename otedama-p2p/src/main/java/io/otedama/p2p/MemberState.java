@@ -69,7 +69,15 @@ public record MemberState(
         String part = "pool " + name;
         ComponentHealth health = well
                 ? ComponentHealth.up(part, "linked, " + detail)
-                : ComponentHealth.degraded(part, linked ? detail : "no link with " + part + ": " + detail);
+                : linked
+                        ? ComponentHealth.degraded(part, detail)
+                                .because(
+                                        "a pool of the federation builds on other blocks",
+                                        "Compare the best blocks of both nodes with a block explorer, and update the daemon that differs.")
+                        : ComponentHealth.degraded(part, "no link with " + part + ": " + detail)
+                                .because(
+                                        "a pool of the federation has no link",
+                                        "See whether it runs, and whether each pool has the other's address and key.");
         health = health.with("height", height);
         return block.isEmpty() ? health : health.with("block", block);
     }

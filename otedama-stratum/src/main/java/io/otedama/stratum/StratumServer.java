@@ -274,9 +274,13 @@ public final class StratumServer implements FrontEnd {
                         .collect(Collectors.joining(", "));
         ComponentHealth state;
         if (suspended) {
-            state = ComponentHealth.down(name(), "closed until there is work, " + detail);
+            state = ComponentHealth.down(name(), "closed until there is work, " + detail)
+                    .because(
+                            "the miners' ports are closed",
+                            "If there is work, see in the log why they cannot be opened: another program may have taken them.");
         } else if (draining) {
-            state = ComponentHealth.degraded(name(), detail + ", accepts no more");
+            state = ComponentHealth.degraded(name(), detail + ", accepts no more")
+                    .because("the pool takes no more miners", "It was drained: restart it to take miners again.");
         } else {
             state = ComponentHealth.up(name(), detail);
         }

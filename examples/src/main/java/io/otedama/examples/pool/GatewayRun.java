@@ -13,6 +13,7 @@ import io.otedama.gateway.metrics.PrometheusExposition;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink;
 import io.otedama.stratum.StratumServer;
 import java.math.BigDecimal;
@@ -187,6 +188,13 @@ public final class GatewayRun implements AutoCloseable {
 
     private static String percent(int basisPoints) {
         return BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString() + " %";
+    }
+
+    /** Null without a certificate: nothing else of a gateway fails while it runs. */
+    @Nullable
+    ComponentHealth health() {
+        Gateway open = gateway;
+        return open == null || !open.isTls() ? null : open.health();
     }
 
     /** What gateways on other machines are told. */

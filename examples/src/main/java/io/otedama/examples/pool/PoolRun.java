@@ -109,6 +109,7 @@ public final class PoolRun implements AutoCloseable {
     }
 
     private void startWhatIsBeside() {
+        pool().addHealth(assembly.http()::health);
         if (assembly.federation() != null) {
             assembly.federation().start();
         }

@@ -3,9 +3,12 @@ package io.otedama.gateway.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.event.PoolEvent;
+import io.otedama.spi.ComponentHealth;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,5 +30,13 @@ class ReportFormatTest {
                                 .replace('\'', '"')),
                 PoolEvent[].class);
         assertThat(events).containsExactly(null, new PoolEvent.StateChanged(2, "RUNNING"));
+    }
+
+    @Test
+    void whatAnOlderPoolSaysOfAComponentHasNoCauseAndNoRemedy() throws IOException {
+        byte[] older = ReportFormat.write(
+                Map.of("component", "node", "status", "DOWN", "detail", "away", "facts", Map.of(), "parts", List.of()));
+
+        assertThat(ReportFormat.read(older, ComponentHealth.class)).isEqualTo(ComponentHealth.down("node", "away"));
     }
 }
