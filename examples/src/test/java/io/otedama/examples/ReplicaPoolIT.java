@@ -21,6 +21,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three processes run one pool, which pays; the one that leads is killed, paused and cut off, again and again. Only with {@code -Dkills=N}: five
@@ -37,6 +39,14 @@ class ReplicaPoolIT {
     void theNextLeaderHasEveryShareAndPaysNobodyTwice() {
         CommandRun drill = CommandRun.of("drill", "--rounds", System.getProperty("kills"));
         assertThat(drill.exitCode()).as(drill.out() + drill.err()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore", "settings", "block"})
+    void splitsCreditsAndPaymentsAreThoseOfAPlainSum(String fault) {
+        CommandRun drill = CommandRun.of("drill", "--rounds", "2", "--faults", fault);
+        assertThat(drill.exitCode()).as(drill.out() + drill.err()).isZero();
+        assertThat(drill.out()).anyMatch(line -> line.matches("sum: blocks=[1-9][0-9]* differences=0"));
     }
 
     /** It was found in the last moment of a leader, whose journal did not get it. */

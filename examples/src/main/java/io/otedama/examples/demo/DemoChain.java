@@ -15,6 +15,7 @@ import io.otedama.node.rpc.RpcLimits;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pow.ProofOfWork;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -26,6 +27,11 @@ import java.util.stream.IntStream;
  */
 public final class DemoChain implements AutoCloseable {
     public static final String BITCOIN_ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+
+    /** Accounts of the miners where user names are addresses; good on every regtest chain. */
+    public static final List<String> ACCOUNTS =
+            List.of("mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn", "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r");
+
     private static final String LITECOIN_ADDRESS = "rltc1qw508d6qejxtdg4y5r3zarvary0c5xw7k693xs3";
 
     /** The demo pays soon and often: a person watches. */

@@ -26,10 +26,6 @@ final class DemoMiners implements AutoCloseable {
     private final List<AutoCloseable> clients = new ArrayList<>();
     private final List<CpuMiner> miners = new ArrayList<>();
 
-    /** Accounts of the miners where user names are addresses; good on every regtest chain. */
-    private static final List<String> ACCOUNTS =
-            List.of("mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn", "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r");
-
     /**
      * @param withAddresses true when user names must be addresses
      * @param ticker of a coin that is mined along, on which they have the same addresses; empty: none is
@@ -43,7 +39,7 @@ final class DemoMiners implements AutoCloseable {
             boolean withSv2,
             StratumServer server) {
         for (int i = 1; i <= count; i++) {
-            String account = ACCOUNTS.get(i % ACCOUNTS.size());
+            String account = DemoChain.ACCOUNTS.get(i % DemoChain.ACCOUNTS.size());
             String user = (withAddresses ? account + "." : "") + "miner-" + i;
             user += ticker.isEmpty() ? "" : "." + ticker + "=" + account;
             if (i % 2 == 0 && withSv2) {
@@ -57,7 +53,7 @@ final class DemoMiners implements AutoCloseable {
     /** Miners of a pool in another process, which speak Stratum V1. */
     DemoMiners(ProofOfWork algorithm, int count, boolean withAddresses, InetSocketAddress server) {
         for (int i = 1; i <= count; i++) {
-            String account = ACCOUNTS.get(i % ACCOUNTS.size());
+            String account = DemoChain.ACCOUNTS.get(i % DemoChain.ACCOUNTS.size());
             addV1(algorithm, (withAddresses ? account + "." : "") + "miner-" + i, server);
         }
     }

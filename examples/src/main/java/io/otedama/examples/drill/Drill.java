@@ -5,13 +5,17 @@ import io.otedama.error.PoolException;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.StopSignal;
 import io.otedama.examples.demo.DemoWaiting;
+import io.otedama.examples.drill.DrillPool.Finder;
 import io.otedama.examples.drill.DrillPool.Leader;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,11 @@ final class Drill implements AutoCloseable {
     private final StopSignal stop;
     private final Set<Hash256> acknowledged = new HashSet<>();
     private final List<LeaderMiner> miners = new ArrayList<>();
+
+    /** By hash: who has sent a block, which the chain may not have taken. */
+    private final Map<Hash256, Finder> finders = new HashMap<>();
+
+    private int shifts;
 
     Drill(DrillPool pool, Random random, CommandOutput output, StopSignal stop) {
         this.pool = pool;
@@ -61,12 +70,18 @@ final class Drill implements AutoCloseable {
         if (!await("shares are accepted", this::hasMined)) {
             return null;
         }
+        if (!findBlock() || !prepare(fault)) {
+            return null;
+        }
         end(miners.size() - 1);
         pool.mature();
         DemoWaiting.await(Duration.ofMillis(random.nextInt(MOST_DELAY_MS)), stop::isRequested);
-        Leader struck = pool.leader();
-        if (struck == null) {
+        Leader struck = newest().leader();
+        if (!struck.equals(pool.leader())) {
             return round(fault); // it has lost the others by itself
+        }
+        if (fault == Fault.BLOCK && !findLastBlock(struck)) {
+            return stop.isRequested() ? null : round(fault);
         }
         long start = System.nanoTime();
         pool.strike(fault, struck.member());
@@ -78,6 +93,43 @@ final class Drill implements AutoCloseable {
         pool.mend(fault, struck.member(), next);
         return new Round(
                 fault, struck.member(), next.member(), millis(next.electedNs() - start), millis(accepted - start));
+    }
+
+    /** So that each round has something to add up. False when somebody asked to stop. */
+    private boolean findBlock() {
+        int shift = newest().shift();
+        CompletableFuture<Hash256> block = newest().miner().findBlock(pool::tip, () -> {});
+        return await(
+                "a block is found", () -> (block.isDone() && pool.hasSeen(block.join())) || newest().shift() != shift);
+    }
+
+    /** What a fault needs before the leader is struck. False when somebody asked to stop. */
+    private boolean prepare(Fault fault) {
+        if (fault == Fault.SETTINGS) {
+            return await("the leader warns of the settings of the others", pool::warnsOfOthers);
+        }
+        if (fault != Fault.RESTORE) {
+            return true;
+        }
+        OlderCopy copy = pool.copyFollower(newest().leader(), random);
+        if (!await("the leader has dropped what an older copy lacks", () -> pool.hasLeftBehind(copy))) {
+            return false;
+        }
+        pool.restore(copy, newest().leader());
+        return await("the restored member has caught up", pool::isWhole);
+    }
+
+    /** Cuts the leader off in the moment in which it gets a block. False when it has ended before the chain had that. */
+    private boolean findLastBlock(Leader struck) {
+        CompletableFuture<Hash256> block = newest().miner().findBlock(pool::tip, () -> pool.cut(struck.member(), true));
+        BooleanSupplier isFound = () -> block.isDone() && pool.hasClaimed(struck.member(), block.join());
+        boolean goesOn =
+                await("the leader has sent its block", () -> isFound.getAsBoolean() || !struck.equals(pool.leader()));
+        if (goesOn && isFound.getAsBoolean()) {
+            return true;
+        }
+        pool.cut(struck.member(), false);
+        return false;
     }
 
     private static long millis(long nanos) {
@@ -112,7 +164,7 @@ final class Drill implements AutoCloseable {
             pool.startEnded();
             Leader now = pool.leader();
             if (now != null && (miners.isEmpty() || !newest().leader().equals(now))) {
-                miners.add(new LeaderMiner(now));
+                miners.add(new LeaderMiner(now, shifts++));
             }
             return condition.getAsBoolean();
         });
@@ -123,13 +175,21 @@ final class Drill implements AutoCloseable {
     }
 
     /** Ends the mining, waits until everything is paid, and compares. */
-    Losses settle() {
+    Outcome settle() {
         boolean isWhole = await("all members are there", pool::isWhole);
         close();
         if (isWhole) {
-            DemoWaiting.await(PATIENCE, () -> stop.isRequested() || pool.isSettled());
+            DemoWaiting.await(PATIENCE, () -> stop.isRequested() || pool.isSettled(finders));
         }
-        return pool.losses(acknowledged, isWhole && !stop.isRequested());
+        boolean isOver = isWhole && !stop.isRequested();
+        return new Outcome(pool.losses(acknowledged, isOver), isOver ? pool.money(finders) : MoneyAudit.NONE);
+    }
+
+    /** What a drill has found. */
+    record Outcome(Losses losses, MoneyAudit money) {
+        boolean isClean() {
+            return losses.isNothing() && money.differences().isEmpty();
+        }
     }
 
     /** Shares that some leader has accepted. */
@@ -148,6 +208,8 @@ final class Drill implements AutoCloseable {
         for (LeaderMiner miner : ending) {
             miner.close();
             acknowledged.addAll(miner.acknowledged());
+            Finder finder = new Finder(miner.shift(), miner.leader().member());
+            miner.miner().blocks().forEach(block -> finders.put(block, finder));
         }
         ending.clear();
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
             "It has a chain and a miner of its own, and touches no other pool. A round takes about 20 seconds of two"
                     + " cores.",
             "Its last line is 'drill: rounds=N accepted=A lost=L twice=T unbooked=U'. Exit code 1 means that L, T or U"
-                    + " is not 0, or that nobody went on."
+                    + " is not 0, that a split, credit or payment differs from a plain sum, or that nobody went on."
         })
 public final class DrillCommand implements Callable<Integer> {
     private static final int MAX_ROUNDS = 10_000;
@@ -55,7 +56,9 @@ public final class DrillCommand implements Callable<Integer> {
             defaultValue = "kill,pause,cut",
             description =
                     "What happens to the member that leads: kill ends its process, pause stops it for a while, cut"
-                            + " parts it from the others. Default ${DEFAULT-VALUE}, one of them at random each time.")
+                            + " parts it from the others. It is killed with restore after another member was put back"
+                            + " from an older copy, with settings among members that have other fees, with block as it"
+                            + " finds one. Default ${DEFAULT-VALUE}, one of them at random each time.")
     private List<Fault> faults = List.of();
 
     @Option(
@@ -80,7 +83,7 @@ public final class DrillCommand implements Callable<Integer> {
             problems.add("rounds", "is " + rounds, "Use 1 to " + MAX_ROUNDS);
         }
         if (faults.isEmpty()) {
-            problems.add("faults", "names none", "Use kill, pause or cut, or leave it out");
+            problems.add("faults", "names none", "Use kill, pause, cut, restore, settings or block, or leave it out");
         }
         problems.throwIfAny();
         ReplicaEngine.require();
@@ -88,12 +91,12 @@ public final class DrillCommand implements Callable<Integer> {
         output.note("seed " + number);
         Path home = Files.createTempDirectory("otedama-drill");
         boolean isClean = false;
-        try (DrillPool pool = new DrillPool(home, faults.contains(Fault.CUT), output);
+        try (DrillPool pool = new DrillPool(home, Set.copyOf(faults), output);
                 Drill drill = new Drill(pool, new Random(number), output, stop)) {
             List<Round> done = drill.rounds(rounds, List.copyOf(new TreeSet<>(faults)));
-            Losses losses = drill.settle();
-            report(done, drill.accepted(), losses);
-            isClean = losses.isNothing();
+            Drill.Outcome outcome = drill.settle();
+            report(done, drill.accepted(), outcome.losses(), outcome.money());
+            isClean = outcome.isClean();
         } finally {
             if (isClean) {
                 DataDirectory.delete(home);
@@ -104,7 +107,7 @@ public final class DrillCommand implements Callable<Integer> {
         return isClean ? ExitCode.OK : ExitCode.FAILURE;
     }
 
-    private void report(List<Round> done, int accepted, Losses losses) {
+    private static Map<String, Distribution> distributions(List<Round> done) {
         Map<String, Distribution> distributions = new LinkedHashMap<>();
         for (Fault fault : Fault.values()) {
             List<Round> same =
@@ -116,9 +119,15 @@ public final class DrillCommand implements Callable<Integer> {
         if (!done.isEmpty()) {
             distributions.put("all", Distribution.of(done));
         }
+        return distributions;
+    }
+
+    private void report(List<Round> done, int accepted, Losses losses, MoneyAudit money) {
+        Map<String, Distribution> distributions = distributions(done);
         if (!losses.isOneJournal()) {
             output.note("the members have different books");
         }
+        money.differences().forEach(output::note);
         if (json) {
             Map<String, Object> all = new LinkedHashMap<>();
             all.put("faults", distributions);
@@ -126,6 +135,8 @@ public final class DrillCommand implements Callable<Integer> {
             all.put("lost", losses.shares());
             all.put("twice", losses.creditedTwice());
             all.put("unbooked", losses.unbooked());
+            all.put("blocks", money.blocks());
+            all.put("differences", money.differences().size());
             output.contract(Json.line(all));
             return;
         }
@@ -139,6 +150,8 @@ public final class DrillCommand implements Callable<Integer> {
                 Round.seconds(times.in90PercentMs()),
                 Round.seconds(times.longestMs())));
         table.lines().forEach(output::contract);
+        output.contract("sum: blocks=" + money.blocks() + " differences="
+                + money.differences().size());
         output.contract("drill: rounds=" + done.size() + " accepted=" + accepted + " lost=" + losses.shares()
                 + " twice=" + losses.creditedTwice() + " unbooked=" + losses.unbooked());
     }

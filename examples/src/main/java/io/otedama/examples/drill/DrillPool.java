@@ -1,9 +1,10 @@
 package io.otedama.examples.drill;
 
 import io.otedama.OfflineLedger;
-import io.otedama.OfflineLedger.Balance;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.chain.Target;
+import io.otedama.chain.Work;
 import io.otedama.error.JournalException;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.demo.DemoChain;
@@ -13,27 +14,38 @@ import io.otedama.examples.input.RecordCopy;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.spi.BlockRecord;
 import io.otedama.storage.journal.JournalReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The pool of a drill: a chain here, and members that are processes of their own. It pays one miner. One thread. */
+/** The pool of a drill: a chain here, and members that are processes of their own. One thread. */
 final class DrillPool implements AutoCloseable {
-    static final String MINER = DemoChain.BITCOIN_ADDRESS;
+    /** Base units. */
+    static final long THRESHOLD = 100_000;
 
     private static final int MEMBERS = 3;
     private static final int MATURITY = 101;
     private static final String LEADS = " leads";
     private static final String FOLLOWS = " follows";
     private static final String STRATUM = "stratum: listening on ";
+    private static final String HTTP = "http: listening on ";
+    private static final int FEE_BASIS_POINTS = 100;
 
     /** A block in 950 shares, a share in 4 hashes. */
     private static final int BITS = 0x1f0fffff;
@@ -50,6 +62,8 @@ final class DrillPool implements AutoCloseable {
     private final RegtestServer daemon = RegtestServer.start(chain);
     private final Map<String, DemoMember> members = new LinkedHashMap<>();
     private final @Nullable MemberNetwork network;
+    private final Set<Fault> faults;
+    private final Map<String, String> pages = new ConcurrentHashMap<>();
     private final Set<String> followers = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> elected = new ConcurrentHashMap<>();
     private volatile boolean isFounded;
@@ -64,19 +78,30 @@ final class DrillPool implements AutoCloseable {
      */
     record Leader(String member, int port, long electedNs) {}
 
+    /** Who has sent a block, to which member. */
+    record Finder(int shift, String member) {}
+
     /**
      * @param home empty directory
-     * @param hasCuts whether members are to be cut off
+     * @param faults that are to come
      */
-    DrillPool(Path home, boolean hasCuts, CommandOutput output) throws IOException {
+    DrillPool(Path home, Set<Fault> faults, CommandOutput output) throws IOException {
         this.output = output;
-        String settings = "nodes: '" + daemon.url() + "'\nwallet: '" + daemon.url() + "'\naddress: "
-                + DemoChain.newAddress(daemon) + "\nlisten: 127.0.0.1:0\nhttp: off\npayout: prop\ndifficulty: "
-                + SHARE_DIFFICULTY + "\npayments: { threshold: 100000, interval: 0, confirmations: 1 }\n";
+        this.faults = faults;
+        boolean hasCuts = faults.contains(Fault.CUT) || faults.contains(Fault.BLOCK);
+        String same = "nodes: '" + daemon.url() + "'\nwallet: '" + daemon.url() + "'\naddress: "
+                + DemoChain.newAddress(daemon) + "\nlisten: 127.0.0.1:0\nhttp: "
+                + (faults.contains(Fault.SETTINGS) ? "127.0.0.1:0" : "off") + "\ndifficulty: " + SHARE_DIFFICULTY
+                + "\npayments: { threshold: " + THRESHOLD + ", interval: 0, confirmations: 1 }\n";
+        IntFunction<String> settings = place -> same + "payout: '" + PlainSum.TERMS + ",fee=" + fee(place) + "'\n";
         List<DemoMember> group = DemoMember.group(
-                home, MEMBERS, hasCuts ? MemberNetwork::host : name -> "127.0.0.1", place -> settings, this::onLine);
+                home, MEMBERS, hasCuts ? MemberNetwork::host : name -> "127.0.0.1", settings, this::onLine);
         group.forEach(member -> members.put(member.name(), member));
         this.network = hasCuts ? new MemberNetwork(home, group) : null;
+    }
+
+    private int fee(int place) {
+        return FEE_BASIS_POINTS * (faults.contains(Fault.SETTINGS) ? place + 1 : 1);
     }
 
     /** Threads of the members. */
@@ -91,6 +116,8 @@ final class DrillPool implements AutoCloseable {
             isFounded = true;
             followers.add(name);
             leader = last != null && last.member.equals(name) ? null : last;
+        } else if (line.startsWith(HTTP)) {
+            pages.put(name, line.substring(HTTP.length()));
         } else if (line.startsWith(STRATUM)) {
             int port = ListenAddress.parse(line.substring(STRATUM.length())).getPort();
             leader = new Leader(name, port, elected.getOrDefault(name, 0L));
@@ -102,7 +129,12 @@ final class DrillPool implements AutoCloseable {
         for (DemoMember member : members.values()) {
             if (!member.isAlive() && !member.name().equals(struck)) {
                 followers.remove(member.name());
-                long pid = network == null ? member.start() : member.start(network.option(member.name()));
+                List<String> options =
+                        new ArrayList<>(faults.contains(Fault.RESTORE) ? OlderCopy.SHORT_LOG : List.of());
+                if (network != null) {
+                    options.add(network.option(member.name()));
+                }
+                long pid = member.start(options.toArray(new String[0]));
                 output.note("member " + member.name() + " runs in process " + pid);
             }
             if (!isFounded) {
@@ -127,9 +159,9 @@ final class DrillPool implements AutoCloseable {
     void strike(Fault fault, String name) {
         struck = name;
         switch (fault) {
-            case KILL -> member(name).kill();
+            case KILL, RESTORE, SETTINGS, BLOCK -> member(name).kill();
             case PAUSE -> member(name).signal("STOP");
-            case CUT -> Objects.requireNonNull(network).cut(name, true);
+            case CUT -> cut(name, true);
         }
     }
 
@@ -138,9 +170,69 @@ final class DrillPool implements AutoCloseable {
         struck = null;
         agreed = lastRecord(next.member);
         switch (fault) {
-            case KILL -> startEnded();
+            case KILL, RESTORE, SETTINGS -> {}
             case PAUSE -> member(name).signal("CONT");
-            case CUT -> Objects.requireNonNull(network).cut(name, false);
+            case CUT, BLOCK -> cut(name, false);
+        }
+        startEnded();
+    }
+
+    /** Any thread. */
+    void cut(String name, boolean cut) {
+        Objects.requireNonNull(network).cut(name, cut);
+    }
+
+    /** Any thread. */
+    Hash256 tip() {
+        return chain.tip().hash();
+    }
+
+    /** Whether the chain has seen a block. */
+    boolean hasSeen(Hash256 block) {
+        return chain.block(block).isPresent();
+    }
+
+    /** Whether the chain has seen a block, and the member that sent it has it on its disk. */
+    boolean hasClaimed(String name, Hash256 block) {
+        return hasSeen(block)
+                && DataDirectory.openClaims(member(name).data()).stream()
+                        .anyMatch(claim -> claim.contains(block.toString()));
+    }
+
+    OlderCopy copyFollower(Leader now, Random random) {
+        List<DemoMember> others = members.values().stream()
+                .filter(one -> !one.name().equals(now.member))
+                .toList();
+        return new OlderCopy(others.get(random.nextInt(others.size())));
+    }
+
+    boolean hasLeftBehind(OlderCopy copy) {
+        Leader now = leader;
+        return now != null && copy.isLeftBehindBy(member(now.member));
+    }
+
+    /** From now on that member has to catch up by itself. */
+    void restore(OlderCopy copy, Leader now) {
+        agreed = lastRecord(now.member);
+        copy.restore();
+        startEnded();
+    }
+
+    /** Whether the metrics of the leader show each other member as one that runs, and is not as it should be. */
+    boolean warnsOfOthers() {
+        Leader now = leader;
+        if (now == null) {
+            return false;
+        }
+        try (InputStream page = URI.create("http://" + pages.get(now.member) + "/metrics")
+                .toURL()
+                .openStream()) {
+            String metrics = new String(page.readAllBytes(), StandardCharsets.UTF_8);
+            return followers.stream()
+                    .allMatch(name ->
+                            metrics.contains("otedama_component_status{component=\"replica/" + name + "\"} 0.5"));
+        } catch (IOException e) {
+            return false; // its page has not opened yet
         }
     }
 
@@ -153,18 +245,59 @@ final class DrillPool implements AutoCloseable {
         var unused = chain.mineBlocks(MATURITY);
     }
 
-    /** Whether everything is paid, and all members know it. Asked again, the chain has gone on. */
-    boolean isSettled() {
+    /** Whether every block is booked and everything is paid, and all members know it. Asked again, the chain has gone on. */
+    boolean isSettled(Map<Hash256, Finder> finders) {
         Leader now = leader;
         if (now == null) {
             return false;
         }
-        Balance balance = books(now.member).balance(MINER).orElse(null);
-        if (balance == null || balance.payable() + balance.paying() + balance.immature() > 0) {
-            var unused = chain.mineBlocks(balance == null || balance.immature() > 0 ? MATURITY : 1);
+        OfflineLedger books = books(now.member);
+        Set<Hash256> mature = books.blocks().stream()
+                .filter(block -> block.status() == BlockRecord.Status.MATURE)
+                .map(block -> block.hash())
+                .collect(Collectors.toSet());
+        List<Hash256> open = found(finders).stream()
+                .map(PlainSum.Block::hash)
+                .filter(block -> !mature.contains(block))
+                .toList();
+        boolean owes = books.balances().stream()
+                .anyMatch(one -> one.miner() && (one.payable() >= THRESHOLD || one.paying() > 0));
+        if (owes || !open.isEmpty()) {
+            var unused = chain.mineBlocks(
+                    open.stream().anyMatch(block -> chain.confirmations(block) < MATURITY) ? MATURITY : 1);
             return false;
         }
         return members.keySet().stream().map(this::lastRecord).distinct().count() == 1;
+    }
+
+    /** Those that the chain has kept. */
+    private List<PlainSum.Block> found(Map<Hash256, Finder> finders) {
+        List<PlainSum.Block> found = new ArrayList<>();
+        finders.forEach((hash, finder) -> chain.block(hash)
+                .filter(block -> chain.confirmations(hash) > 0)
+                .ifPresent(block -> found.add(new PlainSum.Block(
+                        hash,
+                        finder.shift,
+                        LeaderMiner.accountOf(finder.shift),
+                        block.coinbase().outputs().stream()
+                                .mapToLong(one -> one.value())
+                                .sum(),
+                        Work.of(Target.ofCompact(BITS)).lo(),
+                        fee(List.copyOf(members.keySet()).indexOf(finder.member))))));
+        return found;
+    }
+
+    /** Once all is settled. */
+    MoneyAudit money(Map<Hash256, Finder> finders) {
+        try (JournalReader journal = journal(newest())) {
+            return MoneyAudit.of(journal, chain, found(finders));
+        }
+    }
+
+    private String newest() {
+        return members.keySet().stream()
+                .max(Comparator.comparingLong(this::lastRecord))
+                .orElseThrow();
     }
 
     private OfflineLedger books(String name) {
@@ -191,9 +324,7 @@ final class DrillPool implements AutoCloseable {
      * @param areAlike whether all members should have the same by now
      */
     Losses losses(Set<Hash256> acknowledged, boolean areAlike) {
-        String newest = members.keySet().stream()
-                .max(Comparator.comparingLong(this::lastRecord))
-                .orElseThrow();
+        String newest = newest();
         if (lastRecord(newest) == 0) {
             return new Losses(acknowledged.size(), 0, 0, true);
         }
@@ -203,8 +334,10 @@ final class DrillPool implements AutoCloseable {
             boolean isOne = !areAlike
                     || members.keySet().stream()
                             .allMatch(name -> books(name).digest().equals(books.digest()));
-            return new Losses(
-                    shares.lost().size(), shares.again().size(), PaymentAudit.unbooked(books, chain, MINER), isOne);
+            long unbooked = LeaderMiner.ACCOUNTS.stream()
+                    .mapToLong(account -> PaymentAudit.unbooked(books, chain, account))
+                    .sum();
+            return new Losses(shares.lost().size(), shares.again().size(), unbooked, isOne);
         }
     }
 

@@ -9,7 +9,16 @@ enum Fault {
     PAUSE("paused"),
 
     /** Nothing comes through between it and the others. */
-    CUT("cut off");
+    CUT("cut off"),
+
+    /** It is killed after another member was restored from an older copy, without which nobody leads then. */
+    RESTORE("killed after another one was restored"),
+
+    /** It is killed after it has warned of the others, which have each another fee. */
+    SETTINGS("killed among members with other fees"),
+
+    /** It is killed with a block that the chain has, and no other member. */
+    BLOCK("killed as it found a block");
 
     private final String done;
 

@@ -5,6 +5,7 @@
  *   DrillCommand --&gt; Drill --strikes--&gt; DrillPool: DemoMember (three processes) + MemberNetwork between them
  *                      \--LeaderMiner--&gt; whoever leads
  *   ShareAudit, PaymentAudit --&gt; Losses
+ *   shares, the chain's blocks --&gt; PlainSum --beside the books--&gt; MoneyAudit
  * </pre>
  */
 @NullMarked

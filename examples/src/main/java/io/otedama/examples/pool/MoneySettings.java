@@ -24,7 +24,6 @@ final class MoneySettings {
     static Map<String, String> of(PoolSettings settings) {
         Map<String, String> all = new HashMap<>();
         all.put("address", address(settings.address()));
-        all.put("maturity", settings.maturity() == 0 ? "" : String.valueOf(settings.maturity()));
         addPayout(all, settings.payout());
         addWallet(all, "", settings.wallet());
         all.put(

@@ -238,6 +238,9 @@ final class GroupHealth {
         Role role = role(group);
         looksWithoutPool = role == Role.WAITS ? looksWithoutPool + 1 : 0;
         if (role == Role.LEADS) {
+            if (silentWhileLeading == null) {
+                logged = Map.of(); // a leader sees other troubles than a follower
+            }
             List<Seen> members = members(group, own);
             members.stream()
                     .filter(one -> one.trouble != null)
@@ -254,6 +257,8 @@ final class GroupHealth {
             Case trouble = troubleOfFollower(group, own);
             if (trouble != null) {
                 troubles.put(self, trouble);
+            } else if (heard(String.valueOf(group.getInfo().getLeaderId())) == null) {
+                return; // nothing is over before this leader has said so
             }
         }
         troubles.forEach((member, trouble) -> {

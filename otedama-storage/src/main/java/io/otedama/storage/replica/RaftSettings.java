@@ -33,11 +33,15 @@ final class RaftSettings {
     /** A command's first question is slow: its Java has just begun. */
     private static final long CLIENT_MS = 10_000;
 
-    private static final long RETRY_CACHE_S = 5;
-    private static final long ENTRIES_BETWEEN_MARKS = 1_000;
+    /** Pauses after errors, and how many of each. Ratis would go up to five seconds, in which a member that is back counts as away. */
+    private static final String ASK_AGAIN = "1ms,10, 500ms,1000000000";
 
-    /** Tests see with small ones what otherwise takes millions of shares. */
+    private static final long RETRY_CACHE_S = 5;
+
+    /** Tests and the drill see with small ones what otherwise takes millions of shares. */
     static final String SEGMENT = "otedama.replicaSegment";
+
+    private static final long ENTRIES_BETWEEN_MARKS = Long.getLong("otedama.replicaEntries", 1_000);
 
     private static final String PREALLOCATED = "512KB";
     private static final String CACHE = "32MB";
@@ -64,6 +68,7 @@ final class RaftSettings {
         Log.setPurgeUptoSnapshotIndex(p, false); // what another member still lacks stays
         Log.setPurgeGap(p, 1);
         Log.Appender.setInstallSnapshotEnabled(p, false);
+        Log.Appender.setRetryPolicy(p, ASK_AGAIN);
         Log.setSegmentSizeMax(p, SizeInBytes.valueOf(System.getProperty(SEGMENT, "16MB")));
         Log.setPreallocatedSize(p, SizeInBytes.valueOf(PREALLOCATED));
         Log.setSegmentCacheNumMax(p, 2);
