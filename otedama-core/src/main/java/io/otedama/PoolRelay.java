@@ -2,28 +2,37 @@ package io.otedama;
 
 import io.otedama.block.BlockSubmission;
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.error.ErrorHandler;
 import io.otedama.internal.SafeClose;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.security.detect.AlarmKind;
+import io.otedama.snapshot.BooksStart;
 import io.otedama.spi.BlockRelay;
 import io.otedama.spi.CoinNode;
+import io.otedama.spi.FoundBlock;
 import io.otedama.spi.MergedWork;
 import io.otedama.spi.RelayHost;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The pool's link to other pools, when it has one. */
 final class PoolRelay implements AutoCloseable {
     private final @Nullable BlockRelay relay;
-    private final List<MergedCoin> merged;
+    private final PoolSettings settings;
     private final PoolHealthCheck health;
     private final Host host;
 
+    /** What was offered before the node answered; the relay runs since, unless that is nothing. The starting thread's. */
+    private Set<Hash256> offered = Set.of();
+
     PoolRelay(PoolSettings settings, PoolHealthCheck health, AttackWatch alarms) {
         this.relay = settings.relay;
-        this.merged = settings.merged;
+        this.settings = settings;
         this.health = health;
         this.host = new Host(settings.payout, health, alarms);
     }
@@ -56,19 +65,46 @@ final class PoolRelay implements AutoCloseable {
         }
     }
 
+    /**
+     * Offers the blocks that an earlier start is left with before the node is asked anything: it may be away still. The books know
+     * the chain.
+     */
+    void offerLeftBlocks(CoinNode node, ErrorHandler errors) {
+        List<FoundBlock> left = relay == null ? List.of() : BlockSubmission.leftIn(settings.blockDirectory(), errors);
+        Network chain = left.isEmpty() || settings.network != null
+                ? settings.network
+                : new BooksStart(settings.journal, settings.ledgerStore).chain().orElse(null);
+        if (relay == null || left.isEmpty() || chain == null) {
+            return;
+        }
+        ProofOfWork pow = settings.algorithm(chain);
+        attach(node, chain.rules().algorithms().contains(pow.name()) ? chain.minedWith(pow.name()) : chain, pow);
+        relay.start();
+        left.forEach(relay::onFound);
+        offered = left.stream().map(FoundBlock::hash).collect(Collectors.toUnmodifiableSet());
+    }
+
     void attach(CoinNode node, Network chain, ProofOfWork pow) {
-        if (relay != null) {
+        if (relay != null && offered.isEmpty()) {
             relay.host(host);
             relay.attach(node, chain);
-            merged.forEach(coin -> relay.attachMerged(coin.node(), coin.chain().minedWith(pow.name())));
+            settings.merged.forEach(
+                    coin -> relay.attachMerged(coin.node(), coin.chain().minedWith(pow.name())));
             health.add(relay::health);
         }
     }
 
     void start(BlockSubmission submission) {
         if (relay != null) {
-            relay.start();
-            submission.relayTo(relay::onFound);
+            Set<Hash256> told = offered;
+            if (told.isEmpty()) {
+                relay.start();
+            }
+            submission.relayTo(block -> {
+                if (!told.contains(block.hash())) {
+                    relay.onFound(block);
+                }
+            });
         }
     }
 

@@ -18,6 +18,7 @@ import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWorks;
 import io.otedama.security.AddressAuthenticator;
 import io.otedama.security.GuardConfig;
 import io.otedama.security.detect.DetectionConfig;
@@ -142,6 +143,11 @@ class PoolSettings implements Cloneable {
         if (wallet == null && walletOpener != null) {
             wallet = walletOpener.apply(chain);
         }
+    }
+
+    /** What is mined on that chain. */
+    ProofOfWork algorithm(Network chain) {
+        return algorithm == null ? ProofOfWorks.of(chain) : ProofOfWorks.on(chain, algorithm);
     }
 
     /** The least share difficulty in force. */

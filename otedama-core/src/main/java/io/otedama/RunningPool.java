@@ -20,7 +20,6 @@ import io.otedama.metrics.MetricsSnapshot;
 import io.otedama.pipeline.PipelineIngress;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWork;
-import io.otedama.pow.ProofOfWorks;
 import io.otedama.security.Guard;
 import io.otedama.security.GuardKeeper;
 import io.otedama.session.FrontEnd;
@@ -102,9 +101,9 @@ final class RunningPool {
     }
 
     void start() {
+        relay.offerLeftBlocks(node, errors);
         Network chain = settings.network == null ? patience.awaitNetwork() : settings.network;
-        ProofOfWork pow =
-                settings.algorithm == null ? ProofOfWorks.of(chain) : ProofOfWorks.on(chain, settings.algorithm);
+        ProofOfWork pow = settings.algorithm(chain);
         byte[] poolScript = settings.payoutScript(chain);
         network = chain;
         algorithm = pow;

@@ -13,6 +13,7 @@ import io.otedama.spi.BlockRelay;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FoundBlock;
+import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.RelayHost;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeNode;
@@ -32,6 +33,7 @@ class PoolRelayTest {
 
     private final FakeNode node = new FakeNode(FakeNode.HARD_BITS);
     private final List<Hash256> found = new CopyOnWriteArrayList<>();
+    private final List<Network> attached = new CopyOnWriteArrayList<>();
     private RelayHost host = RelayHost.SILENT;
 
     /** The block without which the node has no work; null: it gets some at once. */
@@ -45,12 +47,16 @@ class PoolRelayTest {
         }
 
         @Override
-        public void attach(CoinNode own, Network network) {}
+        public void attach(CoinNode own, Network network) {
+            attached.add(network);
+        }
 
         @Override
         public void onFound(FoundBlock block) {
             found.add(block.hash());
             if (block.hash().equals(awaited)) {
+                assertThat(host.takesMiners()).isFalse();
+                node.unreachable = false;
                 node.pushBlock(7, 1);
             }
         }
@@ -124,5 +130,26 @@ class PoolRelayTest {
             pool.start();
         }
         assertThat(found).containsExactly(awaited);
+    }
+
+    @Test
+    void otherPoolsHearOfABlockOfAnEarlierStartWhileTheNodeIsAway(@TempDir Path data) throws IOException {
+        InMemoryJournal journal = new InMemoryJournal();
+        try (Pool first =
+                PlainPool.builder(node, new FakeFrontEnd()).journal(journal).build()) {
+            first.start();
+        }
+        awaited = keep(data, 5, block(1));
+        node.unreachable = true; // until the others have the block
+        try (Pool pool = PlainPool.builder(node, new FakeFrontEnd())
+                .journal(journal)
+                .dataDirectory(data)
+                .startTimeout(Duration.ofSeconds(5))
+                .relay(new Helper())
+                .build()) {
+            pool.start();
+        }
+        assertThat(found).containsExactly(awaited);
+        assertThat(attached).containsExactly(Network.BITCOIN_REGTEST);
     }
 }

@@ -95,6 +95,11 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         this.bytes = bytes;
     }
 
+    /** The whole blocks in a directory that an earlier start found, and that no node has taken. */
+    public static List<FoundBlock> leftIn(@Nullable Path directory, ErrorHandler errors) {
+        return new BlockArchive(directory, errors).pendingWhole();
+    }
+
     /** Who else hears of each block when it goes to the nodes, and now of those of an earlier start; neither blocks nor throws. */
     public void relayTo(Consumer<FoundBlock> others) {
         relay = others;

@@ -4,9 +4,13 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.RecordType;
 import io.otedama.spi.ShareJournal;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +21,9 @@ import org.slf4j.LoggerFactory;
 /** Where the books of a start begin. Before anything runs. */
 public final class BooksStart {
     private static final Logger LOG = LoggerFactory.getLogger(BooksStart.class);
+
+    /** Every start begins with its record. */
+    private static final int MOST_BEFORE_BOOT = 1_000;
 
     private final ShareJournal journal;
     private final @Nullable LedgerStore store;
@@ -58,6 +65,30 @@ public final class BooksStart {
                 snapshot.replayFrom(),
                 journal.durableSequence());
         return snapshot.replayFrom();
+    }
+
+    /** The chain of the books, known without a node; empty before the first start. */
+    public Optional<Network> chain() {
+        return chainOf(journal)
+                .or(() -> store == null
+                        ? Optional.empty()
+                        : new StoredSnapshots(store, journal, LOG::debug)
+                                .newest()
+                                .flatMap(newest -> Network.ofGenesis(newest.genesis())));
+    }
+
+    /** The chain that a start near the beginning of a journal names; empty when there is none. */
+    public static Optional<Network> chainOf(JournalSource journal) {
+        try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
+            for (int i = 0; i < MOST_BEFORE_BOOT && cursor.next(); i++) {
+                if (cursor.record().type() == RecordType.BOOT) {
+                    BootRecord boot = new BootRecord();
+                    boot.wrap(cursor.record());
+                    return Network.ofGenesis(boot.genesis());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** The snapshot that {@link #restore} has used. */

@@ -78,7 +78,7 @@ public record MemberState(
                                 .because(
                                         "a pool of the federation has no link",
                                         "See whether it runs, and whether each pool has the other's address and key.");
-        health = health.with("height", height);
+        health = height < 0 ? health : health.with("height", height);
         return block.isEmpty() ? health : health.with("block", block);
     }
 }

@@ -1,0 +1,17 @@
+package io.otedama.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class MemberStateTest {
+    private static MemberState at(int height) {
+        return new MemberState("key", "k", "", height >= 0, height, "", "", false);
+    }
+
+    @Test
+    void aHeightThatIsNotKnownIsNoFact() {
+        assertThat(at(-1).health().facts()).isEmpty();
+        assertThat(at(0).health().facts()).containsEntry("height", "0");
+    }
+}
