@@ -96,10 +96,10 @@ public final class CoreMergedNode implements MergedNode {
             CoinDaemon daemon = daemons.get((first + i) % daemons.size());
             try {
                 MergedWork work = daemon.ask(rpc -> rpc.auxBlock(address));
+                tip.follow(daemon, new Freshness.Offer(work.height(), work.previousBlock()));
                 remember(work.hash(), daemon);
                 active = daemon;
                 height = work.height();
-                tip.follow(daemon, work.previousBlock());
                 ages.computeIfAbsent(daemon, this::ageOf);
                 return work;
             } catch (NodeException e) {

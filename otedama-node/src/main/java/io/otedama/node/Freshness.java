@@ -1,6 +1,7 @@
 package io.otedama.node;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.node.rpc.HeaderState;
 import java.math.BigInteger;
@@ -40,15 +41,28 @@ final class Freshness {
         STALE
     }
 
+    /** Where work stands in its chain, be it the pool's own or a merged one. */
+    record Offer(int height, Hash256 previousBlock) {
+        static Offer of(BlockTemplate template) {
+            return new Offer(template.height(), template.previousBlock());
+        }
+
+        /** For the operator, when it is {@link Verdict#STALE}. */
+        String ignored(CoinDaemon daemon, int ourHeight) {
+            return daemon.name() + " offers old work (height " + height + " on " + previousBlock
+                    + "), which does not replace our height " + ourHeight + "; ignored";
+        }
+    }
+
     /**
      * The work we have.
      *
-     * @param template the newest that was delivered, null at first
+     * @param offer the newest that was delivered, null at first
      * @param chainWork up to its previous block, 0 when nobody told
      * @param mayGoBack less work is to be believed
      * @param orphaned the node that gave it has been away for long
      */
-    record Present(@Nullable BlockTemplate template, BigInteger chainWork, boolean mayGoBack, boolean orphaned) {}
+    record Present(@Nullable Offer offer, BigInteger chainWork, boolean mayGoBack, boolean orphaned) {}
 
     private Freshness() {}
 
@@ -57,8 +71,8 @@ final class Freshness {
      * @param work that we have
      * @throws NodeException when the node must be asked and does not answer, or contradicts itself
      */
-    static Verdict judge(CoinDaemon daemon, Present work, BlockTemplate offered) {
-        BlockTemplate present = work.template();
+    static Verdict judge(CoinDaemon daemon, Present work, Offer offered) {
+        Offer present = work.offer();
         if (present == null) {
             return Verdict.NEW_TIP;
         }
@@ -95,13 +109,14 @@ final class Freshness {
     }
 
     /** Negative when the chain of the template has less work than ours, 0 also when nobody tells. */
-    private static int compareWork(CoinDaemon daemon, BlockTemplate offered, BigInteger ours) {
+    private static int compareWork(CoinDaemon daemon, Offer offered, BigInteger ours) {
         BigInteger theirs = ours.signum() == 0 ? ours : workOf(daemon, offered);
         return theirs.signum() == 0 ? 0 : theirs.compareTo(ours);
     }
 
-    private static BigInteger workOf(CoinDaemon daemon, BlockTemplate template) {
-        return daemon.ask(rpc -> rpc.header(template.previousBlock()))
+    /** Up to the previous block; 0 when the node does not tell. */
+    static BigInteger workOf(CoinDaemon daemon, Offer offered) {
+        return daemon.ask(rpc -> rpc.header(offered.previousBlock()))
                 .map(HeaderState::chainWork)
                 .orElse(BigInteger.ZERO);
     }
@@ -110,7 +125,7 @@ final class Freshness {
      * The answers come one after the other while the node goes on: what was true of our old tip when it gave the template
      * may be over. Only when its tip is the same before and after, they are all about the same moment.
      */
-    private static boolean isSettledOn(CoinDaemon daemon, BlockTemplate present, BlockTemplate offered) {
+    private static boolean isSettledOn(CoinDaemon daemon, Offer present, Offer offered) {
         boolean notYet = offered.height() < present.height() && daemon.ask(rpc -> rpc.isCatchingUp());
         return !notYet && daemon.ask(rpc -> rpc.bestBlock()).equals(offered.previousBlock());
     }

@@ -2,7 +2,7 @@ package io.otedama.node;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
-import io.otedama.node.rpc.HeaderState;
+import io.otedama.node.Freshness.Offer;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,31 +15,48 @@ import org.slf4j.LoggerFactory;
 final class MergedTip {
     private static final Logger LOG = LoggerFactory.getLogger(MergedTip.class);
 
-    private volatile Hash256 hash = Hash256.ZERO;
+    /** So many blocks lower, a daemon that stands in may be on a living branch: its work is better than none. */
+    private static final int STAND_IN_BLOCKS = 6;
+
+    private volatile @Nullable Offer present;
     private BigInteger chainWork = BigInteger.ZERO;
     private @Nullable CoinDaemon source;
 
     /** {@link Hash256#ZERO} before the first work. */
     Hash256 hash() {
-        return hash;
+        Offer now = present;
+        return now == null ? Hash256.ZERO : now.previousBlock();
     }
 
-    /** The daemon has given work on this block. */
-    synchronized void follow(CoinDaemon daemon, Hash256 previous) {
-        if (previous.equals(hash)) {
+    /**
+     * The daemon offers this work.
+     *
+     * @throws NodeException when it is old, as {@link Freshness} judges it
+     */
+    synchronized void follow(CoinDaemon daemon, Offer offered) {
+        Offer before = present;
+        if (offered.equals(before) || take(daemon, offered) || before == null) {
             return;
         }
+        int behind = before.height() - offered.height();
+        if (behind >= (daemon == source ? 0 : STAND_IN_BLOCKS)) {
+            throw new NodeException(offered.ignored(daemon, before.height()));
+        }
+    }
+
+    private boolean take(CoinDaemon daemon, Offer offered) {
         try {
-            BigInteger offered = daemon.ask(rpc -> rpc.header(previous))
-                    .map(HeaderState::chainWork)
-                    .orElse(BigInteger.ZERO);
-            if (source == null || source == daemon || offered.compareTo(chainWork) >= 0) {
-                hash = previous;
-                chainWork = offered;
-                source = daemon;
+            Freshness.Present work = new Freshness.Present(present, chainWork, daemon == source, daemon != source);
+            if (Freshness.judge(daemon, work, offered) == Freshness.Verdict.STALE) {
+                return false;
             }
+            chainWork = Freshness.workOf(daemon, offered);
+            present = offered;
+            source = daemon;
+            return true;
         } catch (NodeException e) {
             LOG.debug("{}", e.getMessage()); // asked again with the next work
+            return false;
         }
     }
 }

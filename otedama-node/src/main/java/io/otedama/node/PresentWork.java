@@ -41,9 +41,12 @@ final class PresentWork {
      * @throws NodeException when the node must be asked and does not answer, or contradicts itself
      */
     Freshness.Verdict judge(CoinDaemon daemon, BlockTemplate offered) {
-        Freshness.Present present =
-                new Freshness.Present(template, tip.chainWork(), mayGoBack(daemon), isOrphaned(daemon));
-        Freshness.Verdict verdict = Freshness.judge(daemon, present, offered);
+        Freshness.Present present = new Freshness.Present(
+                template == null ? null : Freshness.Offer.of(template),
+                tip.chainWork(),
+                mayGoBack(daemon),
+                isOrphaned(daemon));
+        Freshness.Verdict verdict = Freshness.judge(daemon, present, Freshness.Offer.of(offered));
         if (verdict != Freshness.Verdict.STALE) {
             rival = null;
         } else {

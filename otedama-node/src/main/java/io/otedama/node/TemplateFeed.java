@@ -242,8 +242,7 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private void staleOffer(CoinDaemon daemon, BlockTemplate offered) {
-        String trouble = daemon.name() + " offers old work (height " + offered.height() + " on "
-                + offered.previousBlock() + "), which does not replace our height " + state.height() + "; ignored";
+        String trouble = Freshness.Offer.of(offered).ignored(daemon, state.height());
         if (!state.trouble().equals(trouble)) {
             LOG.warn("{}", trouble);
         }

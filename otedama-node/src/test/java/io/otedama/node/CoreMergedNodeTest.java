@@ -2,6 +2,7 @@ package io.otedama.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Amount;
 import io.otedama.chain.Hash256;
@@ -15,10 +16,12 @@ import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.MergedWork;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -170,6 +173,35 @@ class CoreMergedNodeTest {
             usual.failCalls("getblockheader", 9, -28, "Loading block index");
             assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(2);
             assertThatThrownBy(() -> both.chain().find(lost)).hasMessageContaining("cannot judge block " + lost);
+        }
+    }
+
+    /** Its folder was emptied, or a kill has cost it blocks. */
+    @Test
+    void aDaemonThatComesBackFarBehindGivesNoWorkUntilItHasCaughtUp() {
+        int port = first.port();
+        first.close();
+        try (RegtestChain emptied = merged();
+                CoreMergedNode alone = CoreNode.builder()
+                        .timing(TestNodes.FAST)
+                        .endpoint("http://u:p@127.0.0.1:" + port)
+                        .buildMerged()) {
+            List<RegtestBlock> blocks =
+                    Stream.generate(chain::mineBlock).limit(9).toList();
+            try (RegtestServer before = RegtestServer.start(chain, "u", "p", port)) {
+                assertThat(alone.work(AuxWorkshop.ADDRESS).height()).isEqualTo(10);
+                assertThat(alone.name()).endsWith(":" + before.port());
+            }
+            try (RegtestServer after = RegtestServer.start(emptied, "u", "p", port)) {
+                await().atMost(Duration.ofSeconds(30))
+                        .untilAsserted(() -> assertThatThrownBy(() -> alone.work(AuxWorkshop.ADDRESS))
+                                .hasMessageContaining(after.port() + " offers old work (height 1 ")
+                                .hasMessageContaining("our height 10"));
+                blocks.forEach(block -> emptied.submitBlock(block.toBytes()));
+                await().atMost(Duration.ofSeconds(30))
+                        .ignoreExceptions()
+                        .until(() -> alone.work(AuxWorkshop.ADDRESS).height() == 10);
+            }
         }
     }
 
