@@ -1,13 +1,17 @@
 package io.otedama.examples.payout;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Amount;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.input.TypedPath;
+import io.otedama.examples.payout.PaymentTable.Line;
+import io.otedama.examples.payout.PaymentTable.Row;
+import io.otedama.examples.payout.PaymentTable.Unclear;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,19 +27,17 @@ import java.util.regex.Pattern;
  */
 public final class PaidAmounts {
     private static final String LIST = "@";
-
-    /** Of a table; a comma between digits may be a decimal one, and is no amount then. */
-    private static final Pattern ROW = Pattern.compile("([^\\s=,;]+)\\s*[=,;\\s]\\s*([0-9.]+)");
-
-    private static final Pattern QUOTES = Pattern.compile("[\"']");
-
-    /** Without a digit there is no amount: the names of the columns. */
-    private static final Pattern DIGIT = Pattern.compile("[0-9]");
+    private static final Pattern PAYEE = Pattern.compile("([^\\s=,;]+)\\s*[=,;\\s]\\s*([0-9.]+)");
+    private static final String TWICE = "is not the only amount for that miner";
+    private static final String SUM_ONCE = "Write their sum once";
 
     private final Problems problems = new Problems(key -> key);
     private final Map<String, Long> paid = new LinkedHashMap<>();
+    private final WrittenAmounts amounts;
 
-    private PaidAmounts() {}
+    private PaidAmounts(String ticker) {
+        this.amounts = new WrittenAmounts(ticker);
+    }
 
     /** The words of a command line, so that the list of {@code payout paid} comes here and is not split into words before. */
     public static String[] keepLists(String[] words) {
@@ -48,72 +50,105 @@ public final class PaidAmounts {
     }
 
     /**
+     * @param ticker of the coin that was paid; empty when it is not known
      * @return base units by miner
      * @throws ConfigurationException with every mistake
      */
-    static Map<String, Long> parse(List<String> payees) {
-        PaidAmounts amounts = new PaidAmounts();
+    static Map<String, Long> parse(List<String> payees, String ticker) {
+        PaidAmounts amounts = new PaidAmounts(ticker);
         for (String payee : payees) {
             if (payee.startsWith(LIST)) {
                 amounts.readList(payee);
-            } else if (!amounts.take(payee.strip())) {
-                amounts.problems.add(payee, "names no miner and amount", "Write ADDRESS=AMOUNT, in coins, such as 0.5");
+            } else {
+                amounts.readPayee(payee);
             }
         }
         amounts.problems.throwIfAny();
         return amounts.paid;
     }
 
+    private void readPayee(String payee) {
+        Matcher parts = PAYEE.matcher(payee.strip());
+        long amount = parts.matches() ? WrittenAmounts.baseUnits(parts.group(2), false) : 0;
+        if (amount <= 0) {
+            problems.add(payee, "names no miner and amount", "Write ADDRESS=AMOUNT, in coins, such as 0.5");
+        } else if (paid.put(parts.group(1), amount) != null) {
+            problems.add(payee, TWICE, SUM_ONCE);
+        }
+    }
+
     private void readList(String named) {
-        String text;
+        List<String> text;
         try {
-            text = SavedText.decode(Files.readAllBytes(TypedPath.parse(named.substring(LIST.length()))));
+            text = lines(SavedText.decode(Files.readAllBytes(TypedPath.parse(named.substring(LIST.length())))));
         } catch (IOException | ConfigurationException e) {
-            problems.add(named, "is no list that can be read", "Name an existing file behind the @");
-            return;
-        }
-        List<String> wrong = new ArrayList<>();
-        for (String line : text.lines().toList()) {
-            String row =
-                    QUOTES.matcher(line.replaceFirst("#.*", "")).replaceAll("").strip();
-            if (DIGIT.matcher(row).find() && !take(row) && !takeSeveral(row)) {
-                wrong.add(line);
-            }
-        }
-        if (!wrong.isEmpty()) {
-            String more = wrong.size() == 1 ? "" : " and " + (wrong.size() - 1) + " more";
             problems.add(
                     named,
-                    "names no miner and amount in '" + RepeatLog.clean(wrong.get(0)) + "'" + more,
-                    "Save it as text with a line ADDRESS=AMOUNT for each miner, in coins, such as 0.5");
+                    "is no list that can be read",
+                    "Name an existing file behind the @, with a list or a whole plan");
+            return;
+        }
+        int before = paid.size();
+        List<Unclear> wrong = take(PaymentTable.read(text, amounts));
+        if (!wrong.isEmpty()) {
+            Unclear first = wrong.get(0);
+            String line = "line " + first.line() + ", '" + RepeatLog.clean(text.get(first.line() - 1)) + "', ";
+            String more = wrong.size() == 1 ? "" : "; " + (wrong.size() - 1) + " more are not understood";
+            problems.add(named, line + first.problem() + more, first.remedy());
+        } else if (paid.size() == before) {
+            problems.add(named, "names no miner that is paid", "Export it again. " + PaymentTable.FORM);
         }
     }
 
-    private boolean takeSeveral(String row) {
-        String[] payees = row.split("\\s+");
-        return Arrays.stream(payees)
-                        .allMatch(payee ->
-                                payee.indexOf('=') > 0 && ROW.matcher(payee).matches())
-                && Arrays.stream(payees).allMatch(this::take);
+    /** Of {@code payout plan --json}, a line for each that is to be paid. */
+    private static List<String> lines(String text) throws IOException {
+        if (!text.strip().startsWith("{")) {
+            return text.lines().toList();
+        }
+        List<String> lines = new ArrayList<>();
+        for (JsonNode one : new ObjectMapper().readTree(text).path("accounts")) {
+            if (one.path("paid-now").asBoolean()) {
+                lines.add(one.path("address").asText() + "="
+                        + Amount.toCoins(one.path("payable").asLong()));
+            }
+        }
+        return lines;
     }
 
-    private boolean take(String payee) {
-        Matcher row = ROW.matcher(payee);
-        long amount = row.matches() ? baseUnits(row.group(2)) : 0;
-        if (amount > 0 && paid.put(row.group(1), amount) != null) {
-            problems.add(payee, "is not the only amount for that miner", "Write their sum once");
+    /** Returns the lines that cannot be taken. */
+    private List<Unclear> take(List<Line> lines) {
+        boolean commas = lines.stream()
+                .anyMatch(line -> line instanceof Row row && WrittenAmounts.hasDecimalComma(row.number()));
+        List<Unclear> wrong = new ArrayList<>();
+        List<Row> totals = new ArrayList<>();
+        long sum = 0;
+        for (Line line : lines) {
+            if (!(line instanceof Row row)) {
+                wrong.add((Unclear) line);
+                continue;
+            }
+            long units = WrittenAmounts.baseUnits(row.number(), commas);
+            if (WrittenAmounts.isAmbiguous(row.number(), commas)) {
+                wrong.add(new Unclear(row.line(), "may have thousands or decimals", PaymentTable.POINT));
+            } else if (units < 0) {
+                wrong.add(new Unclear(
+                        row.line(), "has no amount above zero with at most eight decimals", PaymentTable.FORM));
+            } else if (row.miner() == null) {
+                totals.add(row);
+            } else if (units > 0 && paid.put(row.miner(), units) != null) {
+                wrong.add(new Unclear(row.line(), TWICE, SUM_ONCE));
+            } else {
+                sum += units;
+            }
         }
-        return amount > 0;
-    }
-
-    /** Zero when that is no amount. */
-    private static long baseUnits(String coins) {
-        try {
-            return new BigDecimal(coins)
-                    .multiply(BigDecimal.valueOf(Amount.UNITS_PER_COIN))
-                    .longValueExact();
-        } catch (ArithmeticException | NumberFormatException e) {
-            return 0;
+        for (Row total : totals) {
+            if (wrong.isEmpty() && WrittenAmounts.baseUnits(total.number(), commas) != sum) {
+                wrong.add(new Unclear(
+                        total.line(),
+                        "names no miner, and is not the total of the other lines, " + Amount.toCoins(sum),
+                        "See whether a miner is missing; then correct that line, or delete it"));
+            }
         }
+        return wrong;
     }
 }

@@ -1,14 +1,19 @@
 package io.otedama.examples.payout;
 
 import io.otedama.OfflineHandPayments;
+import io.otedama.chain.Amount;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.Json;
+import io.otedama.examples.data.JournalNetwork;
 import io.otedama.examples.data.StoppedPoolCommand;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -42,12 +47,16 @@ public final class PayoutPaidCommand extends StoppedPoolCommand {
 
     @Override
     protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
-        new OfflineHandPayments(snapshots, progress)
-                .book(
-                        journal,
-                        coin.chain(journal, snapshots),
-                        TransactionIds.one(transaction),
-                        PaidAmounts.parse(payees));
+        Network merged = coin.chain(journal, snapshots);
+        Hash256 txid = TransactionIds.one(transaction);
+        String ticker = Optional.ofNullable(merged)
+                .or(() -> JournalNetwork.of(journal))
+                .map(chain -> chain.rules().ticker())
+                .orElse("");
+        Map<String, Long> paid = PaidAmounts.parse(payees, ticker);
+        new OfflineHandPayments(snapshots, progress).book(journal, merged, txid, paid);
+        long all = paid.values().stream().mapToLong(Long::longValue).sum();
+        output.note("booked " + Amount.toCoins(all) + " for " + paid.size() + " miners");
         output.contract(isJson() ? Json.line(Map.of("paid", transaction)) : "payout: paid=" + transaction);
         return ExitCode.OK;
     }

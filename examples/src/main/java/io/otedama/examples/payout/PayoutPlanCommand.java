@@ -56,7 +56,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         TextTable table = new TextTable("account", ">payable", "now");
         payees(plan)
                 .forEach(p -> table.row(p.address(), Amount.toCoins(p.output().amount()), "to be paid"));
-        plan.skipped().forEach(s -> table.row(s.account(), Amount.toCoins(s.payable()), reason(s)));
+        plan.skipped().forEach(s -> table.row(s.account(), Amount.toCoins(s.payable()), reason(s.reason())));
         table.lines().forEach(output::contract);
         long underWay = ledger.payments().stream()
                 .mapToLong(PayoutStatusCommand::amount)
@@ -74,7 +74,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
     private static List<Map<String, Object>> accounts(PayoutPlan plan) {
         List<Map<String, Object>> all = new ArrayList<>();
         payees(plan).forEach(p -> all.add(account(p.address(), p.output().amount(), true, "")));
-        plan.skipped().forEach(s -> all.add(account(s.account(), s.payable(), false, reason(s))));
+        plan.skipped().forEach(s -> all.add(account(s.account(), s.payable(), false, reason(s.reason()))));
         return all;
     }
 
@@ -87,7 +87,7 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
         return one;
     }
 
-    private static String reason(Skipped skipped) {
-        return skipped.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    static String reason(Skipped.Reason why) {
+        return why.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

@@ -102,14 +102,15 @@ class PayoutPaidCommandTest {
         byte[] utf16 = ("\ufeff" + text.formatted(ALICE, BOB)).getBytes(StandardCharsets.UTF_16LE);
         Path plain = Files.writeString(data.resolve("list.csv"), text.formatted(ALICE, BOB));
         Map<String, Long> expected = Map.of(ALICE, 150_000_000L, BOB, 50_000_000L);
-        assertThat(PaidAmounts.parse(List.of("@" + plain))).isEqualTo(expected);
-        assertThat(PaidAmounts.parse(List.of("@" + Files.write(plain, utf16)))).isEqualTo(expected);
+        assertThat(PaidAmounts.parse(List.of("@" + plain), "BTC")).isEqualTo(expected);
+        assertThat(PaidAmounts.parse(List.of("@" + Files.write(plain, utf16)), "BTC"))
+                .isEqualTo(expected);
     }
 
     @Test
     void aListThatIsNotUnderstoodGetsOneMessageWithTheForm() throws Exception {
         Path list = data.resolve("list.txt");
-        for (String text : List.of(ALICE + ",1,5\n" + BOB + ",0,5\n", ALICE + " 1\n" + BOB + ";1.5;rig 1\n")) {
+        for (String text : List.of(ALICE + ",1,5\n" + BOB + ",0,5\n", ALICE + " 1\n" + BOB + ";1.5;0.5\n")) {
             Files.writeString(list, text);
             CommandRun wrong = run("payout", "paid", TRANSACTION, "@" + list);
             assertThat(wrong.err()).contains("1 problem:", "a line ADDRESS=AMOUNT for each miner");
@@ -117,6 +118,26 @@ class PayoutPaidCommandTest {
         Files.write(list, (ALICE + "=1\n").getBytes(StandardCharsets.UTF_16BE));
         assertThat(run("payout", "paid", TRANSACTION, "@" + list).err()).contains("1 problem:", "Save it as text");
         assertThat(balance(ALICE)).isEqualTo("150000000 0");
+    }
+
+    /** Whom the plan leaves out was not paid. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--threshold=1000", "--json"})
+    void thePlanIsTakenAsItIsPrinted(String form) throws Exception {
+        CommandRun plan = run("payout", "plan", "--thresholds", BOB + "=200000000", form);
+        CommandRun paid = run("payout", "paid", TRANSACTION, "@" + Files.write(data.resolve("plan"), plan.out()));
+        assertThat(paid.err()).contains("booked 1.50000000 for 1 miners");
+        assertThat(balance(ALICE)).isEqualTo("0 150000000");
+        assertThat(balance(BOB)).isEqualTo("150000000 0");
+    }
+
+    @Test
+    void aListOfAnotherCoinIsNotBookedInThisOne() throws Exception {
+        Path list = Files.writeString(data.resolve("list"), ALICE + " 1 NMC");
+        assertThat(run("payout", "paid", TRANSACTION, "@" + list).err()).contains("line 1", "--coin");
+        assertThat(run("payout", "paid", TRANSACTION, "@" + list, "--coin", "NMC")
+                        .exitCode())
+                .isZero();
     }
 
     @Test
