@@ -41,7 +41,19 @@ final class RelayCheck {
         if (reason.contains(FEE_TOO_LOW)) { // whoever is paid
             throw new WalletException(Reason.REFUSED, message + "; offer a higher fee rate");
         }
-        throw new PaymentRefusedException(message + " (dust: an output is too small; tx-size: pay fewer at a time)");
+        throw new PaymentRefusedException(message + hint(reason));
+    }
+
+    private static String hint(String reason) {
+        return switch (reason.split("[ ,]", 2)[0]) {
+            case "dust" -> "; an output is too small to be passed on";
+            case "tx-size" -> "; pay fewer at a time";
+            case "too-long-mempool-chain" -> "; wait for the next block";
+            case "txn-mempool-conflict" ->
+                "; the node keeps the transaction that waits with the same coins: wait for its block. Litecoin Core"
+                        + " replaces one only with mempoolreplacement=1";
+            default -> "";
+        };
     }
 
     private String ask(byte[] raw) {

@@ -310,6 +310,20 @@ class CoreWalletFaultsIT {
                 .hasMessageContaining("offer a higher fee rate");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "dust, an output is too small to be passed on",
+        "tx-size, pay fewer at a time",
+        "txn-mempool-conflict, mempoolreplacement=1",
+        "too-long-mempool-chain, wait for the next block",
+        "scriptpubkey, scriptpubkey"
+    })
+    void aRefusalEndsWithTheHintThatFitsItOrWithNone(String reason, String end) {
+        daemon.server()
+                .fakeAnswers("testmempoolaccept", 1, "[{\"allowed\":false,\"reject-reason\":\"" + reason + "\"}]");
+        assertThat(failure(() -> wallet().prepare(plan()))).hasMessageEndingWith(end);
+    }
+
     @Test
     void aReorganisationTakesAConfirmationBack() {
         PreparedTransaction prepared = wallet().prepare(plan());
