@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
@@ -30,6 +31,7 @@ final class MergedAddresses {
     private final boolean secret;
     private final Map<String, String> named = new HashMap<>();
     private final TreeSet<String> unknown = new TreeSet<>();
+    private final Set<String> twice = new TreeSet<>();
     private String ambiguous = "";
 
     /**
@@ -65,7 +67,7 @@ final class MergedAddresses {
     private boolean take(String key, String value, int wishChars) {
         String ticker = ticker(key);
         if (ticker != null) {
-            named.put(ticker, value);
+            name(ticker, value);
         } else if (value.length() >= wishChars && PasswordList.isOtherWish(key, value)) {
             unknown.add(key + "=");
         }
@@ -85,11 +87,23 @@ final class MergedAddresses {
             ambiguous = word + " can be an address on several chains: write "
                     + fitting.stream().map(ticker -> ticker + "=" + word).collect(Collectors.joining(" or "));
         } else if (fitting.size() == 1) {
-            named.put(fitting.get(0), word);
+            name(fitting.get(0), word);
         } else if (Address.fault(word).isEmpty()) {
             unknown.add(word);
         }
         return !fitting.isEmpty();
+    }
+
+    private void name(String ticker, String address) {
+        String before = named.put(ticker, address);
+        if (before != null && !before.isEmpty() && !before.equalsIgnoreCase(address)) {
+            twice.add(ticker);
+        }
+    }
+
+    /** Whether the address for a chain has taken the place of another one. */
+    boolean hasSeveral(String ticker) {
+        return twice.contains(ticker);
     }
 
     private List<String> tickers(String word, BiPredicate<String, Network> test) {

@@ -3,6 +3,7 @@ package io.otedama.security;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
+import io.otedama.ledger.AccountTable;
 import io.otedama.spi.Admission;
 import io.otedama.spi.Admission.Admitted;
 import io.otedama.spi.MergedName;
@@ -10,6 +11,8 @@ import io.otedama.spi.MinerAuthenticator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Lets miners name addresses on chains that are mined along: {@code DOGE=ADDRESS} in the password, or as a part of the user name where
@@ -17,6 +20,9 @@ import java.util.Map;
  * others. Any thread.
  */
 public final class MergedAuthenticator implements MinerAuthenticator {
+    /** What the books of a coin would take for an account, whenever it is mined along. */
+    private static final Pattern ACCOUNT = Pattern.compile("\\.[^.=]+=([^.]*)");
+
     private final MinerAuthenticator own;
     private final Map<String, Network> chains;
     private final boolean wishesOnly;
@@ -55,11 +61,22 @@ public final class MergedAuthenticator implements MinerAuthenticator {
             return Admission.refused("user name without the addresses on other chains must have at most "
                     + own.maxNameChars() + " characters");
         }
+        Optional<String> again = chains.keySet().stream()
+                .filter(ticker -> name.contains("." + ticker + "="))
+                .findFirst();
+        if (again.isPresent()) {
+            return Admission.refused("user name has " + again.get() + "= in a form that is not understood: write "
+                    + again.get() + "=ADDRESS once");
+        }
         Admission answer = own.admit(name, password);
         if (!(answer instanceof Admitted admitted)) {
             return answer;
         }
         wishes.readPassword(password);
+        return withAddresses(admitted, admitted.worker() == null ? name : admitted.worker(), wishes);
+    }
+
+    private Admission withAddresses(Admitted admitted, String name, MergedAddresses wishes) {
         if (!wishes.ambiguity().isEmpty()) {
             return Admission.refused(wishes.ambiguity());
         }
@@ -76,14 +93,26 @@ public final class MergedAuthenticator implements MinerAuthenticator {
                 return Admission.refused(chain.getKey() + "=" + text + ": " + e.getMessage());
             }
         }
-        String worker = MergedName.of(admitted.worker() == null ? name : admitted.worker(), accounts);
-        return worker.length() > MergedName.MAX_CHARS
-                ? Admission.refused("user name and the addresses on other chains take more than " + MergedName.MAX_CHARS
-                        + " characters: use a shorter worker name")
-                : Admission.admitted(
-                        admitted.owner(),
-                        worker,
-                        PasswordList.join(wishesOnly ? wishes.remark() : admitted.remark(), unpaid(worker)));
+        String worker = MergedName.of(name, accounts);
+        if (worker.length() > MergedName.MAX_CHARS) {
+            return Admission.refused("user name and the addresses on other chains take more than "
+                    + MergedName.MAX_CHARS + " characters: use a shorter worker name");
+        }
+        if (ACCOUNT.matcher(worker).results().anyMatch(found -> AccountTable.isOwn(found.group(1)))) {
+            return Admission.refused("worker name has an account of the pool itself behind '=': choose another name");
+        }
+        String remark = PasswordList.join(wishesOnly ? wishes.remark() : admitted.remark(), several(wishes, worker));
+        return Admission.admitted(admitted.owner(), worker, PasswordList.join(remark, unpaid(worker)));
+    }
+
+    /** Which address is paid where several were named; empty when there is no such coin. */
+    private String several(MergedAddresses wishes, String worker) {
+        return chains.keySet().stream()
+                .filter(ticker -> wishes.hasSeveral(ticker)
+                        && !MergedName.account(worker, ticker).isEmpty())
+                .map(ticker -> "you name several addresses for " + ticker + ": only "
+                        + MergedName.account(worker, ticker) + " is paid")
+                .reduce("", PasswordList::join);
     }
 
     /** Which coins a worker's shares do not earn, and how they would; empty when they earn all. */

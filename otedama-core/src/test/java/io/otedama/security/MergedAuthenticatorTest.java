@@ -10,11 +10,13 @@ import io.otedama.spi.Admission.Admitted;
 import io.otedama.spi.Admission.Refused;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.Owner;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MergedAuthenticatorTest {
     private static final String OWN = "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9";
@@ -188,5 +190,34 @@ class MergedAuthenticatorTest {
     void anAddressOfAnotherChainIsRefusedByName() {
         assertThat(((Refused) pool.admit(OWN, "DOGE=" + OWN)).reason()).startsWith("DOGE=" + OWN + ": ");
         assertThat(pool.admit("nobody", "DOGE=" + DOGE)).isInstanceOf(Refused.class);
+    }
+
+    /** What is left when an address is taken out would be read as one, also of a coin that is mined along later. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {".DOGE.DOGE=%s=chain", ".DOGE.DOGE=%s=other", ".DOGE.DOGE=%s=", ".NMC=chain", ".NMC=pool:fee.rig"
+            })
+    void aNameThatHidesAnAccountIsRefused(String behind) {
+        assertThat(pool.admit(OWN + behind.formatted(DOGE), "x")).isInstanceOf(Refused.class);
+    }
+
+    @Test
+    void aHostsWorkerIsNoAccountOfThePoolEither() {
+        MinerAuthenticator host =
+                (user, password) -> Admission.admitted(Owner.of(user), user + ".DOGE=" + password, "");
+        assertThat(new MergedAuthenticator(host, chains()).admit("bob", "chain"))
+                .isInstanceOf(Refused.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 'DOGE=%1$s,DOGE=%2$s'", ".DOGE=%1$s, DOGE=%2$s", ".%1$s.%2$s, x", ".%1$s, %2$s"})
+    void ofTwoAddressesForOneCoinTheMinerIsToldWhichIsPaid(String user, String password) {
+        Address other = Address.ofScript(Hex.decode("76a914" + "00".repeat(20) + "88ac"), chains().get("DOGE"))
+                .orElseThrow();
+        Admitted admitted = (Admitted) pool.admit(OWN + user.formatted(other, DOGE), password.formatted(other, DOGE));
+        assertThat(admitted.worker()).isEqualTo(OWN + ".DOGE=" + DOGE);
+        assertThat(admitted.remark()).contains("several addresses for DOGE: only " + DOGE + " is paid");
+        assertThat(remark(OWN + user.formatted(DOGE, DOGE), password.formatted(DOGE, DOGE)))
+                .isEmpty();
     }
 }
