@@ -10,6 +10,7 @@ import io.otedama.error.PoolException;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payout.PayoutBook;
 import io.otedama.spi.CorrectionRecord;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -30,17 +31,20 @@ record CorrectionRules(Accounting books, Network chain) {
         String target = target(wish.to());
         int from = source(wish.from(), target);
         checkPayments(from, wish.from());
-        long owed = owed(from);
+        PayoutBook scheme = books.book();
+        long earned = from == AccountTable.RESERVE && scheme != null ? scheme.unsettled() : 0;
+        long owed = owed(from) - earned;
         long amount = wish.amount() == null ? owed : wish.amount();
         if (amount > owed || amount <= 0) {
             throw new PoolException(wish.from() + " has " + Math.max(0, owed) + " base units that can be moved"
                     + (wish.amount() == null ? "" : ", not " + amount)
+                    + (earned > 0 ? "; shares have earned " + earned + " that are not credited yet" : "")
                     + (immature(from) > 0 ? "; " + immature(from) + " more can be when their blocks are mature" : ""));
         }
         int to = books.accounts().find(target);
         long repaid = to < 0 ? 0 : Math.min(amount, books.carries().advance(to));
         return new CorrectionReport(
-                new Side(wish.from(), owed, owed - amount, immature(from)),
+                new Side(wish.from(), owed(from), owed - amount, immature(from)),
                 new Side(target, owed(to), Math.addExact(owed(to), amount - repaid), immature(to)),
                 amount,
                 0);

@@ -4,27 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Target;
+import io.otedama.chain.Work;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.history.StoreProjection;
 import io.otedama.ledger.Bucket;
 import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.payout.NetworkBits;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.share.DuplicateFilter;
 import io.otedama.spi.BootRecord;
+import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareRecord;
 import io.otedama.spi.StoreBatch;
+import io.otedama.spi.WorkerRecord;
 import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.PlainJob;
 import io.otedama.testkit.VirtualClock;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -269,5 +280,23 @@ class CorrectionsTest {
                 (where, error, fatal) -> {});
         ring.start();
         return ring;
+    }
+
+    /** They are credited with the next block of the chain. */
+    @Test
+    void whatSharesHaveEarnedStaysInTheReserve() {
+        int bits = NetworkBits.ofWork(1_000);
+        append(new ConfigRecord().encodeKeeping(bytes, 0, "pps", "", 0, 0, ""));
+        append(new JobRecord().encode(bytes, 0, new PlainJob(1, Hash256.ZERO, bits), 1_000, 1_000, 0));
+        append(new WorkerRecord().encode(bytes, 0, 1, BOB, BOB));
+        ShareTarget target = new ShareTarget(Difficulty.ONE, Target.MAX, Work.of(BigInteger.valueOf(300)));
+        append(new ShareRecord().encode(bytes, 0, 1, 1, 0, Hash256.ZERO.toBytes(), target, bits));
+
+        assertThatThrownBy(() -> write(wish(RESERVE, ALICE, FUNDS)))
+                .hasMessageContainingAll("has 700", "shares have earned 300");
+        CorrectionReport all = write(wish(RESERVE, ALICE, null));
+        assertThat(all.amount()).isEqualTo(700);
+        assertThat(payable(BOB)).isEqualTo(300);
+        assertThat(payable(RESERVE)).isZero().isEqualTo(all.from().after());
     }
 }

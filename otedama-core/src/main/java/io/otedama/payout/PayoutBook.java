@@ -55,6 +55,11 @@ public interface PayoutBook {
         return false;
     }
 
+    /** Base units that shares have earned and that the next {@link #onTerms} takes from the reserve: nobody may move them away. */
+    default long unsettled() {
+        return 0;
+    }
+
     /** What the operator says he has set aside in the reserve, base units. */
     default long deposit() {
         return 0;

@@ -111,13 +111,26 @@ public final class PpsScheme implements PayoutScheme {
             }
             grow();
             for (int account = 0; account < work.limit(); account++) {
-                long due = Math.subtractExact(
-                        earned(account).shiftRight(FRACTION_BITS).longValueExact(), settled[account]);
+                long due = due(account);
                 if (due > 0) {
                     settled[account] += due;
                     reserve.credit(account, due);
                 }
             }
+        }
+
+        private long due(int account) {
+            return Math.subtractExact(earned(account).shiftRight(FRACTION_BITS).longValueExact(), settled[account]);
+        }
+
+        @Override
+        public long unsettled() {
+            grow();
+            long all = 0;
+            for (int account = 0; hasTerms && account < work.limit(); account++) {
+                all = Math.addExact(all, Math.max(0, due(account)));
+            }
+            return all;
         }
 
         /** In 2^-64 base units, with what was left from before. */
