@@ -3,6 +3,7 @@ package io.otedama;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Network;
+import io.otedama.coin.AbsentCoins;
 import io.otedama.coin.CoinBooks;
 import io.otedama.error.ErrorHandler;
 import io.otedama.host.HostLedgerStore;
@@ -51,6 +52,7 @@ final class PoolBooks implements AutoCloseable {
     private final @Nullable SnapshotKeeper snapshots;
     private List<MergedBooks> merged = List.of();
     private volatile LongSupplier neededByStores = () -> Long.MAX_VALUE;
+    private List<ComponentHealth> absentCoins = List.of();
     private long boot;
 
     PoolBooks(
@@ -151,6 +153,8 @@ final class PoolBooks implements AutoCloseable {
     private List<RecordView> openMerged(BooksStart start, long now) {
         CoinsStart known = new CoinsStart(settings.journal, ring.merged());
         merged = known.run(start.begin(), snapshots != null);
+        absentCoins = AbsentCoins.tell(
+                merged.stream().filter(coin -> !ring.merged().contains(coin)).toList());
         ring.merged().clear();
         ring.merged().addAll(merged);
         if (snapshots != null) {
@@ -185,6 +189,11 @@ final class PoolBooks implements AutoCloseable {
     @Nullable
     ComponentHealth health() {
         return snapshots == null ? null : snapshots.health();
+    }
+
+    /** Coins that are not mined along any more and of which miners are owed something, as of {@link #open}. */
+    List<ComponentHealth> absentCoins() {
+        return absentCoins;
     }
 
     SharePipeline pipeline() {

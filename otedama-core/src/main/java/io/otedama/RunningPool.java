@@ -121,6 +121,7 @@ final class RunningPool {
         known.open(earned.books());
         startStores();
         earned.start(health);
+        known.absentCoins().forEach(coin -> health.add(() -> coin));
         CoinBooks own = earned.own().books();
         CoinbaseSplitSource splits = own.splits(node, poolScript).orElse(settings.splits);
 

@@ -24,6 +24,7 @@ import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMergedNode;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.InMemoryLedgerStore;
 import io.otedama.testkit.PlainPool;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -35,6 +36,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What one start after another knows of coins that are mined along. */
 @SuppressWarnings("removal")
@@ -152,5 +155,31 @@ class MergedStartTest {
         past.accept(2);
         past.accept(3);
         assertThat(told).containsExactly(1L, 2L);
+    }
+
+    /** Also when no snapshot has its books yet. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 150_000_000})
+    void whatIsOwedOfACoinThatWasTakenOutIsSaidAtOnce(long owed) {
+        ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
+        journal.append(MergedRecord.of(
+                NAMECOIN.name(), new CorrectionRecord().encode(bytes, 1, owed, "pool:fee", "N1", "test")));
+        journal.flush();
+        InMemoryLedgerStore snapshots = new InMemoryLedgerStore();
+        for (int start = 0; start < 2; start++) {
+            try (Pool pool = PlainPool.builder(new FakeNode(FakeNode.HARD_BITS), new FakeFrontEnd())
+                    .journal(journal)
+                    .ledgerStore(new InMemoryLedgerStore(snapshots.kept))
+                    .build()) {
+                pool.start();
+                assertThat(pool.health().troubles())
+                        .filteredOn(trouble -> trouble.component().equals("payments NMC"))
+                        .hasSize(owed > 0 ? 1 : 0)
+                        .allSatisfy(trouble -> {
+                            assertThat(trouble.detail()).contains("1.50000000 NMC");
+                            assertThat(trouble.remedy()).contains("merged", "--coin");
+                        });
+            }
+        }
     }
 }

@@ -41,7 +41,7 @@ public final class CoinsStart {
      *
      * @param begin the snapshot that the pool's own books began with
      * @param all also those of coins that are not wanted now, for snapshots to come
-     * @return the books of every coin; none when none is wanted and the snapshot has none: then nobody has looked for others
+     * @return the books of every coin; none when none is wanted, and the snapshot and what follows it have none: then nobody has looked for others
      */
     public List<MergedBooks> run(Optional<LedgerSnapshot> begin, boolean all) {
         List<CoinState> known = begin.map(LedgerSnapshot::coins).orElse(List.of());
@@ -50,10 +50,9 @@ public final class CoinsStart {
                 add(coin.chain(), coin.ticker()).books().restore(coin.state());
             }
         }
-        if (all && !coins.isEmpty()) {
-            long from = known.isEmpty()
-                    ? journal.firstSequence()
-                    : begin.orElseThrow().sequence() + 1;
+        long tail = begin.map(snapshot -> snapshot.sequence() + 1).orElse(journal.firstSequence());
+        if (all && !(coins.isEmpty() && chains(journal, tail).isEmpty())) {
+            long from = known.isEmpty() ? journal.firstSequence() : tail;
             for (String chain : chains(told, from)) {
                 Network.named(chain)
                         .ifPresentOrElse(network -> add(chain, network.rules().ticker()), () -> unknown.add(chain));
