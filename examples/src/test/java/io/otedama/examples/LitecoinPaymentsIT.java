@@ -3,11 +3,29 @@ package io.otedama.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Amount;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.testkit.CommandRun;
+import io.otedama.internal.LittleEndian;
+import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
+import io.otedama.pipeline.MergedGate;
+import io.otedama.pipeline.PipelineConfig;
+import io.otedama.pipeline.SharePipeline;
+import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.share.DuplicateFilter;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.testkit.FaultyJournal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -210,6 +228,65 @@ class LitecoinPaymentsIT {
             CommandRun again = pool.payout("run");
             assertThat(again.exitCode()).as(again.err()).isZero();
             assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
+        }
+    }
+
+    /** Litecoin in the place of a merged coin, with books that recall nothing, as those of older versions. */
+    @Test
+    void whatWasPaidBeforeAShortenedJournalBeginsHoldsNothing() throws Exception {
+        FaultyJournal journal = new FaultyJournal();
+        PipelineConfig small = PipelineConfig.forCores(1).withRingSize(64).withDuplicates(64, 64);
+        MergedBooks books = new MergedBooks(journal, Network.LITECOIN_REGTEST.name(), "LTC");
+        try (LitecoinWallet wallet = wallet();
+                SharePipeline ring = new SharePipeline(
+                        small,
+                        new Sha256dProofOfWork(),
+                        journal,
+                        new Accounting(journal),
+                        new DuplicateFilter(64, 64),
+                        PoolClock.system(),
+                        new InMemoryMetrics(),
+                        (where, error, fatal) -> {})) {
+            ring.merged().add(books);
+            ring.start();
+            MergedGate gate = new MergedGate(ring, books);
+            String miner = chain.newAddress(0, LitecoinWallet.BANK);
+            int height = chain.node(0).height();
+            Hash256 block =
+                    Hash256.ofDisplay(chain.node(0).call("getbestblockhash").asText());
+            gate.write(new CorrectionRecord()
+                    .encode(LittleEndian.bytes(256), 1, PayingDirectory.OWED, "pool:fee", miner, "test"));
+            assertThat(run(gate, wallet).openPayments()).isEqualTo(1);
+            wallet.mine(DEEP);
+            assertThat(run(gate, wallet).openPayments()).isZero();
+
+            journal.first = gate.write(new BlockRecord()
+                    .encode(
+                            LittleEndian.bytes(256),
+                            System.currentTimeMillis(),
+                            Status.MATURE,
+                            height,
+                            block,
+                            1,
+                            1,
+                            DEEP + 1,
+                            1,
+                            0));
+            PayoutStatus next = run(gate, wallet);
+            assertThat(next.state()).as(next.reason()).isEqualTo(PayoutStatus.State.IDLE);
+        }
+    }
+
+    private static PayoutStatus run(MergedGate books, LitecoinWallet wallet) {
+        try (PayoutRun run = new PayoutRun(
+                books,
+                wallet.builder().build(),
+                PaymentPolicy.defaults(),
+                Network.LITECOIN_REGTEST,
+                PoolClock.system(),
+                (where, error, fatal) -> {})) {
+            run.start();
+            return run.runNow().join();
         }
     }
 }

@@ -40,6 +40,9 @@ record UnfollowedPayments(int count, long sinceMillis) {
         }
         return nowMillis - sinceMillis > USUAL_MILLIS
                 ? ComponentHealth.degraded("payments", toString())
+                        .because(
+                                "no wallet follows payments that are under way",
+                                "Name the wallet that made them until they are final, or stop the pool and use payout run.")
                 : ComponentHealth.up("payments", toString());
     }
 

@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
 import java.util.Comparator;

@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -206,7 +205,7 @@ final class OperatorDecisions {
     /** The books hold the transactions of all open payments: those that are deep end first. */
     private void makeRoom() {
         if (ledger.open().size() >= PaymentMaker.MAX_OPEN) {
-            Optional<String> unused = settlement.settle();
+            var unused = settlement.settle();
             if (ledger.open().size() >= PaymentMaker.MAX_OPEN) {
                 throw new PoolException("too many payments wait for the chain; try again when some are final");
             }

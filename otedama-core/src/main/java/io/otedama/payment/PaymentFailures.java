@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.error.ErrorHandler;
+import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,7 @@ import io.otedama.error.PoolException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.PaymentLedger.Kept;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.spi.BroadcastResult;
@@ -112,22 +113,28 @@ final class PaymentMaker {
         if (search.made().isEmpty() && !why.isEmpty()) {
             nextSearchNs = clock.nanoTime() + SEARCH_REST.toNanos();
             inVain = payees;
-            throw new PoolException(why.get(0));
+            throw new ObstacleException(
+                    search.tooDear().isEmpty() ? Obstacle.WALLET_REFUSES : Obstacle.TOO_DEAR, why.get(0));
         }
         inVain = Set.of();
         if (!search.tooDear().isEmpty()) {
-            throw new PoolException(search.tooDear().size() + " payees wait for a higher limit: " + why.get(0));
+            throw new ObstacleException(
+                    Obstacle.TOO_DEAR, search.tooDear().size() + " payees wait for a higher limit: " + why.get(0));
         }
         if (search.uncovered() > 0) {
-            throw new PoolException("the wallet covers a part only: " + search.uncovered()
-                    + " payees wait until it has more, those with the greatest amounts");
+            throw new ObstacleException(
+                    Obstacle.WALLET_EMPTY,
+                    "the wallet covers a part only: " + search.uncovered()
+                            + " payees wait until it has more, those with the greatest amounts");
         }
     }
 
     private void payNext(BatchSearch search, Batch batch) {
         List<Payment> open = ledger.open();
         if (open.size() >= MAX_OPEN) {
-            throw new PoolException(open.size() + " payments wait for the chain; more are made when some are final");
+            throw new ObstacleException(
+                    Obstacle.UNCONFIRMED,
+                    open.size() + " payments wait for the chain; more are made when some are final");
         }
         PreparedTransaction transaction = prepareAlone(search, batch, open);
         if (transaction == null) {
@@ -165,6 +172,7 @@ final class PaymentMaker {
         } catch (WalletException e) {
             if (e.reason() == Reason.INSUFFICIENT_FUNDS && isChangeUnderWay(open)) {
                 throw new PaymentsWaitException(
+                        Obstacle.WALLET_BUSY,
                         "the wallet has too little until what the last payment gives back is in a"
                                 + " block: payments go on then");
             }
@@ -208,17 +216,22 @@ final class PaymentMaker {
         doubt = new Doubt(id, transaction.inputs());
         Kept kept = ledger.publish(intent(id, batch, transaction));
         if (kept == Kept.UNKNOWN) {
-            throw new PoolException("the journal did not say whether it has payment " + id + "; its coins stay locked");
+            throw new ObstacleException(
+                    Obstacle.JOURNAL,
+                    "the journal did not say whether it has payment " + id + "; its coins stay locked");
         }
         doubt = null;
         if (kept == Kept.REFUSED) {
             wallet.unlock(transaction.inputs());
-            throw new PoolException("the journal does not take payment " + id + "; nothing was sent");
+            throw new ObstacleException(
+                    Obstacle.JOURNAL, "the journal does not take payment " + id + "; nothing was sent");
         }
         BroadcastResult result = pass.send(transaction.raw(), transaction.txid());
         if (!result.isSuccess()) {
-            throw new PoolException("payment " + id + ", transaction " + transaction.txid() + ": " + result.outcome()
-                    + ", " + result.reason());
+            throw new ObstacleException(
+                    Obstacle.UNCONFIRMED,
+                    "payment " + id + ", transaction " + transaction.txid() + ": " + result.outcome() + ", "
+                            + result.reason());
         }
         marks.mark(id, Status.BROADCAST, 0, transaction.txid());
         marks.log(transaction.txid()).log(

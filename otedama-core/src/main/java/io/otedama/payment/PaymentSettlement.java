@@ -5,6 +5,9 @@ import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.Finality.Verdict;
+import io.otedama.payment.Obstacle.Found;
+import io.otedama.payment.ObstacleException.PaymentsHeldException;
+import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.BroadcastResult.Outcome;
 import io.otedama.spi.PaymentStatusRecord.Status;
@@ -40,7 +43,7 @@ final class PaymentSettlement {
     /** Newest versions that were offered once more since the start, while an older one waits. */
     private final Set<Hash256> offered = new HashSet<>();
 
-    private final List<String> troubles = new ArrayList<>();
+    private final List<Found> troubles = new ArrayList<>();
     private final List<Unsent> unsent = new ArrayList<>();
 
     PaymentSettlement(
@@ -70,7 +73,7 @@ final class PaymentSettlement {
      * @return what holds new payments, empty when nothing does
      * @throws PoolException when wallet or journal do not answer; nothing is known then, and nothing new may be paid
      */
-    Optional<String> settle() {
+    Optional<Found> settle() {
         troubles.clear();
         unsent.clear();
         lost.reopen();
@@ -79,28 +82,38 @@ final class PaymentSettlement {
         if (!inputs.isEmpty()) {
             wallet.lock(List.copyOf(inputs));
         }
-        Optional<String> hold = Optional.empty();
+        Optional<Found> hold = Optional.empty();
         for (Payment payment : open) {
-            Optional<String> found = settle(payment, open);
+            Optional<Found> found = settle(payment, open);
             hold = hold.isPresent() ? hold : found;
         }
         for (Unsent one : unsent) { // only now are all versions known that the operator has made
-            Optional<String> found = send(one.payment, one.transaction, open);
+            Optional<Found> found = send(one.payment, one.transaction, open);
             hold = hold.isPresent() ? hold : found;
         }
         return hold;
     }
 
     /** What keeps single payments from moving on, as of the last look; new ones are made all the same. */
-    List<String> troubles() {
+    List<Found> troubles() {
         return List.copyOf(troubles);
     }
 
-    private Optional<String> settle(Payment payment, List<Payment> open) {
+    private void trouble(Obstacle obstacle, String detail) {
+        troubles.add(obstacle.found(detail));
+    }
+
+    private static Optional<Found> hold(Obstacle obstacle, String detail) {
+        return Optional.of(obstacle.found(detail));
+    }
+
+    private Optional<Found> settle(Payment payment, List<Payment> open) {
         if (payment.isByHand()) {
-            troubles.add("payment " + payment.id()
-                    + " was made by hand and is booked by half: stop the pool and repeat payout paid "
-                    + payment.transactions().get(0).txid());
+            trouble(
+                    Obstacle.HALF_BOOKED,
+                    "payment " + payment.id()
+                            + " was made by hand and is booked by half: stop the pool and repeat payout paid "
+                            + payment.transactions().get(0).txid());
             return Optional.empty();
         }
         List<TransactionState> states = ends.states(payment);
@@ -145,7 +158,7 @@ final class PaymentSettlement {
         if (isFinal) {
             unlockUnspent(payment, winner);
         } else if (verdict == Verdict.ELSEWHERE) {
-            troubles.add(Finality.explain(payment.id(), state));
+            trouble(Obstacle.OTHER_BRANCH, Finality.explain(payment.id(), state));
         }
     }
 
@@ -166,7 +179,8 @@ final class PaymentSettlement {
             offer(newest);
         } else if (versions.isRaiseDue(payment)) {
             versions.raiseByItself(payment, open)
-                    .ifPresent(why -> troubles.add("payment " + payment.id() + " waits for a block for long; " + why));
+                    .ifPresent(why -> trouble(
+                            Obstacle.UNCONFIRMED, "payment " + payment.id() + " waits for a block for long; " + why));
         }
     }
 
@@ -179,17 +193,17 @@ final class PaymentSettlement {
         }
     }
 
-    private Optional<String> send(Payment payment, Transaction transaction, List<Payment> open) {
+    private Optional<Found> send(Payment payment, Transaction transaction, List<Payment> open) {
         BroadcastResult result;
         try {
             if (ends.isGivenUp(payment)) {
                 gate.check(); // perhaps it was paid by hand, and the wallet tells how
-                return Optional.of(explainGivenUp(payment));
+                return hold(Obstacle.ABANDONED, explainGivenUp(payment));
             }
             result = gate.open().send(transaction.raw(), transaction.txid());
         } catch (PaymentsHeldException e) {
             String given = ends.isGivenUp(payment) ? explainGivenUp(payment) + "; " : "";
-            return Optional.of(given + e.getMessage());
+            return hold(e.obstacle(), given + e.getMessage());
         }
         if (result.isSuccess()) {
             marks.mark(payment, Status.BROADCAST, 0, transaction.txid());
@@ -199,8 +213,10 @@ final class PaymentSettlement {
             return conflict(payment, ends.states(payment));
         }
         versions.raiseByItself(payment, open)
-                .ifPresent(why -> troubles.add("payment " + payment.id() + ", transaction " + transaction.txid()
-                        + ", is refused by the node: " + result.reason() + "; " + why));
+                .ifPresent(why -> trouble(
+                        Obstacle.UNCONFIRMED,
+                        "payment " + payment.id() + ", transaction " + transaction.txid() + ", is refused by the node: "
+                                + result.reason() + "; " + why));
         return Optional.empty();
     }
 
@@ -213,10 +229,10 @@ final class PaymentSettlement {
                 + " owes them their amounts again, payout raise " + payment.id() + " sends it anew";
     }
 
-    private Optional<String> conflict(Payment payment, List<TransactionState> states) {
+    private Optional<Found> conflict(Payment payment, List<TransactionState> states) {
         Optional<Hash256> rival = foreign(payment, states);
         if (rival.isEmpty() && states.stream().anyMatch(s -> s.conflict() != null)) {
-            return Optional.of("payment " + payment.id() + " is between two of its own transactions");
+            return hold(Obstacle.WALLET_BUSY, "payment " + payment.id() + " is between two of its own transactions");
         }
         if (rival.isPresent() && versions.adopt(payment, rival.get())) {
             return Optional.empty(); // the next look follows it
@@ -224,24 +240,30 @@ final class PaymentSettlement {
         Transaction newest = Intents.newest(payment);
         marks.mark(payment, Status.CONFLICTED, 0, newest.txid());
         if (rival.isEmpty() && !wallet.owns(Intents.inputs(newest))) {
-            return Optional.of("payment " + payment.id() + " was made out of another wallet, and this one cannot tell"
-                    + " what became of it: name the wallet of before until the payment is final, then this one again");
+            return hold(
+                    Obstacle.OTHER_WALLET,
+                    "payment " + payment.id() + " was made out of another wallet, and this one cannot tell"
+                            + " what became of it: name the wallet of before until the payment is final, then this one again");
         }
         int depth =
                 states.stream().mapToInt(TransactionState::confirmations).max().orElse(0);
         if (rival.isEmpty() && depth > 0) {
-            return Optional.of("a coin of payment " + payment.id() + ", transaction " + newest.txid()
-                    + ", no longer exists: a reorganisation took what paid it out of the chain, " + depth
-                    + " blocks ago. With " + finality.confirmations() + " blocks payout cancel " + payment.id()
-                    + " owes its miners their amounts again");
+            return hold(
+                    Obstacle.COIN_GONE,
+                    "a coin of payment " + payment.id() + ", transaction " + newest.txid()
+                            + ", no longer exists: a reorganisation took what paid it out of the chain, " + depth
+                            + " blocks ago. With " + finality.confirmations() + " blocks payout cancel " + payment.id()
+                            + " owes its miners their amounts again");
         }
         String by = rival.map(t -> " by " + t).orElse("");
         boolean pays = rival.isPresent() && versions.paidBy(payment, rival.get()) > 0;
         String remedy = pays
                 ? "that pays some of the same payees; book it when it is " + finality.confirmations() + " deep"
                 : "find out who has the wallet's keys, then cancel the payment";
-        return Optional.of("a coin of payment " + payment.id() + ", transaction " + newest.txid()
-                + ", was spent elsewhere" + by + "; " + remedy);
+        return hold(
+                Obstacle.SPENT_ELSEWHERE,
+                "a coin of payment " + payment.id() + ", transaction " + newest.txid() + ", was spent elsewhere" + by
+                        + "; " + remedy);
     }
 
     private static Optional<Hash256> foreign(Payment payment, List<TransactionState> states) {

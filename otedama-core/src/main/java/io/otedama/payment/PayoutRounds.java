@@ -2,6 +2,9 @@ package io.otedama.payment;
 
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
+import io.otedama.payment.Obstacle.Found;
+import io.otedama.payment.ObstacleException.PaymentsHeldException;
+import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.PaymentPolicy.Approval;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.payment.PayoutStatus.State;
@@ -10,6 +13,7 @@ import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -33,6 +37,12 @@ final class PayoutRounds {
     private volatile String operatorHold = "";
     private volatile String stuck = "";
     private volatile boolean closed;
+
+    /** Why single payments are stuck. */
+    private volatile Obstacle slowness = Obstacle.UNCONFIRMED;
+
+    /** Why all are held or tried again; set before the status. */
+    private volatile Obstacle obstacle = Obstacle.OTHER;
 
     // the thread's own
     private boolean approved;
@@ -71,12 +81,19 @@ final class PayoutRounds {
         try {
             schedule.makeUpForMissedRuns(ledger::lastPaymentMillis);
             maker.resolveDoubt();
-            String conflict = settlement.settle().orElse("");
-            stuck = String.join("; ", settlement.troubles());
-            String hold = operatorHold.isEmpty() ? conflict : operatorHold;
-            if (!hold.isEmpty()) {
-                show(State.HELD, hold);
-                stuck = join(conflict, stuck);
+            Optional<Found> conflict = settlement.settle();
+            List<Found> slow = settlement.troubles();
+            Optional<Found> hold = Optional.of(operatorHold)
+                    .filter(why -> !why.isEmpty())
+                    .map(Obstacle.OPERATOR::found)
+                    .or(() -> conflict);
+            slowness = slow.isEmpty() ? slowness : slow.get(0).obstacle();
+            stuck = Stream.concat(conflict.stream(), slow.stream())
+                    .map(Found::detail)
+                    .collect(Collectors.joining("; "));
+            if (hold.isPresent()) {
+                obstacle = hold.get().obstacle();
+                show(State.HELD, hold.get().detail());
             } else {
                 pay();
             }
@@ -86,14 +103,19 @@ final class PayoutRounds {
                 troubles.report(new PoolException(stuck));
             }
         } catch (PaymentsWaitException e) {
-            status = status.with(State.RETRYING, join(String.valueOf(e.getMessage()), unapproved));
+            retry(e);
             troubles.waits(e);
         } catch (RuntimeException | Error e) { // either would end the thread, and nobody would be paid any more
             if (!closed) {
-                status = status.with(State.RETRYING, join(String.valueOf(e.getMessage()), unapproved));
+                retry(e);
                 troubles.report(e);
             }
         }
+    }
+
+    private void retry(Throwable failure) {
+        obstacle = Obstacle.of(failure);
+        status = status.with(State.RETRYING, join(String.valueOf(failure.getMessage()), unapproved));
     }
 
     /** Compares wallet and journal at the start and at each run, and until nothing is in the way, whether somebody is to be paid or not. */
@@ -112,6 +134,7 @@ final class PayoutRounds {
             wasDue = isDue();
         } catch (PaymentsHeldException e) {
             isCompared = false;
+            obstacle = e.obstacle();
             show(State.HELD, String.valueOf(e.getMessage()));
             stuck = String.valueOf(e.getMessage()); // told once, too
         }
@@ -247,15 +270,15 @@ final class PayoutRounds {
 
     ComponentHealth health(String name) {
         PayoutStatus now = status;
+        String open = join(now.openPayments() + " payments wait for the chain", now.reason());
         return switch (now.state()) {
-            case HELD, RETRYING -> ComponentHealth.degraded(name, now.reason());
-            case AWAITING_APPROVAL -> ComponentHealth.up(name, now.reason());
+            case HELD, RETRYING -> obstacle.explain(ComponentHealth.degraded(name, now.reason()));
+            case AWAITING_APPROVAL ->
+                ComponentHealth.up(name, now.reason()).withRemedy("Approve the run with POST admin/payout/approve.");
             case IDLE ->
-                ComponentHealth.of(
-                        name,
-                        stuck.isEmpty() ? ComponentHealth.Status.UP : ComponentHealth.Status.DEGRADED,
-                        now.openPayments() + " payments wait for the chain"
-                                + (now.reason().isEmpty() ? "" : "; " + now.reason()));
+                stuck.isEmpty()
+                        ? ComponentHealth.up(name, open)
+                        : slowness.explain(ComponentHealth.degraded(name, open));
         };
     }
 

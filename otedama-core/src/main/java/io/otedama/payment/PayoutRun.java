@@ -254,7 +254,10 @@ public final class PayoutRun implements PoolComponent {
 
     @Override
     public ComponentHealth health() {
-        return rounds.health(NAME).with(wallet.health());
+        ComponentHealth its = wallet.health();
+        boolean isExplained =
+                its.status() == ComponentHealth.Status.UP || !its.cause().isEmpty();
+        return rounds.health(NAME).with(isExplained ? its : Obstacle.WALLET_AWAY.explain(its));
     }
 
     /** What is under way is finished by the next start. */

@@ -3,6 +3,8 @@ package io.otedama.payment;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
+import io.otedama.payment.ObstacleException.PaymentsHeldException;
+import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TxOutPoint;
@@ -37,9 +39,11 @@ record SendGate(
          */
         BroadcastResult send(byte[] raw, Hash256 txid) {
             if (clock.nanoTime() - sinceNs > VALID.toNanos()) {
-                throw new PaymentsWaitException("transaction " + txid
-                        + " was written down too slowly to be sent at once: it is sent after the next look at"
-                        + " the wallet");
+                throw new PaymentsWaitException(
+                        Obstacle.WALLET_BUSY,
+                        "transaction " + txid
+                                + " was written down too slowly to be sent at once: it is sent after the next look at"
+                                + " the wallet");
             }
             return wallet.broadcast(raw.clone(), txid);
         }
@@ -78,16 +82,16 @@ record SendGate(
         }
         String split = finality.split();
         if (!split.isEmpty()) {
-            throw new PaymentsHeldException(split);
+            throw new PaymentsHeldException(Obstacle.OTHER_BRANCH, split);
         }
         requireWholeHistory();
         List<BlockBook.Entry> blocks = lost.find();
         if (!blocks.isEmpty()) {
-            throw new PaymentsHeldException(LostBlocks.explain(blocks));
+            throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, LostBlocks.explain(blocks));
         }
         List<WalletSend> unknown = sends.find();
         if (!unknown.isEmpty()) {
-            throw new PaymentsHeldException(UnknownSends.explain(unknown));
+            throw new PaymentsHeldException(Obstacle.UNKNOWN_SENDS, UnknownSends.explain(unknown));
         }
     }
 
@@ -97,7 +101,7 @@ record SendGate(
     void requireWholeHistory() {
         KnownBlock newest = ledger.newestBlock();
         wallet.lag(newest.hash(), newest.height()).ifPresent(why -> {
-            throw new PaymentsWaitException(why);
+            throw new PaymentsWaitException(Obstacle.WALLET_BEHIND, why);
         });
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
+import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
@@ -62,6 +63,7 @@ final class SharedWalletTurn {
         while (arePaying()) {
             if (clock.nanoTime() - begin > LONGEST_WAIT.toNanos()) {
                 throw new PaymentsWaitException(
+                        Obstacle.WALLET_BUSY,
                         "another program pays out of this wallet at the moment: payments wait until it is done");
             }
             rest(0);

@@ -3,8 +3,10 @@ package io.otedama.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.history.PaymentRows;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PayoutStatus.State;
@@ -13,7 +15,10 @@ import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.StoredPayment;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WorkerRecord;
@@ -78,6 +83,23 @@ class EndedPaymentsTest {
         rig.wallet.mine(3);
         assertThat(rig.round().openPayments()).isZero();
         return sent;
+    }
+
+    /** As a replay shows them over HTTP. */
+    private List<StoredPayment> rows() {
+        try (Accounting books = new Accounting(rig.journal);
+                JournalCursor records = rig.journal.readFrom(1)) {
+            PaymentRows rows = new PaymentRows(books);
+            while (records.next()) {
+                RecordType type = records.record().type();
+                if (type == RecordType.PAYMENT_INTENT || type == RecordType.PAYMENT_STATUS) {
+                    rows.apply(records.record());
+                } else {
+                    books.apply(records.record());
+                }
+            }
+            return rows.rows();
+        }
     }
 
     private void settle(int miners) {
@@ -223,6 +245,7 @@ class EndedPaymentsTest {
         assertThat(rig.balance(1, Bucket.PAID)).as("that is no reorganisation").isEqualTo(50_000);
         rig.wallet.lag = null;
         assertThat(rig.round().openPayments()).isEqualTo(1);
+        assertThat(rows()).extracting(StoredPayment::status).containsExactly(StoredPayment.Status.BROADCAST);
         settle(1);
         assertThat(rig.<Long>ask(books -> books.payments().confirmed())).isEqualTo(1);
     }
