@@ -124,6 +124,7 @@ class LitecoinPaymentsIT {
 
             CommandRun booked = copy.payout("book", "all");
             assertThat(booked.out()).as(booked.err()).containsExactly("payout: booked=all");
+            assertThat(copy.payout("book", "all").out()).containsExactly("payout: booked=none");
             copy.owe(miner);
             CommandRun again = copy.payout("run");
             assertThat(again.exitCode()).as(again.err()).isZero();

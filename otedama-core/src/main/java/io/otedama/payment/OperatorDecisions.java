@@ -116,7 +116,7 @@ final class OperatorDecisions {
      *
      * @param which empty: all that are unknown
      * @return how many
-     * @throws PoolException when there is none or one is not unknown, an older one was not explained yet, or older blocks are not mature yet
+     * @throws PoolException when one is not unknown, an older one was not explained yet, or older blocks are not mature yet
      */
     int book(List<Hash256> which) {
         later = null;
@@ -138,10 +138,6 @@ final class OperatorDecisions {
     }
 
     private static List<WalletSend> choose(List<WalletSend> unknown, List<Hash256> which) {
-        if (unknown.isEmpty() && which.isEmpty()) {
-            throw new PoolException("no transaction waits for an explanation, so nothing was done. A lost block is"
-                    + " ignored by its id; a coin that is mined along must be named");
-        }
         List<Hash256> missing = new ArrayList<>(which);
         unknown.forEach(send -> missing.remove(send.txid()));
         if (!missing.isEmpty()) {
@@ -268,16 +264,20 @@ final class OperatorDecisions {
      *
      * @param which empty: all that are unknown
      * @return how many
-     * @throws PoolException when there is none, or one is not unknown
+     * @throws PoolException when one is not unknown, or all are meant and only lost blocks wait
      */
     int ignore(List<Hash256> which, String reason) {
-        List<Hash256> blocks = gate.lost().find().stream()
-                .map(BlockBook.Entry::hash)
-                .filter(which::contains)
-                .toList();
+        List<BlockBook.Entry> lost = gate.lost().find();
+        List<Hash256> blocks =
+                lost.stream().map(BlockBook.Entry::hash).filter(which::contains).toList();
         blocks.forEach(block -> gate.lost().accept(block, reason));
         List<Hash256> rest = which.stream().filter(id -> !blocks.contains(id)).toList();
         List<WalletSend> chosen = rest.isEmpty() && !blocks.isEmpty() ? List.of() : choose(unknown(), rest);
+        if (which.isEmpty() && chosen.isEmpty() && !lost.isEmpty()) {
+            throw new PoolException(
+                    "no transaction waits for an explanation, and a lost block is ignored by its id alone: "
+                            + lost.get(0).hash());
+        }
         for (WalletSend send : chosen) {
             marks.ignored(send.txid(), reason);
             sends.explained(send);

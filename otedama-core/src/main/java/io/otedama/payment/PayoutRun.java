@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -227,10 +228,10 @@ public final class PayoutRun implements PoolComponent {
      * data directory was restored from a copy, these are the payments that the copy has forgotten.
      *
      * @param transactions empty: all that hold payments at the moment
-     * @return fails when there is none, or one does not wait for this or cannot be booked yet
+     * @return fails when one does not wait for this, or cannot be booked yet
      */
     public CompletableFuture<PayoutStatus> bookSends(List<Hash256> transactions) {
-        return order(() -> decisions.book(List.copyOf(transactions)));
+        return explain(() -> decisions.book(List.copyOf(transactions)));
     }
 
     /**
@@ -238,10 +239,18 @@ public final class PayoutRun implements PoolComponent {
      *
      * @param transactions empty: all that hold payments at the moment
      * @param reason for whoever reads the journal later
-     * @return fails when there is none, or one does not wait for this
+     * @return fails when one does not wait for this, or all are meant and only lost blocks wait
      */
     public CompletableFuture<PayoutStatus> ignoreSends(List<Hash256> transactions, String reason) {
-        return order(() -> decisions.ignore(List.copyOf(transactions), reason));
+        return explain(() -> decisions.ignore(List.copyOf(transactions), reason));
+    }
+
+    private CompletableFuture<PayoutStatus> explain(IntSupplier decision) {
+        return requests.add(() -> {
+            int count = decision.getAsInt();
+            round();
+            return status().afterExplaining(count);
+        });
     }
 
     private CompletableFuture<PayoutStatus> order(Runnable task) {

@@ -7,8 +7,15 @@ package io.otedama.payment;
  * @param openPayments decided, but not final
  * @param completedRuns since the start
  * @param lastRunMillis when the last of them ended, milliseconds since 1970; 0 when there was none
+ * @param explained in the answer to an order to book or ignore, how many transactions and blocks it has; else 0
  */
-public record PayoutStatus(State state, String reason, int openPayments, long completedRuns, long lastRunMillis) {
+public record PayoutStatus(
+        State state, String reason, int openPayments, long completedRuns, long lastRunMillis, int explained) {
+    /** No answer to an order. */
+    public PayoutStatus(State state, String reason, int openPayments, long completedRuns, long lastRunMillis) {
+        this(state, reason, openPayments, completedRuns, lastRunMillis, 0);
+    }
+
     /** What the run does next. */
     public enum State {
         /** Waits for the next run to be due. */
@@ -23,6 +30,12 @@ public record PayoutStatus(State state, String reason, int openPayments, long co
 
     PayoutStatus with(State now, String why) {
         return new PayoutStatus(now, why, openPayments, completedRuns, lastRunMillis);
+    }
+
+    PayoutStatus afterExplaining(int count) {
+        String none = "nothing was done: no transaction waits for an explanation" + (reason.isEmpty() ? "" : "; ");
+        return new PayoutStatus(
+                state, count == 0 ? none + reason : reason, openPayments, completedRuns, lastRunMillis, count);
     }
 
     PayoutStatus withOpen(int payments) {

@@ -52,10 +52,10 @@ class EndedPaymentsTest {
     }
 
     /** As a command does it. */
-    private void order(Function<PayoutRun, CompletableFuture<PayoutStatus>> order) {
+    private PayoutStatus order(Function<PayoutRun, CompletableFuture<PayoutStatus>> order) {
         rig.run.start();
         try {
-            order.apply(rig.run).join();
+            return order.apply(rig.run).join();
         } finally {
             rig.run.close();
             rig.reboot();
@@ -120,7 +120,7 @@ class EndedPaymentsTest {
         }
         assertThat(rig.dueRound().reason()).contains(txid.toString(), "payout book");
         assertThat(rig.received(2)).isEqualTo(60_000);
-        order(run -> run.bookSends(List.of()));
+        assertThat(order(run -> run.bookSends(List.of())).explained()).isEqualTo(1);
         settle(2);
         rig.owe(2, 60_000);
         assertThatThrownBy(() -> paidByHand(txid, 2, 60_000)).hasMessageContaining("in the journal already");
@@ -201,9 +201,9 @@ class EndedPaymentsTest {
     }
 
     @Test
-    void anOrderWithNothingToDoIsRefused() throws Exception {
+    void anOrderWithNothingToDoSaysSo() throws Exception {
         rig.owe(1, 50_000);
-        assertThatThrownBy(() -> order(run -> run.bookSends(List.of()))).hasMessageContaining("no transaction waits");
+        assertThat(order(run -> run.bookSends(List.of())).reason()).startsWith("nothing was done");
         assertThatThrownBy(() ->
                         new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock).book(Hash256.ZERO, Map.of()))
                 .hasMessageContaining("names no miner");

@@ -124,8 +124,23 @@ abstract class PayingCommand extends StoppedPoolCommand {
      * @param subject to what it was done
      */
     protected final int await(CompletableFuture<PayoutStatus> order, String done, Object subject) {
+        return await(order, done, status -> subject);
+    }
+
+    /** As that, for an order about transactions: {@code all} may be none. */
+    protected final int awaitExplained(CompletableFuture<PayoutStatus> order, String done, String transaction) {
+        return await(order, done, status -> {
+            if (status.explained() == 0) {
+                output.note("otedama-pool: " + status.reason() + ". A coin that is mined along needs --coin");
+            }
+            return status.explained() == 0 ? "none" : transaction;
+        });
+    }
+
+    private int await(CompletableFuture<PayoutStatus> order, String done, Function<PayoutStatus, Object> toWhat) {
+        Object subject;
         try {
-            PayoutStatus unused = order.join();
+            subject = toWhat.apply(order.join());
         } catch (CompletionException e) {
             if (e.getCause() instanceof PoolException refused) {
                 output.note("otedama-pool: " + refused.getMessage());

@@ -27,6 +27,6 @@ public final class PayoutBookCommand extends PayingCommand {
 
     @Override
     protected int pay(PayoutRun run) {
-        return await(run.bookSends(TransactionIds.parse(transaction)), "booked", transaction);
+        return awaitExplained(run.bookSends(TransactionIds.parse(transaction)), "booked", transaction);
     }
 }

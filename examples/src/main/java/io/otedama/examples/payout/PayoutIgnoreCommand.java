@@ -27,6 +27,6 @@ public final class PayoutIgnoreCommand extends PayingCommand {
 
     @Override
     protected int pay(PayoutRun run) {
-        return await(run.ignoreSends(TransactionIds.parse(transaction), reason), "ignored", transaction);
+        return awaitExplained(run.ignoreSends(TransactionIds.parse(transaction), reason), "ignored", transaction);
     }
 }

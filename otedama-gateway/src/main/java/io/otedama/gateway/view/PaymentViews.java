@@ -59,14 +59,16 @@ public final class PaymentViews {
             String reason,
             int openPayments,
             long completedRuns,
-            @Nullable Long lastRunAt) {
+            @Nullable Long lastRunAt,
+            int explained) {
         public static Status of(PayoutStatus status) {
             return new Status(
                     status.state().name(),
                     status.reason(),
                     status.openPayments(),
                     status.completedRuns(),
-                    Times.orNull(status.lastRunMillis()));
+                    Times.orNull(status.lastRunMillis()),
+                    status.explained());
         }
     }
 
