@@ -165,10 +165,9 @@ class PoolSettings implements Cloneable {
         MinerAuthenticator own = authenticator;
         if (own == null) {
             own = payout == null ? MinerAuthenticator.everybody() : new AddressAuthenticator(chain);
-        } else if (payout != null) {
-            own = new OwnAccounts(own);
         }
-        return new HostAuthenticator(MergedRules.authenticator(own, merged, authenticator != null), errors);
+        MinerAuthenticator all = MergedRules.authenticator(own, merged, authenticator != null);
+        return new HostAuthenticator(payout == null ? all : new OwnAccounts(all), errors);
     }
 
     /** What the coinbase pays to the pool itself. */

@@ -16,7 +16,16 @@ class OwnAccountsTest {
     private final MinerAuthenticator names = new OwnAccounts(MinerAuthenticator.everybody());
 
     @ParameterizedTest
-    @ValueSource(strings = {"chain", "pool:fee", "pool:reserve", "pool:rounding", "chain.rig1"})
+    @ValueSource(
+            strings = {
+                "chain",
+                "pool:fee",
+                "pool:reserve",
+                "pool:rounding",
+                "chain.rig1",
+                "bob.NMC=chain",
+                "bob.DOGE=a.NMC=pool:fee.rig"
+            })
     void nobodyMinesForThePoolsOwnAccounts(String user) {
         assertThat(names.admit(user, ""))
                 .isInstanceOfSatisfying(

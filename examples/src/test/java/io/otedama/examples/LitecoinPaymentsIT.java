@@ -236,18 +236,9 @@ class LitecoinPaymentsIT {
     @Test
     void whatWasPaidBeforeAShortenedJournalBeginsHoldsNothing() throws Exception {
         FaultyJournal journal = new FaultyJournal();
-        PipelineConfig small = PipelineConfig.forCores(1).withRingSize(64).withDuplicates(64, 64);
         MergedBooks books = new MergedBooks(journal, Network.LITECOIN_REGTEST.name(), "LTC");
         try (LitecoinWallet wallet = wallet();
-                SharePipeline ring = new SharePipeline(
-                        small,
-                        new Sha256dProofOfWork(),
-                        journal,
-                        new Accounting(journal),
-                        new DuplicateFilter(64, 64),
-                        PoolClock.system(),
-                        new InMemoryMetrics(),
-                        (where, error, fatal) -> {})) {
+                SharePipeline ring = ring(journal)) {
             ring.merged().add(books);
             ring.start();
             MergedGate gate = new MergedGate(ring, books);
@@ -276,6 +267,19 @@ class LitecoinPaymentsIT {
             PayoutStatus next = run(gate, wallet);
             assertThat(next.state()).as(next.reason()).isEqualTo(PayoutStatus.State.IDLE);
         }
+    }
+
+    private static SharePipeline ring(FaultyJournal journal) {
+        PipelineConfig small = PipelineConfig.forCores(1).withRingSize(64).withDuplicates(64, 64);
+        return new SharePipeline(
+                small,
+                new Sha256dProofOfWork(),
+                journal,
+                new Accounting(journal),
+                new DuplicateFilter(64, 64),
+                PoolClock.system(),
+                new InMemoryMetrics(),
+                (where, error, fatal) -> {});
     }
 
     private static PayoutStatus run(MergedGate books, LitecoinWallet wallet) {

@@ -3,7 +3,6 @@ package io.otedama.security;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
-import io.otedama.ledger.AccountTable;
 import io.otedama.spi.Admission;
 import io.otedama.spi.Admission.Admitted;
 import io.otedama.spi.MergedName;
@@ -12,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Lets miners name addresses on chains that are mined along: {@code DOGE=ADDRESS} in the password, or as a part of the user name where
@@ -20,9 +18,6 @@ import java.util.regex.Pattern;
  * others. Any thread.
  */
 public final class MergedAuthenticator implements MinerAuthenticator {
-    /** What the books of a coin would take for an account, whenever it is mined along. */
-    private static final Pattern ACCOUNT = Pattern.compile("\\.[^.=]+=([^.]*)");
-
     private final MinerAuthenticator own;
     private final Map<String, Network> chains;
     private final boolean wishesOnly;
@@ -97,9 +92,6 @@ public final class MergedAuthenticator implements MinerAuthenticator {
         if (worker.length() > MergedName.MAX_CHARS) {
             return Admission.refused("user name and the addresses on other chains take more than "
                     + MergedName.MAX_CHARS + " characters: use a shorter worker name");
-        }
-        if (ACCOUNT.matcher(worker).results().anyMatch(found -> AccountTable.isOwn(found.group(1)))) {
-            return Admission.refused("worker name has an account of the pool itself behind '=': choose another name");
         }
         String remark = PasswordList.join(wishesOnly ? wishes.remark() : admitted.remark(), several(wishes, worker));
         return Admission.admitted(admitted.owner(), worker, PasswordList.join(remark, unpaid(worker)));

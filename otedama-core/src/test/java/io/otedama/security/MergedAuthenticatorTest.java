@@ -10,7 +10,6 @@ import io.otedama.spi.Admission.Admitted;
 import io.otedama.spi.Admission.Refused;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MinerAuthenticator;
-import io.otedama.spi.Owner;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -192,21 +191,11 @@ class MergedAuthenticatorTest {
         assertThat(pool.admit("nobody", "DOGE=" + DOGE)).isInstanceOf(Refused.class);
     }
 
-    /** What is left when an address is taken out would be read as one, also of a coin that is mined along later. */
+    /** What is left when an address is taken out would be read as one. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {".DOGE.DOGE=%s=chain", ".DOGE.DOGE=%s=other", ".DOGE.DOGE=%s=", ".NMC=chain", ".NMC=pool:fee.rig"
-            })
+    @ValueSource(strings = {".DOGE.DOGE=%s=chain", ".DOGE.DOGE=%s=other", ".DOGE.DOGE=%s="})
     void aNameThatHidesAnAccountIsRefused(String behind) {
         assertThat(pool.admit(OWN + behind.formatted(DOGE), "x")).isInstanceOf(Refused.class);
-    }
-
-    @Test
-    void aHostsWorkerIsNoAccountOfThePoolEither() {
-        MinerAuthenticator host =
-                (user, password) -> Admission.admitted(Owner.of(user), user + ".DOGE=" + password, "");
-        assertThat(new MergedAuthenticator(host, chains()).admit("bob", "chain"))
-                .isInstanceOf(Refused.class);
     }
 
     @ParameterizedTest
