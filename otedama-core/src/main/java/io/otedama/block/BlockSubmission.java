@@ -3,6 +3,7 @@ package io.otedama.block;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.BlockKeeping;
 import io.otedama.internal.RecentSet;
 import io.otedama.internal.Threads;
 import io.otedama.job.Solution;
@@ -34,14 +35,6 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class BlockSubmission implements SolutionSink, AutoCloseable {
     /** A repeat of one of this many last block hashes does nothing more. */
     public static final int REMEMBERED_HASHES = 1024;
-
-    /**
-     * The last bytes of a block go out at the latest after so long, when neither archive nor journal says that it has it. The rest goes
-     * at once: no node can take that for a block. Without the wait a process that dies could leave a block in the chain of which
-     * nothing is left here. A force of a disk takes a few milliseconds; a block that is this late loses against a rival once in
-     * 24,000 times.
-     */
-    private static final long MAX_SAFE_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
     /** What is under way at the end has so long. */
     static final long CLOSE_WAIT_MS = 3_000;
@@ -170,7 +163,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         Solution solution = course.solution();
         FoundBlock block = BlockAssembler.assemble(solution);
         Supplier<byte[]> rawBlock = bytes.later(block, solution.job().template());
-        Keeping keeping = new Keeping(archive.isKeeping());
+        Keeping keeping = new Keeping();
         handToAll(block.hash(), rawBlock, keeping::await, answer -> judge(course, answer), report -> {
             course.end(report);
             notices.onSubmitted(solution, report);
@@ -203,23 +196,18 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
                 .log("block found, on its way to the nodes");
     }
 
-    /** What has to happen to a found block here before a node may have the whole of it. */
+    /** What has to happen to a found block here before a node may have its last bytes. The rest goes at once: it is no block. */
     private static final class Keeping {
         /** The listener's notice and the saving are queued: both precede what follows from the nodes' answers. */
         private final CompletableFuture<Object> begun = new CompletableFuture<>();
 
         private final CompletableFuture<Object> recorded = new CompletableFuture<>();
         private final CompletableFuture<Object> saved = new CompletableFuture<>();
-        private final CompletableFuture<?> safe;
-        private final long latestNs = System.nanoTime() + MAX_SAFE_WAIT_NS;
-
-        private Keeping(boolean archive) {
-            safe = archive ? CompletableFuture.anyOf(recorded, saved) : recorded;
-        }
+        private final BlockKeeping safe = new BlockKeeping().by(recorded).by(saved);
 
         private void await() {
-            BlockSubmission.await(begun, latestNs + NodeSubmitter.GIVE_UP_NS);
-            BlockSubmission.await(safe, latestNs);
+            BlockSubmission.await(begun, System.nanoTime() + NodeSubmitter.GIVE_UP_NS);
+            safe.await();
         }
     }
 

@@ -4,6 +4,7 @@ import io.otedama.block.BlockClaim;
 import io.otedama.block.NodeSubmitter;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.BlockKeeping;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
@@ -16,7 +17,6 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -25,9 +25,6 @@ import org.slf4j.LoggerFactory;
 
 /** Brings solved blocks of one chain to its daemon, each once, on a thread of its own; tries again while there is no answer. */
 final class ChildBlocks {
-    /** A block waits so long at most until the books have it, as one of the pool's own chain does. */
-    private static final long MAX_SAFE_WAIT_MS = 25;
-
     private static final Logger LOG = LoggerFactory.getLogger(ChildBlocks.class);
 
     private final int number;
@@ -92,10 +89,10 @@ final class ChildBlocks {
         last = work.height() + " on its way";
         untaken.incrementAndGet();
         BlockClaim claim = listener.claim(number, work, jobNumber, workerId);
-        archive.save(chainId, claim, proof);
+        BlockKeeping keeping = new BlockKeeping().by(archive.save(chainId, claim, proof));
         CompletableFuture<?> recorded = recorded(work.hash(), () -> listener.onFound(number, claim));
-        CompletableFuture<?> handed = recorded.handle((kept, lost) -> true)
-                .completeOnTimeout(false, MAX_SAFE_WAIT_MS, TimeUnit.MILLISECONDS)
+        CompletableFuture<?> handed = keeping.by(recorded)
+                .over()
                 .thenRun(() -> hand(work.hash(), proof, recorded, answer -> answered(work, answer)));
         handedOver = CompletableFuture.allOf(handedOver, handed);
     }

@@ -15,13 +15,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Proofs on disk until daemon and books have their block: a pool that died in between takes them up again at its next start. Writes on
- * a thread of its own; no proof waits for it.
+ * a thread of its own.
  *
  * <pre>
  *   merged/CHAINID-HASH.auxpow    proof | what the books have to know of the block, as text
@@ -78,14 +79,19 @@ final class ProofArchive implements AutoCloseable {
         onDisk(place -> ClaimReserve.fill(place, RESERVED_BYTES));
     }
 
-    void save(int chainId, BlockClaim claim, byte[] proof) {
+    /** The answer completes when it survives kill and power loss, and never when it cannot be kept. */
+    CompletableFuture<?> save(int chainId, BlockClaim claim, byte[] proof) {
+        CompletableFuture<BlockClaim> saved = new CompletableFuture<>();
         onDisk(place -> {
             WholeFile.makeDirectory(place);
             ByteArrayOutputStream whole = new ByteArrayOutputStream();
             whole.writeBytes(proof);
             whole.writeBytes(claim.toText().getBytes(StandardCharsets.UTF_8));
             ClaimReserve.write(file(place, chainId, claim.block().hash()), whole.toByteArray());
+            WholeFile.forceNames(place);
+            saved.complete(claim);
         });
+        return saved;
     }
 
     private static Path file(Path place, int chainId, Hash256 block) {

@@ -22,10 +22,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -196,6 +200,30 @@ class BlockSubmissionIT {
         await().until(() -> recorder.submitted.size() == 1);
         assertThat(writtenBefore).isCompletedWithValue(false);
         assertThat(good.taken).hasSize(1);
+    }
+
+    /** A kill right behind it would leave a block in the chain of which the books never hear. */
+    @Test
+    void aBlockThatTheJournalRefusesWaitsForTheArchiveOrUntilItsTimeIsOver() {
+        recorder.journal = CompletableFuture.failedFuture(new IllegalStateException("the disk is full"));
+        AtomicLong foundNs = new AtomicLong();
+        BlockingQueue<Boolean> waited = new LinkedBlockingQueue<>();
+        nodes.add(new Node("good") {
+            @Override
+            public SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
+                waited.add(Files.exists(directory.resolve("77-" + blockHash + ".block"))
+                        || System.nanoTime() - foundNs.get() >= TimeUnit.MILLISECONDS.toNanos(25));
+                return SubmitResult.ACCEPTED;
+            }
+        });
+        open(directory, recorder);
+        for (int i = 1; i <= 5; i++) {
+            Solution block = solution(i);
+            foundNs.set(System.nanoTime());
+            submission.onSolution(block);
+            await().until(() -> !waited.isEmpty());
+            assertThat(waited.poll()).isTrue();
+        }
     }
 
     @Test

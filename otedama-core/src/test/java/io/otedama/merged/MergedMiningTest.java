@@ -11,6 +11,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.error.JournalException;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.Job;
 import io.otedama.job.JobFactory;
@@ -71,6 +72,7 @@ class MergedMiningTest {
     private CompletableFuture<?> busy = CompletableFuture.completedFuture(null);
 
     private MergedMining mining;
+    private volatile long claimedNs;
 
     @TempDir
     private Path directory;
@@ -86,6 +88,7 @@ class MergedMiningTest {
         return new MergedListener() {
             @Override
             public BlockClaim claim(int chain, MergedWork work, long jobNumber, int workerId) {
+                claimedNs = System.nanoTime();
                 return new BlockClaim(
                         new TrackedBlock(work.hash(), work.height(), jobNumber, workerId, work.coinbaseValue(), 0),
                         "a.rig",
@@ -175,6 +178,27 @@ class MergedMiningTest {
 
     private FakeMergedNode.Proof proof() throws InterruptedException {
         return Objects.requireNonNull(easy.proofs.poll(SOON.toSeconds(), TimeUnit.SECONDS), "no proof came");
+    }
+
+    /** A kill right behind it would leave a block in the chain of which the books never hear. */
+    @Test
+    void aBlockThatTheJournalRefusesWaitsForTheArchiveOrUntilItsTimeIsOver() throws Exception {
+        books = CompletableFuture.failedFuture(new JournalException("the disk is full"));
+        List<Hash256> early = new CopyOnWriteArrayList<>();
+        easy.onSubmit = block -> {
+            boolean isKept = Files.exists(directory.resolve("98-" + block + ".auxpow"));
+            if (!isKept && System.nanoTime() - claimedNs < TimeUnit.MILLISECONDS.toNanos(25)) {
+                early.add(block);
+            }
+        };
+        for (int i = 1; i <= 10; i++) {
+            solve(job(), i);
+            assertThat(proof().block()).isEqualTo(easy.work("e").hash());
+            int before = changes.get();
+            easy.grow();
+            await().pollInterval(Duration.ofMillis(5)).until(() -> changes.get() > before);
+        }
+        assertThat(early).isEmpty();
     }
 
     @Test

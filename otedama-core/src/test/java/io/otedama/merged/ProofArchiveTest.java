@@ -26,7 +26,7 @@ class ProofArchiveTest {
         Files.createDirectories(directory.resolve(name + ".part").resolve("in the way"));
         try (ProofArchive archive = new ProofArchive(directory, (where, error, fatal) -> errors.add(error))) {
             archive.reserve();
-            archive.save(98, claim, new byte[16_000]);
+            var unused = archive.save(98, claim, new byte[16_000]);
             await().until(() -> Files.isRegularFile(directory.resolve(name)));
         }
         assertThat(errors).isEmpty();

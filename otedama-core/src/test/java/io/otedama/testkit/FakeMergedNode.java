@@ -13,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** A daemon of a merged chain in memory: blocks as told, every proof is kept. */
 public final class FakeMergedNode implements MergedNode {
@@ -28,6 +29,9 @@ public final class FakeMergedNode implements MergedNode {
 
     /** Of a block, base units. */
     public volatile long value = 1_000;
+
+    /** Told of each block in the moment in which it comes. */
+    public volatile Consumer<Hash256> onSubmit = block -> {};
 
     public volatile boolean closed;
     private final int chainId;
@@ -89,6 +93,7 @@ public final class FakeMergedNode implements MergedNode {
     @Override
     public SubmitResult submit(Hash256 block, byte[] proof) {
         requireHere();
+        onSubmit.accept(block);
         proofs.add(new Proof(block, proof));
         return answer;
     }
