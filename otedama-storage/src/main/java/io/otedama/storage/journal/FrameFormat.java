@@ -7,15 +7,18 @@ import java.nio.ByteBuffer;
  * here. An instance belongs to one reader or writer.
  *
  * <p>Version 2 has the frames of version 1. It says that older segments may be archives, which version 1 would take for deleted.
+ *
+ * <p>Version 3 has them too. It says that the books may go by rules which the versions before it do not know: they cannot all tell that
+ * from a record. So no record is ever added to a segment of an older version.
  */
 interface FrameFormat {
-    int NEWEST = 2;
+    int NEWEST = 3;
 
     /** Answer of {@link #check} for bytes that are no frame. */
     int BROKEN = 0;
 
     static boolean isKnown(int version) {
-        return version == 1 || version == NEWEST;
+        return version >= 1 && version <= NEWEST;
     }
 
     static FrameFormat of(Segment segment) {

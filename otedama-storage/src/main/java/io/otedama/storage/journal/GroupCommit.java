@@ -107,7 +107,8 @@ final class GroupCommit {
         if (writer == null) {
             throw new IOException("there is no segment to write to");
         }
-        return writer.isFullFor(batch.pendingBytes()) ? roll(writer, retained) : writer;
+        boolean isOlder = writer.segment().version() != FrameFormat.NEWEST;
+        return isOlder || writer.isFullFor(batch.pendingBytes()) ? roll(writer, retained) : writer;
     }
 
     private SegmentWriter roll(SegmentWriter full, long retained) throws IOException {
@@ -117,7 +118,9 @@ final class GroupCommit {
             batch.releaseKept();
         }
         chain.end();
-        SegmentWriter next = chain.begin(acknowledged + 1, 0, batch, forced);
+        boolean isEmpty = full.segment().first() == acknowledged + 1; // the next one takes its place
+        SegmentWriter next =
+                chain.begin(acknowledged + 1, isEmpty ? full.segment().voidFrom() : 0, batch, forced);
         chain.applyRetention(retained);
         return next;
     }
