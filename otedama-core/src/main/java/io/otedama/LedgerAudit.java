@@ -1,6 +1,7 @@
 package io.otedama;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.chain.Hash256;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.OfflineReplay.Begin;
 import io.otedama.snapshot.BooksDifference;
@@ -28,12 +29,41 @@ import org.jspecify.annotations.Nullable;
  * @param compared sequences of the stored snapshots that are equal, ascending
  * @param unreadable what is wrong with each of the others
  * @param storeDifference what the query store has first that differs; empty when all is equal, or none was given
+ * @param late blocks that the journal heard of late, and that are not shared as they were earned; the books are equal all the same
  */
 public record LedgerAudit(
-        OfflineLedger ledger, List<Long> compared, List<String> unreadable, Optional<String> storeDifference) {
+        OfflineLedger ledger,
+        List<Long> compared,
+        List<String> unreadable,
+        Optional<String> storeDifference,
+        List<LateBlock> late) {
     public LedgerAudit {
         compared = List.copyOf(compared);
         unreadable = List.copyOf(unreadable);
+        late = List.copyOf(late);
+    }
+
+    /**
+     * A block for the operator to look at.
+     *
+     * @param sequence of the record that told of it
+     */
+    public record LateBlock(Hash256 hash, int height, long sequence, Fault fault) {
+        /** What is wrong with it. */
+        public enum Fault {
+            /** It is shared by the shares and terms of the moment in which it was told. */
+            WRONG_MOMENT,
+            /** The books did not know any more whom its coinbase had paid. */
+            SPLIT_FORGOTTEN,
+            /** The books of its time could not be recomputed: its reward is in {@code pool:rounding}. */
+            NOT_SHARED
+        }
+    }
+
+    /** Without late blocks. */
+    public LedgerAudit(
+            OfflineLedger ledger, List<Long> compared, List<String> unreadable, Optional<String> storeDifference) {
+        this(ledger, compared, unreadable, storeDifference, List.of());
     }
 
     /** Without a query store. */
@@ -97,7 +127,8 @@ public record LedgerAudit(
                     + (books.lastSequence() + 1) + " to " + open.last() + " are lost");
         }
         Optional<String> difference = comparison == null ? Optional.empty() : comparison.firstDifference();
-        return new LedgerAudit(new OfflineLedger(books), compared, unreadable, difference);
+        return new LedgerAudit(
+                new OfflineLedger(books), compared, unreadable, difference, LateBlockSearch.run(journal));
     }
 
     private static void compare(

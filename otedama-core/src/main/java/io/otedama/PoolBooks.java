@@ -196,6 +196,12 @@ final class PoolBooks implements AutoCloseable {
         return absentCoins;
     }
 
+    /** Null where no snapshots are kept. */
+    @Nullable
+    LedgerStore store() {
+        return store;
+    }
+
     SharePipeline pipeline() {
         return ring;
     }

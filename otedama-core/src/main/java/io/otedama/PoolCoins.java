@@ -4,6 +4,7 @@ import io.otedama.accounting.MergedBooks;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Network;
 import io.otedama.coin.BlockFinders;
+import io.otedama.coin.BooksOfThen;
 import io.otedama.coin.CoinBooks;
 import io.otedama.coin.MinedCoin;
 import io.otedama.error.ErrorHandler;
@@ -12,7 +13,9 @@ import io.otedama.event.PoolEvent;
 import io.otedama.pipeline.MergedGate;
 import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
+import io.otedama.snapshot.CoinSnapshots;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.QueryStore;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /** Every coin that a pool earns: its own first, then those that are mined along, in the order of its settings. Any thread. */
 final class PoolCoins implements AutoCloseable {
@@ -54,13 +58,18 @@ final class PoolCoins implements AutoCloseable {
                 settings.authenticator == null,
                 settings.wallet,
                 settings.payments);
-        add(new CoinBooks(own, pool.accounting(), pool.pipeline(), finders, this::tell, clock, errors));
+        LedgerStore snapshots = pool.store();
+        LongSupplier durable = settings.journal::durableSequence;
+        BooksOfThen history = new BooksOfThen(settings.journal, snapshots, durable);
+        add(new CoinBooks(own, pool.accounting(), pool.pipeline(), history, finders, this::tell, clock, errors));
         for (MergedCoin coin : settings.merged) {
             MergedBooks books = new MergedBooks(settings.journal, coin.chain().name(), coin.ticker());
             pool.pipeline().merged().add(books);
             BiConsumer<TrackedBlock, Status> news = (block, status) -> tell(coin, block, status);
             MergedGate gate = new MergedGate(pool.pipeline(), books);
-            add(new CoinBooks(coin.mined(settings), books.books(), gate, finders, news, clock, errors));
+            LedgerStore its = snapshots == null ? null : new CoinSnapshots(snapshots, books.chain());
+            BooksOfThen then = new BooksOfThen(books.journal(), its, durable);
+            add(new CoinBooks(coin.mined(settings), books.books(), gate, then, finders, news, clock, errors));
         }
     }
 

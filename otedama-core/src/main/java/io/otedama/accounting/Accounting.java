@@ -26,6 +26,7 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
+import io.otedama.spi.WeighingRecord;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,12 @@ import org.jspecify.annotations.Nullable;
  * lets another thread do that ahead of time between {@link #startReadingAhead} and {@link #stopReadingAhead}.
  */
 public final class Accounting implements AutoCloseable {
+    /** Split id of a block of which nobody knows whom its coinbase has paid. */
+    public static final long UNKNOWN_SPLIT = -2;
+
+    /** The books know the splits of so many coinbases, the newest. */
+    public static final int KEPT_SPLITS = CoinbaseSplits.MAX_KEPT;
+
     private final CreditBook credits = new CreditBook();
     private final BlockBook blocks = new BlockBook();
     private final AccountTable accounts = new AccountTable();
@@ -48,6 +55,7 @@ public final class Accounting implements AutoCloseable {
     private final SchemeInForce inForce;
     private final PayoutOutlook outlook;
     private final CarriedDebts carries;
+    private final BlockWeigher weigher;
     private final BlockLife life;
     private final PaymentIntents intents;
     private final OperatorRecords decisions;
@@ -73,7 +81,7 @@ public final class Accounting implements AutoCloseable {
         carries = new CarriedDebts(ledger);
         intents = new PaymentIntents(accounts, ledger, payments, carries);
         decisions = new OperatorRecords(rules, accounts, ledger, inForce, payments, carries);
-        BlockWeigher weigher = new BlockWeigher(rules, inForce, accounts, ledger, journal.isPoolPaid());
+        weigher = new BlockWeigher(rules, inForce, accounts, ledger, journal.isPoolPaid());
         life = new BlockLife(rules, accounts, ledger, splits, carries, weigher);
         outlook = new PayoutOutlook(inForce, weigher);
         state = new BooksState(
@@ -92,6 +100,7 @@ public final class Accounting implements AutoCloseable {
         switch (record.type()) {
             case SHARE -> applyShare(record);
             case BLOCK -> applyBlock(record);
+            case WEIGHING -> life.onWeighing((WeighingRecord) new WeighingRecord().wrap(record));
             case BOOT -> origin.onBoot(record);
             case WORKER -> workers.add(record);
             case JOB -> {
@@ -213,6 +222,21 @@ public final class Accounting implements AutoCloseable {
     /** How payouts go on. */
     public PayoutOutlook outlook() {
         return outlook;
+    }
+
+    /** Whom a coinbase pays; empty when that is forgotten. */
+    public Optional<CoinbaseClaims.RecordedSplit> split(long splitId) {
+        return splits.recorded(splitId, accounts);
+    }
+
+    /** How a block would be shared that is found now, for books that are further. These are good for nothing afterwards. */
+    public LateWeighing weighLate(Hash256 blockHash, int finder) {
+        return weigher.weighLate(blockHash, finder, lastSequence, blocks.list().size());
+    }
+
+    /** Whether everybody who reads the journal knows the records of a {@link LateWeighing}. */
+    public boolean takesLateWeighings() {
+        return rules.recall();
     }
 
     /** Greatest id of a coinbase split that was recorded. */

@@ -11,6 +11,7 @@ import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.WeighingRecord;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -49,6 +50,7 @@ final class BlockLife {
     private final CoinbaseSplits splits;
     private final CarriedDebts carries;
     private final BlockWeigher weigher;
+    private final LateRounds late;
 
     /** In the order of their weights. */
     private final LinkedHashMap<Hash256, UnsettledBlock> live = new LinkedHashMap<>();
@@ -74,14 +76,50 @@ final class BlockLife {
         this.splits = splits;
         this.carries = carries;
         this.weigher = weigher;
+        this.late = new LateRounds(weigher);
     }
 
     /** The block is found: by a credited share, or by the record that says so when no share was credited. */
     void onFound(Hash256 hash, int finder) {
         if (!matured.contains(hash)) {
-            live.computeIfAbsent(hash, h -> weigher.weigh(h, finder));
+            live.computeIfAbsent(hash, h -> weigh(h, finder));
             forgetDead();
         }
+    }
+
+    private UnsettledBlock weigh(Hash256 hash, int finder) {
+        UnsettledBlock block = weigher.weigh(hash, finder);
+        late.onWeighed(block);
+        return block;
+    }
+
+    /** A block that is told late takes the place among the others that it would have had. */
+    void onWeighing(WeighingRecord record) {
+        LateWeighing told = late.collect(record);
+        if (told == null || matured.contains(told.block.hash) || live.containsKey(told.block.hash)) {
+            return;
+        }
+        UnsettledBlock block = told.block;
+        List<UnsettledBlock> all = new ArrayList<>(live.values());
+        int place = all.size();
+        if (told.rounds != null && block.terms.roundBased()) {
+            UnsettledBlock next = all.stream()
+                    .filter(other -> other.terms.roundBased() && other.lastShare > block.lastShare)
+                    .findFirst()
+                    .orElse(null);
+            late.cut(block, told.rounds, next);
+            place = next == null ? place : all.indexOf(next);
+        }
+        all.add(place, block);
+        live.clear();
+        all.forEach(one -> live.put(one.hash, one));
+        repost();
+    }
+
+    private void describe(UnsettledBlock block, BlockRecord record) {
+        long split = record.splitId();
+        boolean isLost = split == Accounting.UNKNOWN_SPLIT || (!splits.has(split) && weigher.paysDirectly());
+        block.describe(record, splits, isLost && rules.recall());
     }
 
     void onRecord(BlockRecord record, int finder) {
@@ -96,7 +134,7 @@ final class BlockLife {
         UnsettledBlock block = live.get(hash);
         if (record.status() == Status.FOUND || record.status() == Status.ORPHANED) {
             if (block != null) {
-                block.describe(record, splits);
+                describe(block, record);
                 if (record.status() == Status.ORPHANED && block.posted) {
                     reverse(block);
                     repost();
@@ -105,10 +143,10 @@ final class BlockLife {
             return;
         }
         if (block == null) {
-            block = weigher.weigh(hash, finder);
+            block = weigh(hash, finder);
             live.put(hash, block);
         }
-        block.describe(record, splits);
+        describe(block, record);
         if (!block.posted) {
             block.posted = true;
             repost();
@@ -167,6 +205,9 @@ final class BlockLife {
         lastTakenOver = earlierOutsideTheChain(block);
         lastTakenOver.forEach(earlier -> earlier.consumed = true);
         live.remove(block.hash);
+        if (rules.recall()) {
+            late.onMature(block);
+        }
         lastMatured = block;
         matured.add(block.hash);
     }
@@ -263,7 +304,7 @@ final class BlockLife {
         }
         List<UnsettledBlock> orphans = block == lastMatured ? lastTakenOver : earlierOutsideTheChain(block);
         long firstShare = Stream.concat(orphans.stream(), Stream.of(block))
-                .mapToLong(counted -> counted.firstShare)
+                .mapToLong(UnsettledBlock::firstCounted)
                 .filter(first -> first != 0)
                 .min()
                 .orElse(0);
@@ -276,6 +317,9 @@ final class BlockLife {
         live.values().forEach(block -> block.write(out, format));
         out.putInt(matured.size());
         matured.forEach(out::putHash);
+        if (format >= BookRules.RECALL) {
+            late.write(out);
+        }
     }
 
     void read(StateReader in, int format) {
@@ -285,6 +329,9 @@ final class BlockLife {
         }
         for (int i = in.getInt(); i > 0; i--) {
             matured.add(in.getHash());
+        }
+        if (format >= BookRules.RECALL) {
+            late.read(in);
         }
         if (dead() < MAX_DEAD) { // else a round may have been forgotten since a block was shared by it
             forEachImmature(this::recall);

@@ -11,6 +11,7 @@ import io.otedama.payout.PplnsScheme;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -28,6 +29,47 @@ import java.util.function.Function;
 record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable accounts, Ledger ledger, boolean isPoolPaid) {
     /** Once per block: rounds end with it. */
     UnsettledBlock weigh(Hash256 hash, int finder) {
+        return weigh(hash, finder, ledger.sequence());
+    }
+
+    /** Of books that are thrown away afterwards. */
+    LateWeighing weighLate(Hash256 hash, int finder, long moment, int knownBlocks) {
+        Map<Long, byte[]> rounds = inForce.rounds();
+        rules.begin(BookRules.WEIGH_WHEN_FOUND);
+        UnsettledBlock block = weigh(hash, finder, moment);
+        block.weighing.schemes().stream().filter(SchemePart::isEmpty).forEach(part -> rounds.remove(part.lastShare()));
+        return new LateWeighing(block, new EndedRounds(moment, knownBlocks, rounds));
+    }
+
+    /** First share that a block would count now; 0 when there is none, or no scheme goes by shares. */
+    long firstShare() {
+        PayoutBook now = inForce.book();
+        return inForce.earlier().firstShare(now == null ? 0 : now.firstShare());
+    }
+
+    /** Whether coinbases pay accounts themselves now. */
+    boolean paysDirectly() {
+        PayoutBook now = inForce.book();
+        return now != null && now.direct() != DirectPayment.NONE;
+    }
+
+    /** A block's weights without the begin of its rounds. */
+    BlockWeighing without(BlockWeighing whole, int finder, EndedRounds ended) {
+        List<SchemePart> schemes = new ArrayList<>(whole.schemes());
+        ended.books()
+                .forEach((lastShare, book) -> schemes.replaceAll(part -> {
+                    if (!part.isRound() || part.isEmpty() || !whole.isSame(part, lastShare, ended.moment())) {
+                        return part;
+                    }
+                    int by = part.lastShare() == SchemePart.IN_FORCE ? finder : EarlierScheme.LATER;
+                    BlockWeights begin = inForce.weigh(book, by);
+                    return part.minus(whole.isScaled() ? EarlierScheme.scale(begin) : begin, by);
+                }));
+        return new BlockWeighing(
+                List.copyOf(schemes), whole.isOlder(), whole.isScaled(), whole.shareFee(), whole.isAmongNamed());
+    }
+
+    private UnsettledBlock weigh(Hash256 hash, int finder, long moment) {
         PayoutBook now = inForce.book();
         PayoutTerms by = inForce.terms();
         if (now == null || by == null) {
@@ -35,16 +77,11 @@ record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable account
             BlockWeighing pool = BlockWeighing.older(BlockWeights.single(AccountTable.POOL), false, false);
             return new UnsettledBlock(hash, finder, all, pool, 0, 0);
         }
-        long firstShare = inForce.earlier().firstShare(now.firstShare());
+        long firstShare = firstShare();
         BlockTerms terms = terms(now, by);
         BlockWeighing weighing = weighing(now, by, book -> book.weigh(book == now ? finder : EarlierScheme.LATER));
         return new UnsettledBlock(
-                hash,
-                finder,
-                terms,
-                rules.weighWhenFound() ? weighing : asBefore(weighing, terms),
-                firstShare,
-                ledger.sequence());
+                hash, finder, terms, rules.weighWhenFound() ? weighing : asBefore(weighing, terms), firstShare, moment);
     }
 
     private BlockTerms terms(PayoutBook now, PayoutTerms by) {

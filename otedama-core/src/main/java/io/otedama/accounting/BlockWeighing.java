@@ -28,8 +28,19 @@ record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled
         return schemes.stream().map(SchemePart::weights).toList();
     }
 
+    /**
+     * Whether one of them is the scheme that a block before knew.
+     *
+     * @param lastShare as that block has it
+     * @param found when that block was weighed
+     */
+    boolean isSame(SchemePart scheme, long lastShare, long found) {
+        return scheme.lastShare()
+                == (lastShare == SchemePart.IN_FORCE ? schemeAt(found).lastShare() : lastShare);
+    }
+
     /** Which of them was in force when a share came. */
-    SchemePart schemeAt(long sequence) {
+    private SchemePart schemeAt(long sequence) {
         return schemes.stream()
                 .filter(part -> part.lastShare() >= sequence)
                 .findFirst()

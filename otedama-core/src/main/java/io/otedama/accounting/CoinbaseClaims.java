@@ -139,6 +139,13 @@ public final class CoinbaseClaims {
     }
 
     /**
+     * The outputs of a coinbase.
+     *
+     * @param isRestToOwner whether the finder gets what fee and donation leave
+     */
+    public record RecordedSplit(List<Payment> payments, boolean isRestToOwner) {}
+
+    /**
      * An output.
      *
      * @param share of the block, base units

@@ -1,14 +1,19 @@
 package io.otedama.accounting;
 
+import io.otedama.accounting.CoinbaseClaims.Payment;
+import io.otedama.accounting.CoinbaseClaims.RecordedSplit;
 import io.otedama.internal.RecentMap;
 import io.otedama.job.JobTable;
+import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.SplitRecord;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Whom the coinbases of recent jobs pay directly. Bounded: the oldest leave; a found block takes its own along. */
 final class CoinbaseSplits {
@@ -45,6 +50,30 @@ final class CoinbaseSplits {
 
     private Split find(long splitId) {
         return byId.getOrDefault(splitId, NOBODY);
+    }
+
+    /** Whether it is known whom such a coinbase pays. */
+    boolean has(long splitId) {
+        return splitId == CoinbaseSplitSource.POOL_SPLIT
+                || splitId == CoinbaseSplitSource.OWNER_SPLIT
+                || byId.containsKey(splitId);
+    }
+
+    /** As it was recorded. */
+    Optional<RecordedSplit> recorded(long splitId, AccountTable accounts) {
+        return Optional.ofNullable(byId.get(splitId)).map(split -> {
+            TreeSet<Integer> payees = new TreeSet<>(split.shares.keySet());
+            payees.addAll(split.carried.keySet());
+            return new RecordedSplit(
+                    payees.stream()
+                            .map(account -> new Payment(
+                                    account,
+                                    accounts.name(account),
+                                    split.shares.getOrDefault(account, 0L),
+                                    split.carried.getOrDefault(account, 0L)))
+                            .toList(),
+                    split.restToOwner);
+        });
     }
 
     /** Shares of the block by account; empty when the split is unknown or pays nobody. */

@@ -6,6 +6,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.JobTerms;
 import io.otedama.payout.PayoutBook;
@@ -15,7 +16,10 @@ import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalSource;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -154,6 +158,33 @@ final class SchemeInForce implements ReserveAccount {
         StateWriter out = new StateWriter();
         book.write(out);
         return out.toBytes();
+    }
+
+    /** The books of all schemes that have rounds, by {@link SchemePart#lastShare}; for {@link #weigh}. */
+    Map<Long, byte[]> rounds() {
+        Map<Long, byte[]> rounds = new TreeMap<>();
+        Consumer<EarlierScheme> keep = scheme -> {
+            if (scheme.book().isRoundBased()) {
+                StateWriter out = new StateWriter();
+                scheme.write(out);
+                rounds.put(scheme.lastShare(), out.toBytes());
+            }
+        };
+        earlier.forEach(keep);
+        if (seated != null) {
+            keep.accept(new EarlierScheme(seated, SchemePart.IN_FORCE));
+        }
+        return rounds;
+    }
+
+    /** How one of those would share a block of that finder. */
+    BlockWeights weigh(byte[] round, int finder) {
+        EarlierScheme scheme = EarlierScheme.read(new StateReader(round), opener);
+        try {
+            return scheme.book().weigh(finder);
+        } finally {
+            scheme.close();
+        }
     }
 
     private void change(PayoutTerms next) {

@@ -3,6 +3,8 @@ package io.otedama.accounting;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
+import java.math.BigInteger;
+import java.util.Map;
 
 /**
  * How one scheme would share a block, as it was when the block was found.
@@ -13,6 +15,21 @@ import io.otedama.payout.BlockWeights;
  */
 record SchemePart(long lastShare, boolean isRound, boolean isEmpty, BlockWeights weights) {
     static final long IN_FORCE = Long.MAX_VALUE;
+
+    /**
+     * The round without its begin.
+     *
+     * @param finder gets the block when nothing is left
+     */
+    SchemePart minus(BlockWeights begin, int finder) {
+        Map<Integer, BigInteger> rest = weights.byAccount();
+        rest.replaceAll(
+                (account, weight) -> weight.subtract(begin.weight(account)).max(BigInteger.ZERO));
+        BlockWeights left = BlockWeights.of(
+                rest, weights.retained().subtract(begin.retained()).max(BigInteger.ZERO));
+        boolean isNothing = left.total().signum() == 0;
+        return new SchemePart(lastShare, isRound, isNothing, isNothing ? BlockWeights.single(finder) : left);
+    }
 
     void write(StateWriter out) {
         out.putLong(lastShare).putBoolean(isRound).putBoolean(isEmpty);

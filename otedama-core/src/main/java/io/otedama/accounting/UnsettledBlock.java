@@ -1,18 +1,29 @@
 package io.otedama.accounting;
 
 import io.otedama.chain.Hash256;
+import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.payout.BlockWeights;
 import io.otedama.spi.BlockRecord;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A block whose last word is not spoken. */
 final class UnsettledBlock {
+    private static final BlockTerms NO_TERMS = new BlockTerms(0, 0, AccountTable.ROUNDING, false, false, true);
+    private static final BlockWeighing NOBODYS =
+            BlockWeighing.older(BlockWeights.single(AccountTable.ROUNDING), false, false);
+
     final Hash256 hash;
     final int finder;
-    final BlockTerms terms;
-    final BlockWeighing weighing;
+    BlockTerms terms;
+    BlockWeighing weighing;
+
+    /** The weights that the books gave it, where they counted rounds of a late block; else the same. */
+    private BlockWeighing whole;
+
+    private @Nullable EndedRounds leftOut;
 
     /** Sequences of the shares that the weights count, both inclusive; the first is 0 when the scheme does not go by shares. */
     final long firstShare;
@@ -45,8 +56,34 @@ final class UnsettledBlock {
         this.finder = finder;
         this.terms = terms;
         this.weighing = weighing;
+        this.whole = weighing;
         this.firstShare = firstShare;
         this.lastShare = lastShare;
+    }
+
+    /** One of which nobody is owed anything, since nobody knows who is. */
+    static UnsettledBlock unshared(Hash256 hash, int finder) {
+        return new UnsettledBlock(hash, finder, NO_TERMS, NOBODYS, 0, 0);
+    }
+
+    @Nullable
+    EndedRounds leftOut() {
+        return leftOut;
+    }
+
+    /** Rounds that a late block before it has ended do not count for it, in place of those that were left out so far. */
+    void leaveOut(@Nullable EndedRounds rounds, BlockWeigher weigher) {
+        if (rounds != null) {
+            leftOut = rounds;
+            weighing = weigher.without(whole, finder, rounds);
+            basis = null;
+        }
+    }
+
+    /** First share that counts for it; 0 when the scheme does not go by shares. */
+    long firstCounted() {
+        boolean isCut = firstShare != 0 && weighing.schemes().stream().allMatch(SchemePart::isRound);
+        return leftOut != null && isCut ? leftOut.moment() + 1 : firstShare;
     }
 
     /** Whether its round counts for a later block when this one is an orphan. */
@@ -58,19 +95,25 @@ final class UnsettledBlock {
     @Nullable
     SchemePart roundOf(SchemePart scheme, BlockWeighing later) {
         for (SchemePart part : weighing.schemes()) {
-            boolean isSame = part.lastShare() == SchemePart.IN_FORCE
-                    ? later.schemeAt(lastShare).lastShare() == scheme.lastShare()
-                    : part.lastShare() == scheme.lastShare();
-            if (isSame && part.isRound() && !part.isEmpty()) {
+            if (later.isSame(scheme, part.lastShare(), lastShare) && part.isRound() && !part.isEmpty()) {
                 return part;
             }
         }
         return null;
     }
 
-    /** What the block's own record says. */
-    void describe(BlockRecord record, CoinbaseSplits splits) {
+    /**
+     * What the block's own record says.
+     *
+     * @param isSplitLost whether nobody knows whom its coinbase has paid: then nobody can be owed anything of it
+     */
+    void describe(BlockRecord record, CoinbaseSplits splits, boolean isSplitLost) {
         if (!known) {
+            if (isSplitLost) {
+                terms = NO_TERMS;
+                weighing = NOBODYS;
+                leftOut = null;
+            }
             known = true;
             height = record.height();
             value = record.coinbaseValue();
@@ -88,6 +131,12 @@ final class UnsettledBlock {
         out.putBoolean(known).putBoolean(posted).putBoolean(consumed);
         CoinbaseSplits.write(out, direct);
         shares.write(out);
+        if (format >= BookRules.RECALL) {
+            EndedRounds.write(out, leftOut);
+            if (leftOut != null) {
+                whole.write(out, format);
+            }
+        }
     }
 
     static UnsettledBlock read(StateReader in, int format) {
@@ -104,6 +153,10 @@ final class UnsettledBlock {
         block.consumed = in.getBoolean();
         block.direct = CoinbaseSplits.readAmounts(in);
         block.shares = BlockShares.read(in);
+        block.leftOut = format >= BookRules.RECALL ? EndedRounds.read(in) : null;
+        if (block.leftOut != null) {
+            block.whole = BlockWeighing.read(in, format, terms.roundBased());
+        }
         return block;
     }
 }

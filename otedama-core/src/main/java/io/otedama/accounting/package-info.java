@@ -8,6 +8,7 @@
  *                                           |                which TailReader fills ahead of time on a thread of its own
  *                                           | EarlierSchemes: those before it that have shares to pay for; PayoutPauses: times without any
  *                                        -> BlockLife       weights (BlockWeigher), then postings, of every block that is not final
+ *                                           | LateRounds: blocks that are told late, with the LateWeighing of their own time
  *                                        -> CoinbaseSplits  whom coinbases of recent jobs pay directly
  *                                        -> CarriedDebts    debts that those coinbases pay beside
  *                                        -> PaymentIntents  lets payments in that the books can take

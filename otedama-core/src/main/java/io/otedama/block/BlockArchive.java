@@ -65,8 +65,7 @@ record BlockArchive(@Nullable Path directory, ErrorHandler errors) {
         String name = name(claim.block().height(), claim.block().hash());
         try {
             WholeFile.makeDirectory(directory);
-            if (ClaimReserve.write(
-                    directory.resolve(name + CLAIM), claim.toText().getBytes(StandardCharsets.UTF_8))) {
+            if (saveClaim(directory.resolve(name + CLAIM), claim)) {
                 WholeFile.forceNames(directory); // there may be no room for the block
             }
             WholeFile.write(directory.resolve(name), rawBlock);
@@ -75,6 +74,18 @@ record BlockArchive(@Nullable Path directory, ErrorHandler errors) {
         } catch (IOException e) {
             errors.onError("block archive " + directory, e, false);
             return false;
+        }
+    }
+
+    /** Returns whether the disk is full. Then a claim with many payees may not fit the room that is reserved. */
+    private static boolean saveClaim(Path file, BlockClaim claim) throws IOException {
+        try {
+            return ClaimReserve.write(file, claim.toText().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            if (claim.finding().payees().isEmpty()) {
+                throw e;
+            }
+            return saveClaim(file, claim.withoutPayees());
         }
     }
 

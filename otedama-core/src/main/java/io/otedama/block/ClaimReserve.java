@@ -19,7 +19,7 @@ public final class ClaimReserve {
 
     private static final String NAME = "reserve";
 
-    /** More than a claim has. */
+    /** More than a claim has without its payees. */
     private static final int BYTES = 8_192;
 
     private ClaimReserve() {}

@@ -18,51 +18,49 @@ import java.util.Optional;
 public record BlockFinders(SharePipeline pipeline, WorkerTable workers, PoolClock clock) {
     private static final int MAX_WORKER_BYTES = 4_096;
 
+    /** No worker has this number: the books take it for the pool. */
+    private static final int NOBODY = -1;
+
     public Optional<Worker> of(TrackedBlock block) {
         return workers.list().stream().filter(w -> w.id() == block.workerId()).findFirst();
     }
 
-    BlockClaim claim(TrackedBlock block) {
-        Optional<Worker> finder = of(block);
-        return new BlockClaim(
-                block,
-                finder.map(Worker::name).orElse(""),
-                finder.map(Worker::account).orElse(""));
+    /** A block's record may precede the first share of its finder, or be the only one: the journal knows him before it. */
+    void introduce(TrackedBlock block) {
+        of(block).filter(worker -> !worker.isJournaled()).ifPresent(worker -> {
+            var unused = pipeline.publish(record(worker));
+        });
     }
 
-    /** The block of an earlier start with the number that its finder has now; the journal knows him before the next record. */
-    TrackedBlock recovered(BlockClaim claim) {
-        TrackedBlock found = claim.block();
-        return new TrackedBlock(
-                found.hash(),
-                found.height(),
-                found.jobNumber(),
-                workerId(claim),
-                found.coinbaseValue(),
-                found.splitId());
-    }
-
-    private int workerId(BlockClaim claim) {
+    /**
+     * The number that the finder of a block of an earlier start has now. On return the journal knows him.
+     *
+     * @throws io.otedama.error.PoolException when it does not take the record
+     */
+    int introduce(BlockClaim claim) {
         String name = claim.workerName();
         Worker worker = name.isEmpty() ? null : workers.acquire(name, Owner.of(claim.account()), clock.epochMillis());
         if (worker == null) {
-            return claim.block().workerId();
+            return NOBODY; // his old number may be somebody else's
         }
-        if (!worker.isJournaled()) {
-            worker.markJournaled(true);
-            var unused = pipeline.publish(new WorkerRecord()
-                            .encode(
-                                    LittleEndian.bytes(MAX_WORKER_BYTES),
-                                    clock.epochMillis(),
-                                    worker.id(),
-                                    worker.name(),
-                                    worker.account()))
-                    .exceptionally(refused -> {
-                        worker.markJournaled(false); // his next share tries again
-                        return null;
-                    });
+        try {
+            if (!worker.isJournaled()) {
+                pipeline.write(record(worker));
+                worker.markJournaled(true); // no sooner: a share of his may be ahead in the ring
+            }
+            return worker.id();
+        } finally {
+            workers.release(worker);
         }
-        workers.release(worker);
-        return worker.id();
+    }
+
+    private WorkerRecord record(Worker worker) {
+        return new WorkerRecord()
+                .encode(
+                        LittleEndian.bytes(MAX_WORKER_BYTES),
+                        clock.epochMillis(),
+                        worker.id(),
+                        worker.name(),
+                        worker.account());
     }
 }

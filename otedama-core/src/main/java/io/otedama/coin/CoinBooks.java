@@ -2,6 +2,8 @@ package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.block.BlockClaim;
+import io.otedama.block.BlockClaim.Finding;
+import io.otedama.block.BlockClaim.Payee;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.block.BlockStatusListener;
 import io.otedama.block.BlockTracker;
@@ -14,6 +16,7 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.pipeline.BooksGate;
+import io.otedama.session.Worker;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.CoinNode;
@@ -55,7 +58,9 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private final MinedCoin coin;
     private final Accounting books;
     private final BooksGate gate;
+    private final BooksOfThen history;
     private final BlockFinders finders;
+    private final LateBlocks late;
     private final BiConsumer<TrackedBlock, Status> news;
     private final PoolClock clock;
     private final BlockTracker tracker;
@@ -66,6 +71,8 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
 
     private final AtomicInteger target = new AtomicInteger();
     private final List<RecordView> opening = new ArrayList<>();
+    private volatile long boot;
+    private volatile @Nullable DirectSplits splits;
     private volatile UnpayableAccounts unpayable = UnpayableAccounts.NONE;
     private volatile UnfollowedPayments unfollowed = UnfollowedPayments.NONE;
 
@@ -77,6 +84,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
             MinedCoin coin,
             Accounting books,
             BooksGate gate,
+            BooksOfThen history,
             BlockFinders finders,
             BiConsumer<TrackedBlock, Status> news,
             PoolClock clock,
@@ -84,7 +92,9 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         this.coin = coin;
         this.books = books;
         this.gate = gate;
+        this.history = history;
         this.finders = finders;
+        this.late = new LateBlocks(coin, gate, history, finders, clock, this::onFound);
         this.news = news;
         this.clock = clock;
         ErrorHandler its = (where, error, fatal) -> errors.onError(coin.part(where), error, fatal);
@@ -130,6 +140,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     public void open() {
         opening.forEach(gate::write);
         opening.clear();
+        boot = gate.ask(Accounting::bootNumber);
     }
 
     public void follow() {
@@ -161,7 +172,13 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
 
     /** What has to be known of a block until the journal has it. */
     public BlockClaim claim(TrackedBlock block) {
-        return finders.claim(block);
+        long sequence = history.durable().getAsLong();
+        Optional<Worker> finder = finders.of(block);
+        String account = finder.map(Worker::account).orElse("");
+        DirectSplits direct = splits;
+        List<Payee> payees = direct == null ? List.of() : direct.payees(block, account);
+        Finding finding = new Finding(clock.epochMillis(), boot, sequence, payees);
+        return new BlockClaim(block, finder.map(Worker::name).orElse(""), account, finding);
     }
 
     /**
@@ -170,10 +187,15 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
      * @return completes when the journal has it
      */
     public CompletableFuture<?> onFound(TrackedBlock block) {
-        CompletableFuture<Long> durable = record(block, Status.FOUND, 0);
+        finders.introduce(block);
+        return onFound(block, clock.epochMillis());
+    }
+
+    private CompletableFuture<?> onFound(TrackedBlock block, long foundMillis) {
+        CompletableFuture<Long> recorded = publish(foundMillis, block, Status.FOUND, 0);
         tracker.watch(block, Status.FOUND);
         news.accept(block, Status.FOUND);
-        return durable;
+        return recorded;
     }
 
     /**
@@ -181,14 +203,12 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
      * may be final.
      */
     public CompletableFuture<?> onRecovered(BlockClaim claim) {
-        return blocks.containsKey(claim.block().hash())
-                ? CompletableFuture.completedFuture(null)
-                : onFound(finders.recovered(claim));
+        return blocks.containsKey(claim.block().hash()) ? CompletableFuture.completedFuture(null) : late.tell(claim);
     }
 
     @Override
     public void onStatus(TrackedBlock block, Status status, int confirmations) {
-        var unused = record(block, status, confirmations);
+        var unused = publish(clock.epochMillis(), block, status, confirmations);
         news.accept(block, status);
     }
 
@@ -199,9 +219,9 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         news.accept(block, Status.ORPHANED);
     }
 
-    private CompletableFuture<Long> record(TrackedBlock block, Status status, int confirmations) {
+    private CompletableFuture<Long> publish(long epochMillis, TrackedBlock block, Status status, int confirmations) {
         blocks.put(block.hash(), status);
-        return gate.publish(record(clock.epochMillis(), block, status, confirmations));
+        return gate.publish(record(epochMillis, block, status, confirmations));
     }
 
     /** Blocks that are or were in one of these states; a pass over all of them. */
@@ -220,7 +240,8 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         ScriptForms forms = new ScriptForms(node.submitters(), poolScript);
         node.templates().subscribe(update -> forms.onTemplate(update.template()));
         long lastId = gate.ask(Accounting::lastSplitId);
-        return Optional.of(new DirectSplits(direct, coin, gate, poolScript, forms, clock, lastId));
+        splits = new DirectSplits(direct, coin, gate, poolScript, forms, clock, lastId);
+        return Optional.of(splits);
     }
 
     public CoinSummary summary() {
@@ -242,6 +263,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     /** Names how blocks, accounts and payments are, each null while there is nothing to say. */
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
         health.accept(() -> coin.part(tracker.health()));
+        health.accept(() -> coin.part(late.health()));
         health.accept(() -> coin.part(unpayable.health()));
         health.accept(() -> coin.part(payouts == null ? unfollowed.health(clock.epochMillis()) : payouts.health()));
     }
@@ -250,6 +272,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     @Override
     public void close() {
         stopPaying();
+        late.close();
         tracker.close();
     }
 

@@ -2,6 +2,8 @@ package io.otedama.coin;
 
 import io.otedama.accounting.CoinbaseClaims;
 import io.otedama.accounting.CoinbaseClaims.Payment;
+import io.otedama.block.BlockClaim.Payee;
+import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.block.ScriptForms;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
@@ -9,6 +11,7 @@ import io.otedama.error.AddressException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Answers;
 import io.otedama.internal.LittleEndian;
+import io.otedama.internal.RecentMap;
 import io.otedama.job.CoinbaseRoom;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutTerms;
@@ -18,6 +21,7 @@ import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.SplitRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +43,9 @@ public final class DirectSplits implements CoinbaseSplitSource {
     /** A job does not wait longer for books or journal; it then pays the pool, and the accounts are owed. */
     private static final long WAIT_MS = 500;
 
+    /** For the claims of blocks: those of some 70 jobs. Of a block on an older one the journal tells. */
+    private static final int RECENT_SPLITS = 512;
+
     private static final String SILENCE = "no answer in time";
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectSplits.class);
@@ -54,6 +61,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
     private final Map<String, byte[]> scripts = new HashMap<>();
     private final Set<String> withoutScript = new HashSet<>();
     private final Map<Integer, CoinbaseSplit> ofThisJob = new HashMap<>();
+    private final Map<Long, List<Payment>> recent = Collections.synchronizedMap(RecentMap.byAge(RECENT_SPLITS));
     private CoinbaseClaims claims = CoinbaseClaims.NONE;
     private long nextId;
 
@@ -148,6 +156,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
         if (!payments.isEmpty()) {
             long id = nextId++;
             if (isKept(id, payments, value)) {
+                recent.put(id, payments);
                 return new CoinbaseSplit(id, outputs(payments, pool));
             }
         }
@@ -166,22 +175,41 @@ public final class DirectSplits implements CoinbaseSplitSource {
         return outputs;
     }
 
+    /** Whom the coinbase of a block pays, its finder too; empty when that is not at hand any more. Any thread. */
+    List<Payee> payees(TrackedBlock block, String finder) {
+        List<Payment> payments = block.splitId() == OWNER_SPLIT ? List.of() : recent.get(block.splitId());
+        if (payments == null) {
+            return List.of();
+        }
+        List<Payee> payees = new ArrayList<>();
+        payments.forEach(payment -> payees.add(new Payee(payment.address(), payment.share(), payment.carried())));
+        if (perOwner()) {
+            payees.add(new Payee(finder, rest(block.coinbaseValue()), 0));
+        }
+        return payees;
+    }
+
+    static SplitRecord record(
+            long epochMillis, long id, long computedAt, long value, boolean isRestToOwner, List<Payment> payments) {
+        return new SplitRecord()
+                .encode(
+                        LittleEndian.bytes(SplitRecord.bytes(payments.size())),
+                        epochMillis,
+                        id,
+                        computedAt,
+                        value,
+                        isRestToOwner ? SplitRecord.FLAG_REST_TO_OWNER : 0,
+                        payments.stream().mapToInt(Payment::account).toArray(),
+                        payments.stream().mapToLong(Payment::amount).toArray(),
+                        payments.stream().mapToLong(Payment::carried).toArray());
+    }
+
     /**
      * Waits until the split is durable: were it lost and its job a block, what the coinbase paid would be owed once more. One that
      * is durable later, or that no block uses, does no harm.
      */
     private boolean isKept(long id, List<Payment> payments, long value) {
-        SplitRecord record = new SplitRecord()
-                .encode(
-                        LittleEndian.bytes(SplitRecord.bytes(payments.size())),
-                        clock.epochMillis(),
-                        id,
-                        claims.computedAt(),
-                        value,
-                        perOwner() ? SplitRecord.FLAG_REST_TO_OWNER : 0,
-                        payments.stream().mapToInt(Payment::account).toArray(),
-                        payments.stream().mapToLong(Payment::amount).toArray(),
-                        payments.stream().mapToLong(Payment::carried).toArray());
+        SplitRecord record = record(clock.epochMillis(), id, claims.computedAt(), value, perOwner(), payments);
         try {
             Answers.await(gate.publish(record), WAIT_MS, SILENCE);
             return true;

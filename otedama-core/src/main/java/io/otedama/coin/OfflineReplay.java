@@ -65,6 +65,31 @@ public record OfflineReplay(
         return run(Begin.OLDEST, isEnough);
     }
 
+    /**
+     * The books as of a record, from the newest good snapshot before it.
+     *
+     * @param isEnough ends it earlier
+     * @return empty when the journal begins too late for that
+     */
+    Optional<Accounting> runTo(long sequence, Predicate<Accounting> isEnough) {
+        Optional<LedgerSnapshot> begin = Optional.empty();
+        if (store != null) {
+            StoredSnapshots stored = new StoredSnapshots(store, journal, notes);
+            begin = stored.sequences().stream()
+                    .filter(taken -> taken <= sequence)
+                    .flatMap(taken -> stored.load(taken).stream())
+                    .findFirst();
+        }
+        return begin.isPresent() || (isWhole() && sequence >= journal.firstSequence())
+                ? Optional.of(run(begin.orElse(null), isEnough.or(books -> books.lastSequence() >= sequence)))
+                : Optional.empty();
+    }
+
+    /** Whether the journal has all that these books are made of. */
+    private boolean isWhole() {
+        return journal.firstSequence() == 1 || (store instanceof CoinSnapshots coin && coin.areYounger());
+    }
+
     /** As {@link #run}, into the books of a projection that is new, from the first record on. */
     public Accounting run(StoreProjection projection, Predicate<Accounting> isEnough) {
         return run(projection.books(), projection::apply, null, isEnough);
@@ -108,7 +133,7 @@ public record OfflineReplay(
 
     private @Nullable LedgerSnapshot choose(Begin begin) {
         long first = journal.firstSequence();
-        boolean isWhole = first == 1 || (store instanceof CoinSnapshots coin && coin.areYounger());
+        boolean isWhole = isWhole();
         if (isWhole && begin != Begin.LATEST) {
             return null;
         }

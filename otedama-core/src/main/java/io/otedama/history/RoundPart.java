@@ -5,6 +5,7 @@ import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.StoredRound;
@@ -76,7 +77,8 @@ public final class RoundPart {
     public RoundPart take(RecordView record) {
         RoundPart taken = new RoundPart();
         taken.append(this);
-        taken.endAt(record.sequence(), record.epochMillis());
+        boolean isLate = record.type() == RecordType.BLOCK && record.epochMillis() < lastMillis;
+        taken.endAt(record.sequence(), isLate ? lastMillis : record.epochMillis());
         shares = 0;
         work = Work.ZERO;
         return taken;

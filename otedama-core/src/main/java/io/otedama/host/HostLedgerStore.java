@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A host's store for snapshots. Whatever it throws says that the store failed, and nothing about the books. Any thread, as the host's.
+ * A host's store for snapshots. Whatever it throws says that the store failed, and nothing about the books. Any thread; the host's gets
+ * one call at a time.
  */
 public record HostLedgerStore(LedgerStore host) implements LedgerStore {
     @Override
@@ -35,14 +36,14 @@ public record HostLedgerStore(LedgerStore host) implements LedgerStore {
         host.close();
     }
 
-    private static void run(Runnable call) {
+    private void run(Runnable call) {
         boolean unused = ask(() -> {
             call.run();
             return true;
         });
     }
 
-    private static <T> T ask(Supplier<T> call) {
+    private synchronized <T> T ask(Supplier<T> call) {
         try {
             return call.get();
         } catch (LedgerStoreException e) {

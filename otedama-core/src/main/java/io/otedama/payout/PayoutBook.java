@@ -30,7 +30,8 @@ public interface PayoutBook {
     }
 
     /**
-     * True when a block ends a round: then shares of a round whose block became an orphan count for the next block.
+     * True when a block ends a round: then shares of a round whose block became an orphan count for the next block, and those of
+     * a block that is told late are taken out of it again. So for one finder the weights of two rounds must add up to those of both as one.
      */
     default boolean isRoundBased() {
         return false;

@@ -4,9 +4,12 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedJournal;
 import io.otedama.error.LedgerStoreException;
 import io.otedama.spi.CoinState;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -80,7 +83,7 @@ public final class StoredSnapshots {
      *
      * @param newest a start needs these two
      * @param records between two that are taken
-     * @param dropsOldRecords whether the journal does: then old ones are of no use
+     * @param dropsOldRecords whether the journal does: then only those stay that a block may need which is told late
      */
     void dropOlder(LedgerSnapshot newest, LedgerSnapshot before, long records, boolean dropsOldRecords) {
         boolean isWhole = journal.firstSequence() == 1 && !dropsOldRecords;
@@ -90,10 +93,35 @@ public final class StoredSnapshots {
         for (long sequence : ascending) {
             if (isWhole && period(sequence, records) > period(stays, records)) {
                 stays = sequence;
-            } else if (sequence != newest.sequence() && sequence != before.sequence()) {
+            } else if (sequence != newest.sequence()
+                    && sequence != before.sequence()
+                    && !(dropsOldRecords && precedesSuddenEnd(sequence, ascending))) {
                 store.delete(sequence);
             }
         }
+    }
+
+    /**
+     * Whether it is the last one of a start that did not close, and the journal still goes on from it. That start may have left a block,
+     * whose weights are recomputed from here.
+     */
+    private boolean precedesSuddenEnd(long sequence, List<Long> ascending) {
+        if (sequence < journal.firstSequence()) {
+            return false;
+        }
+        long next =
+                ascending.stream().filter(other -> other > sequence).findFirst().orElse(sequence);
+        long behindMark = 0;
+        try (JournalCursor records = journal.readWithoutShares(sequence + 1)) {
+            while (records.next() && records.record().sequence() <= next) {
+                RecordView record = records.record();
+                if (record.type() == RecordType.BOOT && record.sequence() != behindMark) {
+                    return true;
+                }
+                behindMark = record.type() == RecordType.SNAPSHOT ? record.sequence() + 1 : 0;
+            }
+        }
+        return false;
     }
 
     private static long period(long sequence, long records) {

@@ -16,9 +16,10 @@ public enum RecordType {
     JOIN(13),
     PAYMENT_NOTE(14),
     MERGED(15),
-    TARGET(16);
+    TARGET(16),
+    WEIGHING(18);
 
-    private static final RecordType[] BY_CODE = new RecordType[17];
+    private static final RecordType[] BY_CODE = new RecordType[19];
 
     static {
         for (RecordType type : values()) {

@@ -1,12 +1,13 @@
 package io.otedama.coin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
+import io.otedama.error.PoolException;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
@@ -42,11 +43,12 @@ class BlockFindersTest {
             BlockFinders finders = new BlockFinders(ring, workers, CLOCK);
             TrackedBlock block = new TrackedBlock(Hash256.ZERO, 7, 1, 99, 50, 0);
             BlockClaim claim = new BlockClaim(block, "alice.rig", "alice");
-
-            assertThat(finders.recovered(claim).workerId()).isEqualTo(alice.id());
-            assertThat(alice.isJournaled()).isTrue();
             ring.start();
-            await().until(() -> !alice.isJournaled());
+
+            assertThatThrownBy(() -> finders.introduce(claim)).isInstanceOf(PoolException.class);
+            assertThat(alice.isJournaled()).isFalse();
+            assertThat(finders.introduce(claim)).isEqualTo(alice.id());
+            assertThat(alice.isJournaled()).isTrue();
         }
     }
 }

@@ -48,7 +48,15 @@ public final class FaultyJournal implements ShareJournal {
     /** The first record that anybody has asked for. */
     public volatile long oldestRead = Long.MAX_VALUE;
 
+    /** Whether it says that old records go. */
+    public volatile boolean dropsOldRecords;
+
     public FaultyJournal() {}
+
+    @Override
+    public boolean dropsOldRecords() {
+        return dropsOldRecords;
+    }
 
     @Override
     public int bootFormat() {

@@ -1,8 +1,11 @@
 package io.otedama.examples.data;
 
 import io.otedama.LedgerAudit;
+import io.otedama.LedgerAudit.LateBlock;
 import io.otedama.OfflineLedger;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,29 @@ record CoinVerdict(
                 + (store == null ? "" : " store=" + store);
     }
 
+    /** One for each block that is not shared as it was earned. */
+    List<String> lateLines(String chain) {
+        return late().stream()
+                .map(block -> "late: block=%s height=%s record=%s fault=%s"
+                                .formatted(block.values().toArray())
+                        + (chain.isEmpty() ? "" : " chain=" + chain))
+                .toList();
+    }
+
+    private List<Map<String, Object>> late() {
+        List<LateBlock> late = audit == null ? List.of() : audit.late();
+        return late.stream().map(CoinVerdict::fields).toList();
+    }
+
+    private static Map<String, Object> fields(LateBlock block) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("block", block.hash().toString());
+        fields.put("height", block.height());
+        fields.put("record", block.sequence());
+        fields.put("fault", block.fault().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        return fields;
+    }
+
     /** The same for machines. */
     Map<String, Object> object() {
         Map<String, Object> all = new LinkedHashMap<>();
@@ -56,6 +82,7 @@ record CoinVerdict(
             all.put("unreadable", audit.unreadable());
             all.put("digest", ledger.digest().toString());
             all.put("store", store);
+            all.put("late", late());
         }
         return all;
     }

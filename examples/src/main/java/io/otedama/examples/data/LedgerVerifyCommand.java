@@ -31,7 +31,11 @@ import picocli.CommandLine.Mixin;
             "",
             "Where the oldest records were deleted, it begins with the oldest good snapshot and says so. Exit code 0"
                     + " when all is equal, 1 with the first difference, 2 when the journal, a snapshot or the store cannot"
-                    + " be read."
+                    + " be read.",
+            "",
+            "A line 'late:' names a block that the journal heard of late. wrong-moment: it is shared by the shares and"
+                    + " terms of that later moment. split-forgotten: what its coinbase has paid may be owed once more."
+                    + " not-shared: its reward is in pool:rounding. 'ledger explain' shows it, 'ledger correct' mends it."
         })
 public final class LedgerVerifyCommand extends LedgerDataCommand {
     @Mixin
@@ -87,6 +91,8 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
             output.contract("ledger: equal " + asked.text());
             merged.forEach((chain, verdict) -> output.contract(
                     "merged: " + (verdict.isEqual() ? "equal" : "differs") + " chain=" + chain + " " + verdict.text()));
+            asked.lateLines("").forEach(output::contract);
+            merged.forEach((chain, verdict) -> verdict.lateLines(chain).forEach(output::contract));
         }
         if (!merged.values().stream().allMatch(CoinVerdict::isEqual)) {
             return ExitCode.DIFFERS;

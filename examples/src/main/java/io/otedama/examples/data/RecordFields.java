@@ -17,6 +17,7 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TargetRecord;
+import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,6 +62,7 @@ final class RecordFields {
             case PAYMENT_NOTE -> note(fields, view(new PaymentNoteRecord(), record));
             case TARGET ->
                 fields.put("bits", Hex.encode8(view(new TargetRecord(), record).bits()));
+            case WEIGHING -> weighing(fields, view(new WeighingRecord(), record));
             case MERGED -> merged(fields, view(new MergedRecord(), record));
         }
         return fields;
@@ -69,6 +71,13 @@ final class RecordFields {
     private static <T extends RecordView> T view(T view, RecordView record) {
         view.wrap(record);
         return view;
+    }
+
+    private static void weighing(Map<String, Object> fields, WeighingRecord weighing) {
+        fields.put("hash", weighing.block().toString());
+        fields.put("moment", weighing.moment());
+        fields.put("part", weighing.part() + 1);
+        fields.put("parts", weighing.parts());
     }
 
     private static void boot(Map<String, Object> fields, BootRecord boot) {

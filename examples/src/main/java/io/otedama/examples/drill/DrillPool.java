@@ -11,6 +11,7 @@ import io.otedama.examples.demo.DemoChain;
 import io.otedama.examples.demo.DemoMember;
 import io.otedama.examples.input.ListenAddress;
 import io.otedama.examples.input.RecordCopy;
+import io.otedama.examples.pool.BlockNotes;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
@@ -195,8 +196,7 @@ final class DrillPool implements AutoCloseable {
     /** Whether the chain has seen a block, and the member that sent it has it on its disk. */
     boolean hasClaimed(String name, Hash256 block) {
         return hasSeen(block)
-                && DataDirectory.openClaims(member(name).data()).stream()
-                        .anyMatch(claim -> claim.contains(block.toString()));
+                && BlockNotes.left(member(name).data()).stream().anyMatch(claim -> claim.contains(block.toString()));
     }
 
     OlderCopy copyFollower(Leader now, Random random) {

@@ -1,7 +1,5 @@
 package io.otedama.examples.pool;
 
-import io.otedama.Pool;
-import io.otedama.block.BlockClaim;
 import io.otedama.error.PoolException;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.StopSignal;
@@ -22,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +52,7 @@ public final class PoolMember implements AutoCloseable {
             this.replica = Replica.isMember(config)
                     ? Replica.start(config, journal)
                     : Files.exists(founds) ? Replica.found(config, journal) : Replica.join(config, journal);
-            replica.leaveNotes(() -> DataDirectory.openClaims(data));
+            replica.leaveNotes(() -> BlockNotes.left(data));
             replica.compareSettings(MoneySettings.of(settings));
             Files.deleteIfExists(founds);
         } catch (IOException | RuntimeException e) {
@@ -133,16 +130,8 @@ public final class PoolMember implements AutoCloseable {
         PoolAssembly assembly = PoolAssembly.of(settings, leading);
         replica.cannotLead("");
         assembly.pool().addHealth(replica::health);
-        leading.onNote(claim -> recover(assembly.pool(), claim));
+        leading.onNote(note -> BlockNotes.recover(assembly.pool(), note));
         return assembly;
-    }
-
-    /** A block that another machine found in its last moment as leader. */
-    private static CompletableFuture<?> recover(Pool pool, String claim) {
-        return pool.coins().stream()
-                .findFirst()
-                .<CompletableFuture<?>>map(own -> own.recover(BlockClaim.parse(claim)))
-                .orElseGet(() -> CompletableFuture.failedFuture(new PoolException("the pool has not started")));
     }
 
     /** Whether the others still follow this machine. */

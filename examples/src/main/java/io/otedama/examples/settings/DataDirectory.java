@@ -3,19 +3,13 @@ package io.otedama.examples.settings;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
-import io.otedama.error.PoolException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What is where under {@code --data}.
@@ -30,6 +24,7 @@ import org.slf4j.LoggerFactory;
  *   DIR/store.db          copy of the journal for queries: run, demo, store rebuild, ledger verify
  *   DIR/store-CHAIN.db    the same of a coin that is mined along
  *   DIR/blocks/           found blocks as they were submitted
+ *   DIR/merged/           the same of merged chains, until daemon and journal have them
  *   DIR/federation.key    by which other pools know this one: run, federation key
  *   DIR/federation.json   how the other pools are: run, federation show
  *   DIR/federation.addresses   where they were last: run
@@ -42,8 +37,6 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class DataDirectory {
-    private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
-
     /** The chain that a demo mines along. */
     public static Path mergedChain(Path data) {
         return data.resolve("merged-chain");
@@ -131,23 +124,8 @@ public final class DataDirectory {
         }
     }
 
-    /** What the books have to know of blocks that nodes or journal did not get. One that cannot be read hides no other. */
-    public static List<String> openClaims(Path data) {
-        List<String> claims = new ArrayList<>();
-        if (Files.isDirectory(blocks(data))) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(blocks(data), "*.claim")) {
-                for (Path file : files) {
-                    try {
-                        claims.add(Files.readString(file));
-                    } catch (IOException e) {
-                        LOG.debug("{} is gone, or the next pool here names it", file, e);
-                    }
-                }
-            } catch (IOException | DirectoryIteratorException e) {
-                throw new PoolException(blocks(data) + " cannot be read: " + e.getMessage(), e);
-            }
-        }
-        return claims;
+    public static Path merged(Path data) {
+        return data.resolve("merged");
     }
 
     /** With all that is in it. */

@@ -1,0 +1,131 @@
+package io.otedama;
+
+import io.otedama.LedgerAudit.LateBlock;
+import io.otedama.LedgerAudit.LateBlock.Fault;
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Hash256;
+import io.otedama.coin.JournalStarts;
+import io.otedama.coin.JournalStarts.Job;
+import io.otedama.coin.JournalStarts.Start;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.SplitRecord;
+import io.otedama.spi.WeighingRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Finds the blocks of a journal that are not shared as they were earned. A block was told late when its job is one of an earlier start, and
+ * its own share is not there. One thread.
+ */
+@SuppressWarnings("removal")
+final class LateBlockSearch {
+    /** They share a block in the same way whatever shares came before it. */
+    private static final Set<String> TIMELESS = Set.of("", "solo", "pps");
+
+    private final JournalSource journal;
+    private final JournalStarts starts = new JournalStarts();
+    private final Map<Hash256, Long> weighedAt = new HashMap<>();
+    private final Map<Hash256, Status> blocks = new HashMap<>();
+    private final List<LateBlock> late = new ArrayList<>();
+    private boolean countsShares;
+    private long lastRecord;
+    private long lastShare;
+    private long lastTerms;
+    private long lastSplit;
+
+    private LateBlockSearch(JournalSource journal) {
+        this.journal = journal;
+        this.countsShares = journal.firstSequence() > 1; // its terms may have been deleted
+        this.lastRecord = journal.firstSequence() - 1;
+    }
+
+    /** Without orphans, which pay nobody. */
+    static List<LateBlock> run(JournalSource journal) {
+        LateBlockSearch search = new LateBlockSearch(journal);
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
+            while (cursor.next()) {
+                search.apply(cursor.record());
+            }
+        }
+        search.late.removeIf(block -> search.blocks.get(block.hash()) == Status.ORPHANED);
+        return search.late;
+    }
+
+    private void apply(RecordView record) {
+        long sequence = record.sequence();
+        lastShare = sequence > lastRecord + 1 ? sequence - 1 : lastShare;
+        lastRecord = sequence;
+        starts.apply(record);
+        switch (record.type()) {
+            case CONFIG -> {
+                lastTerms = sequence;
+                countsShares |= !TIMELESS.contains(((ConfigRecord) new ConfigRecord().wrap(record)).scheme());
+            }
+            case SPLIT -> lastSplit = Math.max(lastSplit, ((SplitRecord) new SplitRecord().wrap(record)).splitId());
+            case WEIGHING -> {
+                WeighingRecord weighing = (WeighingRecord) new WeighingRecord().wrap(record);
+                weighedAt.put(weighing.block(), weighing.moment());
+            }
+            case BLOCK -> {
+                BlockRecord block = (BlockRecord) new BlockRecord().wrap(record);
+                if (blocks.put(block.hash(), block.status()) == null && block.status() == Status.FOUND) {
+                    fault(block)
+                            .ifPresent(fault -> late.add(new LateBlock(block.hash(), block.height(), sequence, fault)));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private Optional<Fault> fault(BlockRecord block) {
+        Long moment = weighedAt.get(block.hash());
+        if (block.splitId() == Accounting.UNKNOWN_SPLIT || (moment != null && moment == WeighingRecord.NO_MOMENT)) {
+            return Optional.of(Fault.NOT_SHARED);
+        }
+        if (block.splitId() > 0 && lastSplit - block.splitId() >= Accounting.KEPT_SPLITS) {
+            return Optional.of(Fault.SPLIT_FORGOTTEN);
+        }
+        Predicate<Start> hasJob = start -> job(start, block).isPresent();
+        return starts.find(hasJob)
+                .filter(start -> moment == null && start.hasEnded())
+                .filter(start -> lastTerms > start.lastSequence() || (countsShares && lastShare > start.lastSequence()))
+                .filter(start -> !hasShare(start, block))
+                .map(start -> Fault.WRONG_MOMENT);
+    }
+
+    /** Of a merged chain a job does not say the height. */
+    private Optional<Job> job(Start start, BlockRecord block) {
+        return start.job(block.jobNumber())
+                .filter(job -> !journal.hasTargetsInShares() || job.height() == block.height());
+    }
+
+    private boolean hasShare(Start start, BlockRecord block) {
+        ShareRecord share = new ShareRecord();
+        byte[] hash = new byte[Hash256.BYTES];
+        try (JournalCursor cursor =
+                journal.readFrom(job(start, block).orElseThrow().sequence())) {
+            while (cursor.next() && cursor.record().sequence() <= start.lastSequence()) {
+                if (cursor.record().type() == RecordType.SHARE
+                        && ((ShareRecord) share.wrap(cursor.record())).isBlock()) {
+                    share.headerHash(hash);
+                    if (block.hash().equals(Hash256.ofInternal(hash.clone()))) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,36 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rounds that a late block has ended. The books went on counting them, so the next block leaves them out. They are kept as books, not
+ * as weights: a scheme may weigh by the finder.
+ *
+ * @param moment last record of them
+ * @param knownBlocks blocks that the books knew then: rounds with the same number have the same begin
+ * @param books each as {@link EarlierScheme#write} gives it, by {@link SchemePart#lastShare}
+ */
+record EndedRounds(long moment, int knownBlocks, Map<Long, byte[]> books) {
+    static void write(StateWriter out, @Nullable EndedRounds rounds) {
+        out.putBoolean(rounds != null);
+        if (rounds != null) {
+            out.putLong(rounds.moment).putInt(rounds.knownBlocks).putInt(rounds.books.size());
+            rounds.books.forEach((lastShare, book) -> out.putLong(lastShare).putBytes(book));
+        }
+    }
+
+    static @Nullable EndedRounds read(StateReader in) {
+        if (!in.getBoolean()) {
+            return null;
+        }
+        EndedRounds rounds = new EndedRounds(in.getLong(), in.getInt(), new TreeMap<>());
+        for (int i = in.getInt(); i > 0; i--) {
+            rounds.books.put(in.getLong(), in.getBytes());
+        }
+        return rounds;
+    }
+}

@@ -1,0 +1,100 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.WeighingRecord;
+import java.io.ByteArrayOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes in blocks that are told late, and keeps their rounds from being paid twice. One thread.
+ *
+ * <pre>
+ *   a a b (late) c c c …          the round that goes on: the block that ends it leaves a a b out
+ *   a a b (late) c c c BLOCK      not mature: it is shared anew, without a a b
+ *   a a b (late) c c c BLOCK      mature: what it has paid stays
+ * </pre>
+ */
+final class LateRounds {
+    private final BlockWeigher weigher;
+    private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
+
+    /** Last record of the newest round that a mature block has paid. */
+    private long paidUntil;
+
+    /** What the round that goes on still counts of late blocks. */
+    private @Nullable EndedRounds open;
+
+    /** Of the last late block whose rounds a mature one had paid. */
+    private @Nullable EndedRounds paid;
+
+    LateRounds(BlockWeigher weigher) {
+        this.weigher = weigher;
+    }
+
+    /** Null until its last part has come. The parts of a writer that died before that are dropped. */
+    @Nullable
+    LateWeighing collect(WeighingRecord record) {
+        if (record.part() == 0) {
+            parts.reset();
+        }
+        parts.writeBytes(record.content());
+        if (record.part() + 1 < record.parts()) {
+            return null;
+        }
+        byte[] all = parts.toByteArray();
+        parts.reset();
+        return LateWeighing.read(all);
+    }
+
+    /**
+     * Gives a late block its rounds.
+     *
+     * @param next the first block behind it that has ended a round and is not mature
+     */
+    void cut(UnsettledBlock late, EndedRounds rounds, @Nullable UnsettledBlock next) {
+        long firstShare = next == null ? weigher.firstShare() : next.firstShare;
+        boolean isUnpaid = paidUntil <= rounds.moment() || (next != null && next.consumed);
+        if (!isUnpaid || firstShare > rounds.moment()) {
+            late.consumed = true;
+            if (paid != null && paid.knownBlocks() == rounds.knownBlocks() && paid.moment() <= rounds.moment()) {
+                late.leaveOut(paid, weigher);
+            }
+            paid = rounds;
+        } else if (next == null) {
+            late.leaveOut(open, weigher);
+            open = rounds;
+        } else {
+            late.consumed = next.consumed;
+            late.leaveOut(next.leftOut(), weigher);
+            next.leaveOut(rounds, weigher);
+        }
+    }
+
+    /** A block that is found now. */
+    void onWeighed(UnsettledBlock block) {
+        if (block.terms.roundBased()) {
+            block.leaveOut(open, weigher);
+            open = null;
+        }
+    }
+
+    void onMature(UnsettledBlock block) {
+        if (block.terms.roundBased()) {
+            paidUntil = Math.max(paidUntil, block.lastShare);
+        }
+    }
+
+    void write(StateWriter out) {
+        out.putBytes(parts.toByteArray()).putLong(paidUntil);
+        EndedRounds.write(out, open);
+        EndedRounds.write(out, paid);
+    }
+
+    void read(StateReader in) {
+        parts.writeBytes(in.getBytes());
+        paidUntil = in.getLong();
+        open = EndedRounds.read(in);
+        paid = EndedRounds.read(in);
+    }
+}

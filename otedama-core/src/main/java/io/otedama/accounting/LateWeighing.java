@@ -1,0 +1,65 @@
+package io.otedama.accounting;
+
+import io.otedama.chain.Hash256;
+import io.otedama.internal.LittleEndian;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.WeighingRecord;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A block as the books of an earlier moment weigh it, on its way through the journal into the books of today. */
+public final class LateWeighing {
+    /** Leaves room for the record of a merged coin around it. */
+    static final int PART_BYTES = RecordView.MAX_BYTES / 2;
+
+    final UnsettledBlock block;
+
+    /** Null when the books of its time cannot be had. */
+    final @Nullable EndedRounds rounds;
+
+    LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
+        this.block = block;
+        this.rounds = rounds;
+    }
+
+    /** Of a block whose time the journal has forgotten: what its coinbase does not pay is nobody's until the operator says whose. */
+    public static LateWeighing unshared(Hash256 hash, int finder) {
+        return new LateWeighing(UnsettledBlock.unshared(hash, finder), null);
+    }
+
+    /** For the journal, in this order. */
+    public List<RecordView> records(long epochMillis) {
+        StateWriter out = new StateWriter().putInt(BookRules.RECALL);
+        block.write(out, BookRules.RECALL);
+        EndedRounds.write(out, rounds);
+        byte[] all = out.toBytes();
+        long moment = rounds == null ? WeighingRecord.NO_MOMENT : rounds.moment();
+        int parts = (all.length - 1) / PART_BYTES + 1;
+        List<RecordView> records = new ArrayList<>();
+        for (int part = 0; part < parts; part++) {
+            byte[] content = Arrays.copyOfRange(all, part * PART_BYTES, Math.min(all.length, (part + 1) * PART_BYTES));
+            records.add(new WeighingRecord()
+                    .encode(
+                            LittleEndian.bytes(WeighingRecord.bytes(content.length)),
+                            epochMillis,
+                            block.hash,
+                            moment,
+                            part,
+                            parts,
+                            content));
+        }
+        return records;
+    }
+
+    /** From the content of all its records. */
+    static LateWeighing read(byte[] content) {
+        StateReader in = new StateReader(content);
+        LateWeighing late = new LateWeighing(UnsettledBlock.read(in, in.getInt()), EndedRounds.read(in));
+        in.end();
+        return late;
+    }
+}

@@ -1,0 +1,101 @@
+package io.otedama.coin;
+
+import io.otedama.internal.RecentMap;
+import io.otedama.job.JobTable;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.JobRecord;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The starts that a journal knows. A block that the journal missed was found in the last moment of one of them, which tells its place where
+ * its claim does not. One thread.
+ */
+public final class JournalStarts {
+    /** Jobs at the end of a start on which such a block may be. */
+    private static final int LAST_JOBS = 64;
+
+    private final Deque<Start> newestFirst = new ArrayDeque<>();
+
+    public JournalStarts() {}
+
+    static JournalStarts of(JournalSource journal) {
+        JournalStarts starts = new JournalStarts();
+        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
+            while (cursor.next()) {
+                starts.apply(cursor.record());
+            }
+        }
+        return starts;
+    }
+
+    /** In the order of the journal; shares may be left out. */
+    public void apply(RecordView record) {
+        if (newestFirst.isEmpty()) { // its BOOT may have been deleted
+            newestFirst.push(new Start(0, record.epochMillis()));
+        }
+        Start now = newest();
+        if (record.type() == RecordType.BOOT) {
+            now.end(record.sequence() - 1);
+            newestFirst.push(
+                    new Start(((BootRecord) new BootRecord().wrap(record)).bootNumber(), record.epochMillis()));
+        } else if (record.type() == RecordType.JOB) {
+            JobRecord job = (JobRecord) new JobRecord().wrap(record);
+            now.jobs.put(job.jobNumber(), new Job(job.height(), job.sequence()));
+        }
+    }
+
+    /** Once there was a record. */
+    public Start newest() {
+        return newestFirst.getFirst();
+    }
+
+    /** The newest of these. */
+    public Optional<Start> find(Predicate<Start> wanted) {
+        return newestFirst.stream().filter(wanted).findFirst();
+    }
+
+    /** A job, and the record that says so. */
+    public record Job(int height, long sequence) {}
+
+    /** The records from one BOOT to the next. */
+    public static final class Start {
+        final long boot;
+        final long epochMillis;
+        private Map<Long, Job> jobs = RecentMap.byAge(JobTable.MAX_JOBS);
+        private long lastSequence = Long.MAX_VALUE;
+
+        private Start(long boot, long epochMillis) {
+            this.boot = boot;
+            this.epochMillis = epochMillis;
+        }
+
+        private void end(long sequence) {
+            lastSequence = sequence;
+            Map<Long, Job> last = RecentMap.byAge(LAST_JOBS);
+            jobs.forEach(last::put);
+            jobs = last;
+        }
+
+        public boolean hasEnded() {
+            return lastSequence != Long.MAX_VALUE;
+        }
+
+        /** {@link Long#MAX_VALUE} while it goes on. */
+        public long lastSequence() {
+            return lastSequence;
+        }
+
+        /** One of its last jobs. */
+        public Optional<Job> job(long number) {
+            return Optional.ofNullable(jobs.get(number));
+        }
+    }
+}

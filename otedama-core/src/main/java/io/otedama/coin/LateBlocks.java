@@ -1,0 +1,184 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.LateWeighing;
+import io.otedama.block.BlockClaim;
+import io.otedama.block.BlockClaim.Finding;
+import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.chain.Hash256;
+import io.otedama.error.PoolException;
+import io.otedama.internal.Threads;
+import io.otedama.pipeline.BooksGate;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PoolClock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings blocks into the books that an earlier start or another machine found and could not record. Each is shared as it would have been
+ * then. One after the other, on a thread of its own; any thread asks.
+ *
+ * <pre>
+ *   claim -> WORKER, its finder -> replay up to its moment -> SPLIT, whom its coinbase pays -> WEIGHING -> BLOCK, with the time of finding
+ * </pre>
+ */
+final class LateBlocks implements AutoCloseable {
+    private static final String NAME = "late blocks";
+    private static final long RETRY_MS = 5_000;
+    private static final long CLOSE_WAIT_MS = 3_000;
+    private static final Logger LOG = LoggerFactory.getLogger(LateBlocks.class);
+
+    private final MinedCoin coin;
+    private final BooksGate gate;
+    private final BooksOfThen history;
+    private final BlockFinders finders;
+    private final PoolClock clock;
+    private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> found;
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-late-blocks");
+    private final Map<Hash256, CompletableFuture<Object>> underWay = new ConcurrentHashMap<>();
+    private final Map<Hash256, ComponentHealth> troubles = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    /**
+     * @param found records a block with the time of its finding
+     */
+    LateBlocks(
+            MinedCoin coin,
+            BooksGate gate,
+            BooksOfThen history,
+            BlockFinders finders,
+            PoolClock clock,
+            BiFunction<TrackedBlock, Long, CompletableFuture<?>> found) {
+        this.coin = coin;
+        this.gate = gate;
+        this.history = history;
+        this.finders = finders;
+        this.clock = clock;
+        this.found = found;
+    }
+
+    /** Completes when the journal has the block. The same claim may come again meanwhile. */
+    CompletableFuture<?> tell(BlockClaim claim) {
+        CompletableFuture<Object> told = new CompletableFuture<>();
+        CompletableFuture<Object> before = underWay.putIfAbsent(claim.block().hash(), told);
+        if (before != null) {
+            return before;
+        }
+        CompletableFuture<Object> done = new CompletableFuture<>();
+        try {
+            Future<?> attempts =
+                    thread.scheduleWithFixedDelay(() -> attempt(claim, done, told), 0, RETRY_MS, TimeUnit.MILLISECONDS);
+            var unused = done.thenRun(() -> attempts.cancel(false));
+        } catch (RejectedExecutionException e) {
+            told.completeExceptionally(new PoolException("the pool has closed", e));
+        }
+        return told;
+    }
+
+    /**
+     * @param done completed when there is nothing to try again: a block's own record waits in the pipeline for a journal that refuses it
+     */
+    private void attempt(BlockClaim claim, CompletableFuture<Object> done, CompletableFuture<Object> told) {
+        Hash256 hash = claim.block().hash();
+        try {
+            TrackedBlock block = done.isDone() ? null : prepare(claim);
+            done.complete(hash);
+            if (block != null) {
+                long millis = claim.finding().epochMillis();
+                var unused = found.apply(block, millis == 0 ? clock.epochMillis() : millis)
+                        .handle((kept, lost) -> lost == null ? told.complete(hash) : told.completeExceptionally(lost));
+            }
+        } catch (RuntimeException | Error e) { // either would end the attempts
+            if (!closed) {
+                say(
+                        hash,
+                        "waits for the books, and is tried again: " + e.getMessage(),
+                        "a block that was found earlier cannot be recorded",
+                        "See whether the journal can be written and read, with 'ledger verify'.");
+            }
+        }
+    }
+
+    /** Writes what has to precede the block's record. Null when that is for a later start. */
+    private @Nullable TrackedBlock prepare(BlockClaim claim) {
+        Hash256 hash = claim.block().hash();
+        Optional<Long> moment = history.moment(claim);
+        boolean isWeighed = gate.ask(books -> books.shares(hash) != null); // its own share got into the journal
+        if (!isWeighed && moment.isPresent() && !gate.ask(Accounting::takesLateWeighings)) {
+            say(
+                    hash,
+                    "waits: its weights are a kind of record that a member of the group does not read",
+                    "a block that was found earlier waits for an upgrade",
+                    "Upgrade every member, then restart the one that leads.");
+            return null;
+        }
+        int workerId = finders.introduce(claim);
+        int finder = gate.ask(books -> books.workers().account(workerId));
+        Finding finding = claim.finding();
+        try (Accounting then = moment.flatMap(at -> history.at(at, finding.boot(), books -> closed))
+                .orElse(null)) {
+            if (closed) {
+                throw new PoolException("the pool has closed");
+            }
+            boolean isLost = then == null && moment.isPresent() && !isWeighed;
+            LateSplit split = new LateSplit(claim, gate, clock);
+            long splitId = split.write(then, isLost);
+            if (then != null && !isWeighed) {
+                then.weighLate(hash, finder).records(clock.epochMillis()).forEach(gate::write);
+            } else if (isLost) {
+                LateWeighing.unshared(hash, finder).records(clock.epochMillis()).forEach(gate::write);
+            }
+            report(hash, isLost || splitId == Accounting.UNKNOWN_SPLIT, moment.isEmpty() && !isWeighed);
+            TrackedBlock block = claim.block();
+            return new TrackedBlock(hash, block.height(), block.jobNumber(), workerId, block.coinbaseValue(), splitId);
+        }
+    }
+
+    private void report(Hash256 hash, boolean isUnshared, boolean isTimeless) {
+        troubles.remove(hash);
+        if (isUnshared) {
+            say(
+                    hash,
+                    "is not shared: the books of its time cannot be recomputed. What its coinbase is not known to"
+                            + " have paid goes to pool:rounding",
+                    "a block that was found earlier is credited to nobody",
+                    "Once it is mature, move its reward from pool:rounding to the miners with 'ledger correct'.");
+        } else if (isTimeless) {
+            LOG.warn(
+                    "{}",
+                    coin.sentence("block " + hash + " is shared as of now: its claim does not say when it was found"));
+        }
+    }
+
+    private void say(Hash256 hash, String what, String cause, String remedy) {
+        ComponentHealth now =
+                ComponentHealth.degraded(NAME, "block " + hash + " " + what).because(cause, remedy);
+        if (!now.equals(troubles.put(hash, now))) {
+            LOG.warn("{}", coin.sentence(now.detail() + ". " + remedy));
+        }
+    }
+
+    /** Null while there is nothing to say. */
+    @Nullable
+    ComponentHealth health() {
+        return troubles.values().stream().findFirst().orElse(null);
+    }
+
+    /** What is not in the journal yet is told again at the next start. */
+    @Override
+    public void close() {
+        closed = true;
+        Threads.end(thread, CLOSE_WAIT_MS);
+        underWay.values().forEach(told -> told.completeExceptionally(new PoolException("the pool has closed")));
+    }
+}

@@ -1,0 +1,61 @@
+package io.otedama.spi;
+
+import io.otedama.chain.Hash256;
+import java.nio.ByteBuffer;
+
+/**
+ * How a block is shared that the journal hears of late: by the books as they were when it was found. Precedes the block's first record.
+ * Many accounts take several of these. Only behind a {@link BootRecord} of format 4.
+ *
+ * <pre>
+ *   24 block hash 32 | 56 last record when it was found 8 | 64 part 4 | 68 parts 4 | 72 terms and weights, as the books write them | end
+ * </pre>
+ */
+public final class WeighingRecord extends RecordView {
+    /** In place of the last record, when the books of that time cannot be had: nobody is credited. */
+    public static final long NO_MOMENT = 0;
+
+    private static final int CONTENT_OFFSET = 72;
+
+    public WeighingRecord() {}
+
+    /** Bytes of a record with so much content. */
+    public static int bytes(int contentBytes) {
+        return CONTENT_OFFSET + contentBytes;
+    }
+
+    /**
+     * @param part from 0 on
+     */
+    public WeighingRecord encode(
+            ByteBuffer bytes, long epochMillis, Hash256 block, long moment, int part, int parts, byte[] content) {
+        begin(bytes, RecordType.WEIGHING, bytes(content.length), epochMillis);
+        putHash(24, block);
+        bytes.putLong(56, moment).putInt(64, part).putInt(68, parts).put(CONTENT_OFFSET, content);
+        return this;
+    }
+
+    public Hash256 block() {
+        return hash(24);
+    }
+
+    /** The last record that counts for the block, or {@link #NO_MOMENT}. */
+    public long moment() {
+        return buffer.getLong(offset + 56);
+    }
+
+    public int part() {
+        return buffer.getInt(offset + 64);
+    }
+
+    public int parts() {
+        return buffer.getInt(offset + 68);
+    }
+
+    /** A copy. */
+    public byte[] content() {
+        byte[] content = new byte[length() - CONTENT_OFFSET];
+        buffer.get(offset + CONTENT_OFFSET, content);
+        return content;
+    }
+}

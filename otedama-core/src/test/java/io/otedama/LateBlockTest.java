@@ -1,0 +1,297 @@
+package io.otedama;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.LedgerAudit.LateBlock;
+import io.otedama.LedgerAudit.LateBlock.Fault;
+import io.otedama.block.BlockClaim;
+import io.otedama.block.BlockClaim.Finding;
+import io.otedama.chain.Hash256;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.RecordType;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A block that is told late is shared as it would have been when it was found. */
+class LateBlockTest extends TwoMachines {
+    @ParameterizedTest
+    @ValueSource(strings = {"prop", "pplns:fee=1000", "pps:reserve=900000000000", "solo:direct=no"})
+    void whoCameLaterGetsNothingOfItWhateverTheTermsAreNow(String now) throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", now);
+        shares(CAROL, 4);
+        tell(late);
+        mature(late.block().hash());
+        assertThat(owed(books(), ALICE, BOB, "pool:fee")).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
+    }
+
+    @Test
+    void aWindowEndsWhereTheBlockWasFound() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("pplns");
+        start("b", "pplns");
+        shares(CAROL, 4);
+        tell(late);
+        mature(late.block().hash());
+        List<Long> owed = owed(books(), ALICE, BOB, CAROL);
+        assertThat(owed.get(2)).isZero();
+        assertThat(owed.get(1)).isPositive();
+        assertThat(owed.get(0) - 3 * owed.get(1)).isBetween(-3L, 3L);
+    }
+
+    @Test
+    void aBlockOfPpsFillsTheReserveUnderLaterTermsToo() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("pps:reserve=900000000000");
+        start("b", "prop");
+        shares(CAROL, 4);
+        tell(late);
+        mature(late.block().hash());
+        assertThat(owed(books(), CAROL)).containsExactly(0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itsRoundIsNotPaidAgainByTheNextBlock(boolean isNextFoundBefore) throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", "prop");
+        shares(CAROL, 2);
+        if (!isNextFoundBefore) {
+            tell(late);
+            start("b", "prop"); // from a snapshot
+        }
+        Hash256 next = block(CAROL);
+        judge(next, Status.IN_CHAIN);
+        start("b", "prop", next);
+        shares(BOB, 1);
+        tell(late);
+        mature(late.block().hash(), next);
+        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, BLOCK);
+    }
+
+    @Test
+    void norByTheNextBlockOfAnotherScheme() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", "solo:direct=no");
+        Hash256 next = block(CAROL);
+        tell(older(late));
+        mature(late.block().hash(), next);
+        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, BLOCK);
+    }
+
+    @Test
+    void asAnOrphanItLeavesItsRoundToTheBlockThatCameNext() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", "prop");
+        shares(CAROL, 3);
+        Hash256 next = block(CAROL);
+        tell(late);
+        judge(late.block().hash(), Status.IN_CHAIN);
+        judge(late.block().hash(), Status.ORPHANED);
+        mature(next);
+        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 8 * 3, BLOCK / 8, BLOCK / 2);
+    }
+
+    @Test
+    void whatAMatureBlockHasPaidStays() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", "prop");
+        shares(CAROL, 3);
+        mature(block(CAROL));
+        start("b", "prop");
+        shares(ALICE, 1);
+        tell(late);
+        mature(late.block().hash(), block(CAROL));
+        assertThat(owed(books(), ALICE, BOB, CAROL))
+                .containsExactly(BLOCK / 8 * 3 + BLOCK / 4 * 3 + BLOCK / 2, BLOCK / 8 + BLOCK / 4, BLOCK);
+    }
+
+    @Test
+    void ofTwoBlocksInOneMomentTheRoundCountsOnce() throws Exception {
+        BlockClaim first = roundOfAliceAndBob("prop");
+        nextJob();
+        BlockClaim second = lastMoment(BOB);
+        start("b", "prop");
+        tell(first);
+        tell(second);
+        mature(first.block().hash(), second.block().hash(), block(CAROL));
+        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4 + BLOCK, BLOCK);
+    }
+
+    @Test
+    void aPoolAloneTakesItUpByTheTermsOfThen() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        long before = System.currentTimeMillis();
+        start("a", "prop:fee=5000");
+        until(() -> !pool.snapshot().blocks().isEmpty());
+        mature(late.block().hash());
+        assertThat(owed(books(), ALICE, BOB, "pool:fee")).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
+        try (JournalCursor records = journal.readFrom(1)) {
+            while (records.next() && records.record().type() != RecordType.BLOCK) {
+                assertThat(records.record().sequence()).isPositive();
+            }
+            assertThat(records.record().epochMillis()).as("when it was found").isLessThanOrEqualTo(before);
+        }
+    }
+
+    /** Bob's name never reached the journal, and Carol has his number now. */
+    @Test
+    void itsFinderIsKnownByName() throws Exception {
+        start("a", "solo:fee=100");
+        BlockClaim late = lastMoment(BOB);
+        start("b", "solo:fee=3000");
+        shares(CAROL, 1);
+        tell(late);
+        mature(late.block().hash());
+        OfflineLedger books = books();
+        assertThat(paid(books, BOB)).isEqualTo(BLOCK / 100 * 99);
+        assertThat(owed(books, BOB, CAROL, "pool:fee")).containsExactly(0L, 0L, BLOCK / 100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatItsCoinbaseHasPaidIsNotOwedAgain(boolean isOlder) throws Exception {
+        BlockClaim late = coinbaseThatPaysAlice();
+        forgetSplits();
+        start("b", "tides:fee=100");
+        shares(CAROL, 3);
+        tell(isOlder ? older(late) : late);
+        mature(late.block().hash());
+        OfflineLedger books = books();
+        assertThat(paid(books, ALICE)).isPositive();
+        assertThat(owed(books, ALICE, CAROL, "pool:fee", UNSHARED)).containsExactly(0L, 0L, BLOCK / 100, 0L);
+    }
+
+    @Test
+    void aDebtThatItsCoinbaseHasPaidIsNotOwedAgain() throws Exception {
+        start("a", "solo:direct=no");
+        mature(block(ALICE));
+        start("a", "solo:fee=5000");
+        awaitJobThatPays(ALICE, BOB);
+        BlockClaim late = lastMoment(BOB);
+        forgetSplits();
+        start("b", "solo:direct=no");
+        tell(late);
+        mature(late.block().hash());
+        OfflineLedger books = books();
+        assertThat(List.of(paid(books, ALICE), paid(books, BOB))).containsExactly(BLOCK / 2, BLOCK / 2);
+        assertThat(owed(books, ALICE, BOB)).containsExactly(BLOCK / 2, 0L);
+    }
+
+    @Test
+    void withoutTheRecordsOfItsTimeItIsSharedByNobodyAndThePoolSaysSo() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        dropTheBeginning("prop");
+        shares(CAROL, 4);
+        tell(late);
+        assertThat(troubles()).anyMatch(detail -> detail.contains(late.block().hash() + " is not shared"));
+        mature(late.block().hash());
+        assertThat(owed(books(), ALICE, BOB, CAROL, UNSHARED)).containsExactly(0L, 0L, 0L, BLOCK);
+        assertThat(audit().late()).extracting(LateBlock::fault).containsExactly(Fault.NOT_SHARED);
+    }
+
+    @Test
+    void whereOldRecordsGoTheSnapshotBeforeASuddenEndStays() throws Exception {
+        start("a", "prop");
+        dropTheBeginning("prop");
+        BlockClaim late = roundOfAliceAndBob("prop");
+        for (int starts = 0; starts < 4; starts++) {
+            start("b", "prop");
+            shares(CAROL, 1);
+        }
+        assertThat(snapshots).hasSize(3);
+        tell(late);
+        mature(late.block().hash());
+        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4})
+    void theAuditNamesABlockThatWasSharedWithThoseWhoCameLater(int laterShares) throws Exception {
+        journal.bootFormat = OLDER_RULES;
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", "prop");
+        shares(CAROL, laterShares);
+        tellBare(late);
+        assertThat(owed(audit().ledger(), CAROL)).containsExactly(BLOCK / 8 * laterShares);
+        assertThat(audit().late())
+                .hasSize(laterShares / 4)
+                .allMatch(block -> block.hash().equals(late.block().hash()) && block.fault() == Fault.WRONG_MOMENT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {OLDER_RULES, OLDER_RULES + 1})
+    void aForgottenSplitIsOwedAgainOnlyWhereAnOlderVersionDidSo(int rules) throws Exception {
+        journal.bootFormat = rules;
+        BlockClaim late = coinbaseThatPaysAlice();
+        forgetSplits();
+        tellBare(late);
+        assertThat(owed(audit().ledger(), UNSHARED)).containsExactly(rules == OLDER_RULES ? 0 : BLOCK);
+        assertThat(audit().late()).extracting(LateBlock::fault).containsExactly(Fault.SPLIT_FORGOTTEN);
+    }
+
+    /** As after a power loss that took records which counted as durable. */
+    @Test
+    void aNumberThatWasGivenOutAgainIsNotItsMoment() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", "prop");
+        shares(CAROL, 4);
+        Finding then = late.finding();
+        Finding further = new Finding(then.epochMillis(), then.boot(), journal.durableSequence(), List.of());
+        tell(new BlockClaim(late.block(), late.workerName(), late.account(), further));
+        mature(late.block().hash());
+        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withoutThemItsClaimStillSaysWhatTheCoinbasePaid(boolean isOlder) throws Exception {
+        BlockClaim late = coinbaseThatPaysAlice();
+        forgetSplits();
+        dropTheBeginning("tides:fee=100");
+        tell(isOlder ? older(late) : late);
+        mature(late.block().hash());
+        OfflineLedger books = books();
+        assertThat(paid(books, ALICE) == 0).isEqualTo(isOlder);
+        assertThat(owed(books, ALICE, UNSHARED)).containsExactly(0L, BLOCK - paid(books, ALICE));
+    }
+
+    @Test
+    void itWaitsWhileAMemberCouldNotReadItsWeights() throws Exception {
+        journal.bootFormat = OLDER_RULES;
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", "prop");
+        shares(CAROL, 4);
+        CompletableFuture<?> told = pool.coins().get(0).recover(late);
+        until(() -> told.isDone() || troubles().toString().contains(late.block().hash() + " waits"));
+        assertThat(pool.snapshot().blocks()).isEmpty();
+
+        journal.bootFormat = OLDER_RULES + 1;
+        start("b", "prop");
+        tell(late);
+        mature(late.block().hash());
+        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
+    }
+
+    @Test
+    void aBlockOfAMergedChainIsSharedByItsOwnMoment() throws Exception {
+        isMerged = true;
+        start("a", "prop");
+        shares(ALICE, 3);
+        shares(BOB, 1);
+        journal.failAppend = n -> true;
+        block(ALICE);
+        until(() -> !left("merged", ".auxpow").isEmpty());
+        start("b", "prop");
+        shares(CAROL, 4);
+        String proof = left("merged", ".auxpow").get(0).getFileName().toString();
+        mergedChain.add(Hash256.ofDisplay(proof.substring(2, 66)));
+        start("a", "prop");
+        until(() -> pool.merged().get(0).blocks().stream().anyMatch(one -> one.status() == Status.MATURE));
+        pool.close();
+        OfflineLedger books = OfflineLedger.replay(OfflineCoin.of(NAMECOIN).journal(journal), at -> {});
+        assertThat(owed(books, ALICE, BOB, CAROL)).containsExactly(750L, 250L, 0L);
+    }
+}

@@ -1,0 +1,293 @@
+package io.otedama;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.LedgerAudit.LateBlock.Fault;
+import io.otedama.block.BlockClaim;
+import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.chain.Address;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
+import io.otedama.chain.Target;
+import io.otedama.internal.LittleEndian;
+import io.otedama.ledger.BlockBook;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pipeline.PipelineConfig;
+import io.otedama.session.ShareSubmission;
+import io.otedama.share.ShareVerdict;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.JobVariant;
+import io.otedama.spi.LedgerSnapshot;
+import io.otedama.spi.MiningJob;
+import io.otedama.spi.SplitRecord;
+import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeFrontEnd;
+import io.otedama.testkit.FakeMergedNode;
+import io.otedama.testkit.FakeMiner;
+import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.InMemoryLedgerStore;
+import io.otedama.testkit.PlainPool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Machine a finds a block that its journal does not get. Machine b goes on with the same journal, and is told of it later. */
+abstract class TwoMachines {
+    static final long BLOCK = 5_000_000_000L;
+    static final int BITS = 0x2000ffff;
+    static final int OLDER_RULES = 3;
+    static final int MATURE = 200;
+    static final int SPLITS_KEPT = 7_168;
+    static final String ALICE = FakeAddresses.of(1);
+    static final String BOB = FakeAddresses.of(2);
+    static final String CAROL = FakeAddresses.of(3);
+    static final String UNSHARED = "pool:rounding";
+    static final Network NAMECOIN = Network.named("namecoin-regtest").orElseThrow();
+
+    final FaultyJournal journal = new FaultyJournal();
+    final Map<Long, LedgerSnapshot> snapshots = new ConcurrentHashMap<>();
+    final Set<Hash256> mergedChain = ConcurrentHashMap.newKeySet();
+    boolean isMerged;
+    FakeFrontEnd frontEnd;
+    FakeNode node;
+    Pool pool;
+    int height = 10;
+    long extranonce;
+
+    @TempDir
+    Path machines;
+
+    @AfterEach
+    void close() {
+        pool.close();
+    }
+
+    void start(String machine, String terms, Hash256... inChain) {
+        if (pool != null) {
+            pool.close();
+        }
+        journal.failAppend = n -> false;
+        frontEnd = new FakeFrontEnd();
+        node = new FakeNode(isMerged ? FakeNode.HARD_BITS : BITS);
+        Stream.of(inChain).forEach(block -> node.place(block, BlockPosition.inChain(1)));
+        PoolBuilder builder = PlainPool.builder(node, frontEnd)
+                .fixedDifficulty(Difficulty.of("0.000000002"))
+                .pipeline(PipelineConfig.forCores(1).withRingSize(64).withDuplicates(64, 64))
+                .payout(PayoutTerms.parse(terms))
+                .dataDirectory(machines.resolve(machine))
+                .ledgerStore(new InMemoryLedgerStore(snapshots))
+                .errorHandler((where, error, fatal) -> {})
+                .journal(journal);
+        if (isMerged) {
+            FakeMergedNode child = new FakeMergedNode(1, BITS);
+            child.chain = block -> mergedChain.contains(block) ? BlockPosition.inChain(MATURE) : BlockPosition.UNKNOWN;
+            builder.merge(MergedCoin.of(NAMECOIN, child, FakeAddresses.of(9)));
+        }
+        pool = builder.build();
+        pool.start();
+        until(() -> pool.merged().stream().allMatch(chain -> chain.height() > 0));
+        nextJob();
+    }
+
+    MiningJob nextJob() {
+        Hash256 previous = node.pushBlock(++height, 1).previousBlock();
+        until(() -> frontEnd.ingress().currentJob().previousBlock().equals(previous));
+        return frontEnd.ingress().currentJob();
+    }
+
+    FakeMiner miner(String address) {
+        return new FakeMiner(frontEnd, address + ".rig" + (isMerged ? ".NMC=" + address : ""), "x");
+    }
+
+    void shares(String address, int count) throws InterruptedException {
+        FakeMiner miner = miner(address);
+        MiningJob job = frontEnd.ingress().currentJob();
+        miner.session.assign(job);
+        for (int i = 0; i < count; i++) {
+            ShareSubmission share =
+                    miner.solve(job, ++extranonce, Target.ofCompact(0x2010ffff), Target.ofCompact(BITS));
+            assertThat(miner.submit(share)).isEqualTo(ShareVerdict.ACCEPTED);
+        }
+    }
+
+    Hash256 block(String address) throws InterruptedException {
+        FakeMiner miner = miner(address);
+        MiningJob job = frontEnd.ingress().currentJob();
+        miner.session.assign(job);
+        ShareSubmission share = miner.solve(job, ++extranonce, Target.ofCompact(BITS), null);
+        miner.submit(share);
+        return miner.header(job, share).hash();
+    }
+
+    /** The journal takes nothing from here on. */
+    BlockClaim lastMoment(String finder) throws Exception {
+        assertThat(pool.snapshot().blocks()).as("the ring has passed the job").isNotNull();
+        journal.failAppend = n -> true;
+        Hash256 hash = block(finder);
+        until(() -> !left("blocks", hash + ".block.claim").isEmpty());
+        return BlockClaim.parse(
+                Files.readString(left("blocks", hash + ".block.claim").get(0)));
+    }
+
+    List<Path> left(String folder, String end) throws IOException {
+        try (Stream<Path> files = Files.list(machines.resolve("a").resolve(folder))) {
+            return files.filter(file -> file.toString().endsWith(end)).toList();
+        }
+    }
+
+    void tell(BlockClaim claim) {
+        pool.coins().get(0).recover(claim).join();
+    }
+
+    /** Ends the pool, and records what the chain says of a block. */
+    void judge(Hash256 block, Status status) {
+        pool.close();
+        BlockBook.Entry found = audit().ledger().blocks().stream()
+                .filter(entry -> entry.hash().equals(block))
+                .findFirst()
+                .orElseThrow();
+        append(
+                new TrackedBlock(block, found.height(), found.jobNumber(), found.workerId(), BLOCK, found.splitId()),
+                status);
+    }
+
+    void append(TrackedBlock block, Status status) {
+        journal.append(new BlockRecord()
+                .encode(
+                        LittleEndian.bytes(BlockRecord.BYTES),
+                        1,
+                        status,
+                        block.height(),
+                        block.hash(),
+                        block.jobNumber(),
+                        block.workerId(),
+                        MATURE,
+                        BLOCK,
+                        block.splitId()));
+        journal.flush();
+    }
+
+    void mature(Hash256... blocks) {
+        for (Hash256 block : blocks) {
+            judge(block, Status.MATURE);
+        }
+    }
+
+    static void until(Callable<Boolean> condition) {
+        await().pollInterval(Duration.ofMillis(2)).until(condition);
+    }
+
+    /** Recomputed, and compared with every snapshot. */
+    OfflineLedger books() {
+        pool.close();
+        LedgerAudit audit = audit();
+        assertThat(audit.late()).noneMatch(block -> block.fault() != Fault.NOT_SHARED);
+        return audit.ledger();
+    }
+
+    LedgerAudit audit() {
+        return LedgerAudit.run(journal, new InMemoryLedgerStore(snapshots), at -> {}, note -> {});
+    }
+
+    static List<Long> owed(OfflineLedger books, String... accounts) {
+        return Stream.of(accounts)
+                .map(account -> books.balance(account)
+                        .map(OfflineLedger.Balance::payable)
+                        .orElse(0L))
+                .toList();
+    }
+
+    static long paid(OfflineLedger books, String account) {
+        return books.balance(account).orElseThrow().paid();
+    }
+
+    BlockClaim roundOfAliceAndBob(String terms) throws Exception {
+        start("a", terms);
+        shares(ALICE, 3);
+        shares(BOB, 1);
+        return lastMoment(ALICE);
+    }
+
+    /** A job pays the pool alone when books or node are slow: then a later one counts. */
+    void awaitJobThatPays(String address, String finder) {
+        FakeMiner miner = miner(finder);
+        String script =
+                Hex.encode(Address.parse(address, Network.BITCOIN_REGTEST).script());
+        until(() -> {
+            JobVariant variant = nextJob().variant(miner.session.clientClass(), miner.session.owner());
+            return Hex.encode(variant.coinbaseSuffix()).contains(script);
+        });
+    }
+
+    void forgetSplits() {
+        start("b", "tides:fee=100");
+        pool.close();
+        for (int i = 0; i < SPLITS_KEPT; i++) {
+            journal.append(new SplitRecord()
+                    .encode(LittleEndian.bytes(64), 1, 1_000 + i, 1, BLOCK, 0, new int[0], new long[0], new long[0]));
+        }
+        journal.flush();
+    }
+
+    BlockClaim coinbaseThatPaysAlice() throws Exception {
+        start("a", "tides:fee=100");
+        shares(ALICE, 3);
+        awaitJobThatPays(ALICE, ALICE);
+        return lastMoment(ALICE);
+    }
+
+    /** As versions wrote it whose claims had no moment. */
+    static BlockClaim older(BlockClaim claim) {
+        return BlockClaim.parse(String.join(
+                "\n",
+                claim.toText()
+                        .lines()
+                        .filter(line ->
+                                line.matches("#.*|(hash|height|job|workerId|worker|account|coinbaseValue|split)=.*"))
+                        .toList()));
+    }
+
+    /** Until the newest snapshots, which are younger than the block, need nothing of its time. */
+    void dropTheBeginning(String terms) {
+        start("b", terms);
+        long begin = journal.durableSequence();
+        for (int i = 0; i < 8; i++) {
+            nextJob();
+        }
+        pool.close();
+        snapshots.keySet().removeIf(sequence -> sequence < begin);
+        journal.first = 2;
+        journal.dropsOldRecords = true;
+        start("b", terms);
+    }
+
+    /** As those versions told it. */
+    void tellBare(BlockClaim claim) {
+        pool.close();
+        append(claim.block(), Status.FOUND);
+        append(claim.block(), Status.MATURE);
+    }
+
+    List<String> troubles() {
+        return pool.health().components().stream()
+                .filter(part -> part.status() != ComponentHealth.Status.UP)
+                .map(ComponentHealth::detail)
+                .toList();
+    }
+}

@@ -1,0 +1,54 @@
+package io.otedama.accounting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.RecordView;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LateWeighingTest {
+    private static final int ACCOUNTS = 3_000;
+    private static final long VALUE = 5_000_000_000L;
+    private static final Hash256 LATE = AccountingRig.hash(1);
+
+    private static AccountingRig mined() {
+        AccountingRig rig = new AccountingRig();
+        rig.job(0x1d00ffff, VALUE);
+        for (int change = 0; change < 7; change++) {
+            rig.change(change % 2 == 0 ? "prop" : "pplns");
+            for (int i = 0; i < ACCOUNTS; i++) {
+                rig.share("miner" + i, 256 + i);
+            }
+        }
+        return rig;
+    }
+
+    /** Its writer dies once between two of them, and a snapshot falls between two others. */
+    @Test
+    void theWeightsOfManyAccountsTakeSeveralRecords() {
+        AccountingRig atOnce = mined();
+        atOnce.block(Status.IN_CHAIN, LATE, "miner0", VALUE);
+        AccountingRig rig = mined();
+        List<RecordView> records;
+        try (Accounting then = rig.replayed()) {
+            records = then.weighLate(LATE, rig.account("miner0")).records(1);
+        }
+        assertThat(records).hasSizeGreaterThan(1);
+        rig.share("later", 1L << 40);
+
+        rig.append(records.get(0));
+        rig.append(records.get(0));
+        byte[] between = rig.books.state();
+        records.stream().skip(1).forEach(rig::append);
+        rig.block(Status.IN_CHAIN, LATE, "miner0", VALUE);
+
+        assertThat(rig.books.shares(LATE)).isEqualTo(atOnce.books.shares(LATE));
+        assertThat(rig.balance("later", Bucket.IMMATURE)).isZero();
+        try (Accounting restored = rig.restored(between)) {
+            assertThat(restored.state()).isEqualTo(rig.books.state());
+        }
+    }
+}
