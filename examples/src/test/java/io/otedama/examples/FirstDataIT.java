@@ -3,8 +3,6 @@ package io.otedama.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Difficulty;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.StopSignal;
@@ -25,15 +23,9 @@ import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.session.FileSessionStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -43,106 +35,33 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data directories that released versions have written: every later one opens them, agrees and goes on. */
 @Timeout(300)
-class FirstDataIT {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration WAIT = Duration.ofSeconds(120);
-
-    /** What is in them, and which version wrote them: first-data/README.md. */
-    private static final String WALLET = "wallet";
-
-    private static final String COINBASE = "coinbase";
-    private static final String MERGED = "merged";
-    private static final String FEDERATION = "federation";
-
+class FirstDataIT extends ReleasedDirectories {
     /** 12 was given up before it was released. */
-    private static final Set<Integer> TYPES = Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 14, 15);
-
-    private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
-    private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
-    private static final String DEMO_TERMS = "pps:fee=200,donation=50,donation-to=" + ALICE;
-
-    @TempDir
-    Path directory;
-
-    private Path unpack(String name) throws IOException {
-        Path data = directory.resolve(name);
-        try (ZipInputStream zip = new ZipInputStream(resource(name + ".zip"))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path file = data.resolve(entry.getName());
-                Files.createDirectories(file.getParent());
-                Files.copy(zip, file);
-                assertThat(file.toFile().setReadable(false, false)
-                                && file.toFile().setReadable(true, true))
-                        .as("%s is for its owner only, as a key must be", file)
-                        .isTrue();
-            }
-        }
-        return data;
-    }
-
-    private static InputStream resource(String name) {
-        return Objects.requireNonNull(FirstDataIT.class.getResourceAsStream("/first-data/" + name), name);
-    }
-
-    /** What the commit itself said: the line of {@code ledger verify}, the object of {@code ledger show --json}. */
-    private static List<String> expected(String name) throws IOException {
-        try (InputStream in = resource(name + ".expected")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-        }
-    }
-
-    private static CommandRun ledger(String command, Path data, String... options) {
-        return CommandRun.of(Stream.concat(Stream.of("ledger", command, "--data", data.toString()), Stream.of(options))
-                .toArray(String[]::new));
-    }
-
-    /** Base units by account: immature, payable, paid. */
-    private static Map<String, List<Long>> balances(String json) throws IOException {
-        Map<String, List<Long>> balances = new LinkedHashMap<>();
-        for (JsonNode account : JSON.readTree(json).path("accounts")) {
-            balances.put(
-                    account.path("account").asText(),
-                    List.of(
-                            account.path("immature").asLong(),
-                            account.path("payable").asLong(),
-                            account.path("paid").asLong()));
-        }
-        return balances;
-    }
-
-    private static Map<String, List<Long>> balances(Path data, String... options) throws IOException {
-        String[] all = Stream.concat(Stream.of("--json"), Stream.of(options)).toArray(String[]::new);
-        return balances(ledger("show", data, all).out().get(0));
-    }
+    private static final Set<Integer> TYPES = Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 14, 15, 16);
 
     @ParameterizedTest
-    @ValueSource(strings = {WALLET, COINBASE, MERGED})
+    @ValueSource(strings = {WALLET, COINBASE, MERGED, ARCHIVE})
     void theBooksAreEqualToTheUnit(String name) throws IOException {
         Path data = unpack(name);
         CommandRun verify = ledger("verify", data);
 
         assertThat(verify.exitCode()).as(verify.err()).isZero();
         assertThat(verify.out())
-                .hasSize(name.equals(MERGED) ? 2 : 1)
+                .hasSize(name.equals(MERGED) || name.equals(ARCHIVE) ? 2 : 1)
                 .first()
                 .asString()
                 .startsWith(expected(name).get(0));
@@ -154,7 +73,7 @@ class FirstDataIT {
     @Test
     void everyKindOfRecordOfThenIsThere() throws IOException {
         Set<RecordType> found = EnumSet.noneOf(RecordType.class);
-        for (String name : List.of(WALLET, COINBASE, MERGED)) {
+        for (String name : List.of(WALLET, COINBASE, MERGED, ARCHIVE)) {
             try (JournalReader journal = JournalReader.open(DataDirectory.journal(unpack(name)));
                     JournalCursor cursor = journal.readFrom(1)) {
                 while (cursor.next()) {
@@ -167,7 +86,7 @@ class FirstDataIT {
 
     /** A file that nobody reads any more would be lost knowledge; one that the manual forgot, a puzzle. */
     @ParameterizedTest
-    @ValueSource(strings = {WALLET, COINBASE, MERGED, FEDERATION + "/pool-1"})
+    @ValueSource(strings = {WALLET, COINBASE, MERGED, FEDERATION + "/pool-1", ARCHIVE, GROUP + "/a"})
     void theManualSaysWhatEachFileIs(String name) throws IOException {
         Path data = unpack(name.replaceFirst("/.*", "")).resolveSibling(name);
         Path manual = SourceTree.ofRepository().root().resolve("docs");
@@ -175,7 +94,8 @@ class FirstDataIT {
         try (Stream<Path> files = Files.list(data)) {
             assertThat(files.map(file -> file.getFileName() + (Files.isDirectory(file) ? "/" : ""))
                             .map(file -> file.replaceFirst("(-wal|-shm|\\.lock)$", "")
-                                    .replaceFirst("^store-.*\\.db$", "store-CHAIN.db")))
+                                    .replaceFirst("^store-.*\\.db$", "store-CHAIN.db")
+                                    .replaceFirst("^wallet-.*\\.locks$", "wallet-CHAIN.locks")))
                     .allSatisfy(file -> assertThat(known).containsPattern("[`/]" + Pattern.quote(file) + "[`\"]"));
         }
     }
@@ -392,35 +312,6 @@ class FirstDataIT {
     }
 
     private static HttpResponse<String> asOperator(int port, String method, String path, String body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/admin/" + path))
-                .header("Authorization", "Bearer " + expected(COINBASE).get(2))
-                .header("Content-Type", "application/json")
-                .method(method, BodyPublishers.ofString(body))
-                .build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
-    }
-
-    /** Equal with old and new records, the store is filled again or still good, and nobody has lost anything. */
-    private static void assertThatTheBooksGoOn(String name, Path data) throws IOException {
-        CommandRun verify = ledger("verify", data);
-        assertThat(verify.exitCode()).as(verify.err()).isZero();
-        assertThat(verify.out().get(0)).startsWith("ledger: equal sequence=").contains(" store=");
-        Map<String, List<Long>> before = balances(expected(name).get(1));
-        Map<String, List<Long>> after = balances(data);
-        assertThat(after).isNotEqualTo(before);
-        assertThatNobodyLost(before, after);
-    }
-
-    private static void assertThatNobodyLost(Map<String, List<Long>> before, Map<String, List<Long>> after) {
-        assertThat(after).containsKeys(before.keySet().toArray(String[]::new));
-        before.keySet().stream()
-                .filter(account -> !account.startsWith("pool:") && !account.equals("chain"))
-                .forEach(account -> assertThat(sum(after.get(account)))
-                        .as(account)
-                        .isGreaterThanOrEqualTo(sum(before.get(account))));
-    }
-
-    private static long sum(List<Long> amounts) {
-        return amounts.stream().mapToLong(Long::longValue).sum();
+        return ask(port, expected(COINBASE).get(2), method, path, body);
     }
 }
