@@ -107,6 +107,7 @@
          simplest collector, and without a check of what javac has made; a module adds its own through test.jvm.args -->
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx2g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.quick>
     <test.jvm.args />
+    <test.day>-Dotedama.lastDay=2026-12-22</test.day> <!-- the files of chains grow old, the tests must not -->
     <!-- how many JVMs share the test classes of a module: many tests wait, for a daemon or a limit of time -->
     <test.forks>2</test.forks>
     <!-- unit tests do not wait, and other modules are built meanwhile: another JVM would only have to warm up as well -->
@@ -607,7 +608,7 @@
         <version>${surefire.plugin.version}</version>
         <configuration>
           <useModulePath>false</useModulePath>
-          <argLine>${test.jvm.quick} ${test.jvm.args}</argLine>
+          <argLine>${test.jvm.quick} ${test.day} ${test.jvm.args}</argLine>
           <forkCount>${test.unit.forks}</forkCount>
           <additionalClasspathElements>
             <additionalClasspathElement>${test.settings}</additionalClasspathElement>
@@ -624,7 +625,7 @@
         <version>${surefire.plugin.version}</version>
         <configuration>
           <useModulePath>false</useModulePath>
-          <argLine>${test.jvm.quick} ${test.jvm.args}</argLine>
+          <argLine>${test.jvm.quick} ${test.day} ${test.jvm.args}</argLine>
           <forkCount>${test.forks}</forkCount>
           <additionalClasspathElements>
             <additionalClasspathElement>${test.settings}</additionalClasspathElement>

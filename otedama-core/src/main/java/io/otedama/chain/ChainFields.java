@@ -2,6 +2,8 @@ package io.otedama.chain;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,9 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
             "chainId",
             "forbiddenParentBits",
             "daemon",
+            "coming",
+            "checked",
+            "leftBy",
             "retarget",
             "test");
 
@@ -114,7 +119,8 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
                         "[a-z0-9][a-z0-9-]{0,31}",
                         "Write the name of an algorithm: x11",
                         ChainRules.USUAL_NAMES),
-                number("extraHalving", 1, MAX_NUMBER, 0));
+                number("extraHalving", 1, MAX_NUMBER, 0),
+                needs());
     }
 
     private CoinbaseDemands demands() {
@@ -193,6 +199,36 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
             problems.accept("daemon is '" + text + "'", "Write it as getnetworkinfo does: LitecoinCore:0.21.5.7");
         }
         return version;
+    }
+
+    private DaemonNeeds needs() {
+        List<DaemonNeeds.Upgrade> coming = new ArrayList<>();
+        for (String text : list("coming")) {
+            String[] parts = text.split(" +", 2);
+            DaemonVersion version = DaemonVersion.of(parts[parts.length - 1]).orElse(null);
+            int height = parts[0].matches("[0-9]{1,9}") ? Integer.parseInt(parts[0]) : 0;
+            LocalDate day = day(parts[0]);
+            if (version == null || (day == null && height == 0)) {
+                problems.accept(
+                        "coming has '" + text + "'",
+                        "Write a height or a day, and a version: 2027-05-15 Bitcoin ABC:0.35.0");
+            } else {
+                coming.add(new DaemonNeeds.Upgrade(day, height, version));
+            }
+        }
+        LocalDate checked = day(value("checked"));
+        if (checked == null && !value("checked").isEmpty()) {
+            problems.accept("checked is '" + value("checked") + "'", "Write year, month and day: 2026-12-22");
+        }
+        return new DaemonNeeds(checked, coming, value("leftBy"));
+    }
+
+    private static @Nullable LocalDate day(String text) {
+        try {
+            return LocalDate.parse(text);
+        } catch (DateTimeParseException e) {
+            return null;
+        }
     }
 
     private ChainRules.@Nullable Landmark landmark() {

@@ -2,10 +2,12 @@ package io.otedama.chain;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.RecordCopy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,7 +38,7 @@ final class ChainFile {
             "dash");
 
     /** What holds for one chain alone. */
-    private static final Set<String> OWN = Set.of(ChainFields.NAME, "genesis", "block", "daemon");
+    private static final Set<String> OWN = Set.of(ChainFields.NAME, "genesis", "block", "daemon", "coming", "leftBy");
 
     private static final Pattern COMMENT = Pattern.compile("#.*");
 
@@ -139,14 +141,30 @@ final class ChainFile {
             return;
         }
         Network other = find(network.name());
-        if (other != null && !other.equals(network)) {
-            problem(line, network.name() + " is known already, and not the same", "Choose another name");
+        Network valid = other == null ? network : newer(other, network);
+        if (valid == null) {
+            problem(
+                    line,
+                    network.name() + " is known already, and not the same",
+                    "Choose another name; a newer file of the same chain says with checked: of which day it is");
             return;
         }
-        read.add(network);
+        read.add(valid);
         if (other == null) {
             known.add(network);
         }
+    }
+
+    /** Of two descriptions with one name the one that counts; null when they contradict each other. */
+    private static @Nullable Network newer(Network known, Network read) {
+        LocalDate before = known.rules().needs().checked();
+        LocalDate checked = read.rules().needs().checked();
+        if (checked != null && known.id().equals(read.id())) {
+            return before == null || !checked.isBefore(before) ? read : known;
+        }
+        ChainRules dated =
+                RecordCopy.with(read.rules(), Map.of("needs", known.rules().needs()));
+        return known.equals(RecordCopy.with(read, Map.of("rules", dated))) ? known : null;
     }
 
     private @Nullable Network find(String name) {

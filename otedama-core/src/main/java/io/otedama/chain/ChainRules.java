@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param decimals of the amounts that daemons write
  * @param blockNames the algorithm whose hash of a header is the name of its block
  * @param extraHalving height from which the subsidy is half of what its rule gives; 0: there is none
+ * @param needs what else is known of its daemons
  */
 public record ChainRules(
         String ticker,
@@ -51,7 +52,8 @@ public record ChainRules(
         CoinbaseDemands demands,
         int decimals,
         String blockNames,
-        int extraHalving) {
+        int extraHalving,
+        DaemonNeeds needs) {
 
     /** Of nearly all chains, whatever their proof of work is. */
     static final String USUAL_NAMES = "sha256d";
@@ -111,7 +113,8 @@ public record ChainRules(
                 demands,
                 decimals,
                 blockNames,
-                0);
+                0,
+                DaemonNeeds.NONE);
     }
 
     /** Of a chain that asks for nothing more. */
@@ -179,7 +182,8 @@ public record ChainRules(
                 demands,
                 decimals,
                 blockNames,
-                extraHalving);
+                extraHalving,
+                sameBlock0 ? needs : DaemonNeeds.NONE);
     }
 
     /** The same, with another number of confirmations after which a coinbase may be spent. */

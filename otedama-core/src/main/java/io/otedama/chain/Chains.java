@@ -1,8 +1,10 @@
 package io.otedama.chain;
 
 import io.otedama.error.ConfigurationException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Chains that are not built in: an operator or embedder describes them in a text, as the built-in ones are described in the
@@ -33,12 +35,15 @@ import java.util.List;
  *   chainId: 98                   of merged mining
  *   forbiddenParentBits: 00000100 version bits that a header must not have to prove work for the chain
  *   daemon: MyCoin:2.1.0          oldest version that follows all rules of the chain
+ *   coming: 900000 MyCoin:3.0.0   versions that are needed from a height on, or from a day: 2027-05-15
+ *   checked: 2026-12-22           when these two were last compared with the daemon's release notes
+ *   leftBy: Odd 2.x: take MyCoin  daemons that refuse the block, by a word of their name, and what to do
  *   retarget: 2016                blocks until difficulty and rules can change
  *   test: yes                     coins are worth nothing
  * </pre>
  *
  * A further {@code name} begins another chain, for example the test network. What it leaves out is as before, but for {@code genesis},
- * {@code block} and {@code daemon}; {@code -} stands for nothing.
+ * {@code block}, {@code daemon}, {@code coming} and {@code leftBy}; {@code -} stands for nothing.
  */
 public final class Chains {
     private static List<Network> added = List.of();
@@ -46,7 +51,8 @@ public final class Chains {
     private Chains() {}
 
     /**
-     * Adds the chains that a text describes. One that is known already, word for word, is left as it is.
+     * Adds the chains that a text describes. One that is known already, word for word, is left as it is; one that is
+     * {@code checked} takes the place of the known one, unless that was checked later.
      *
      * @param name of the text, for messages
      * @return the chains of the text
@@ -55,18 +61,19 @@ public final class Chains {
     public static synchronized List<Network> add(String name, String text) {
         List<Network> known = Network.known();
         List<Network> read = new ChainFile(name, known).read(text);
-        List<Network> all = new ArrayList<>(added);
-        read.stream().filter(network -> !known.contains(network)).forEach(all::add);
-        added = List.copyOf(all);
+        added = joined(
+                added, read.stream().filter(network -> !known.contains(network)).toList());
         return read;
     }
 
     static synchronized List<Network> with(List<Network> builtIn) {
-        if (added.isEmpty()) {
-            return builtIn;
-        }
-        List<Network> all = new ArrayList<>(builtIn);
-        all.addAll(added);
-        return List.copyOf(all);
+        return added.isEmpty() ? builtIn : joined(builtIn, added);
+    }
+
+    /** A later one takes the place of its namesake. */
+    private static List<Network> joined(List<Network> earlier, List<Network> later) {
+        Map<String, Network> all = new LinkedHashMap<>();
+        Stream.concat(earlier.stream(), later.stream()).forEach(network -> all.put(network.name(), network));
+        return List.copyOf(all.values());
     }
 }

@@ -139,7 +139,8 @@ final class ChildWatch implements AutoCloseable {
                         .because(
                                 "a merged chain's daemon may be off its network",
                                 "Update that daemon, and see that it has peers.");
-        return health.with("height", now.height())
+        return (stillMs < oldTipMs && !concern.isEmpty() ? chain.node().explain(health) : health)
+                .with("height", now.height())
                 .with("templateAgeSeconds", TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis() - answeredMs));
     }
 

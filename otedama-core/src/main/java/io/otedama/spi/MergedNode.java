@@ -17,6 +17,11 @@ public interface MergedNode extends AutoCloseable {
         return "";
     }
 
+    /** That health with cause and remedy of the {@linkplain #concern concern}, where they are known. Asks nobody. */
+    default ComponentHealth explain(ComponentHealth health) {
+        return health;
+    }
+
     /** The newest block to solve, which pays all to this address. Cheap enough to be asked each second. */
     MergedWork work(String address);
 

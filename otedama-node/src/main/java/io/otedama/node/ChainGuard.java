@@ -108,7 +108,11 @@ final class ChainGuard {
                     "its chain is unknown (block 0 is " + genesis + UnknownChain.difference(genesis) + ")",
                     rpc == null ? "Describe it" : UnknownChain.remedy(rpc, genesis));
         }
-        return compare(genesis, found);
+        Mismatch mismatch = compare(genesis, found);
+        return mismatch == null || rpc == null || found.isPresent()
+                ? mismatch
+                : new Mismatch(
+                        mismatch.problem(), UnknownChain.left(rpc, genesis).orElse(mismatch.remedy()));
     }
 
     private @Nullable Network expected() {

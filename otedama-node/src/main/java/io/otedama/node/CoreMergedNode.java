@@ -9,8 +9,10 @@ import io.otedama.node.rpc.HeaderState;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ChainView;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MergedNode;
 import io.otedama.spi.MergedWork;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -47,17 +50,19 @@ public final class CoreMergedNode implements MergedNode {
     private final List<BlockSubmitter> submitters;
     private final ChainGuard guard;
     private final ChainView chain;
+    private final PoolClock clock;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<Hash256, CoinDaemon> makers = new LinkedHashMap<>();
     private final MergedTip tip = new MergedTip();
 
-    /** What is wrong with the version of each daemon, since it last failed. */
-    private final Map<CoinDaemon, String> ages = new ConcurrentHashMap<>();
+    /** The version of each daemon, since it last failed. */
+    private final Map<CoinDaemon, DaemonAge> ages = new ConcurrentHashMap<>();
 
     private volatile CoinDaemon active;
     private volatile int height;
 
-    CoreMergedNode(List<CoinDaemon> daemons, ChainGuard guard) {
+    CoreMergedNode(List<CoinDaemon> daemons, ChainGuard guard, PoolClock clock) {
+        this.clock = clock;
         this.daemons = daemons;
         this.submitters = daemons.stream()
                 .map(daemon -> new RpcBlockSubmitter(daemon, guard::known))
@@ -74,7 +79,16 @@ public final class CoreMergedNode implements MergedNode {
 
     @Override
     public String concern() {
-        return ages.getOrDefault(active, "");
+        return doubt().map(DaemonAge.Doubt::problem).orElse("");
+    }
+
+    @Override
+    public ComponentHealth explain(ComponentHealth health) {
+        return doubt().map(doubt -> doubt.kind().explain(health)).orElse(health);
+    }
+
+    private Optional<DaemonAge.Doubt> doubt() {
+        return Optional.ofNullable(ages.get(active)).map(age -> age.at(height - 1, clock));
     }
 
     /**
@@ -114,11 +128,11 @@ public final class CoreMergedNode implements MergedNode {
                 outages.stream().map(e -> String.valueOf(e.getMessage())).collect(Collectors.joining("; ")));
     }
 
-    private String ageOf(CoinDaemon daemon) {
+    private @Nullable DaemonAge ageOf(CoinDaemon daemon) {
         try {
-            return daemon.ask(rpc -> DaemonAge.problem(rpc, network()));
+            return daemon.ask(rpc -> DaemonAge.of(rpc, network()));
         } catch (NodeException e) {
-            return ""; // its work is worth more than its version
+            return null; // its work is worth more than its version
         }
     }
 

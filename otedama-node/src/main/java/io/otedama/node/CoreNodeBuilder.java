@@ -190,7 +190,8 @@ public final class CoreNodeBuilder {
                 endpoints.stream()
                         .map(endpoint -> new CoinDaemon(endpoint, timing, guard, unused, clock))
                         .toList(),
-                guard);
+                guard,
+                clock);
     }
 
     private void check() {

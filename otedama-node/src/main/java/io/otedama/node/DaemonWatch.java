@@ -9,7 +9,9 @@ import io.otedama.node.notify.TipListener;
 import io.otedama.node.rpc.ChainState;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ final class DaemonWatch {
     private final TipListener listener;
     private final ErrorHandler errors;
     private final BranchCheck branches;
+    private final Map<CoinDaemon, DaemonAge> ages = new HashMap<>();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread = Threads.of(THREAD, this::run);
 
@@ -136,8 +139,7 @@ final class DaemonWatch {
                         daemon.name() + " still downloads the block chain, height " + state.height()
                                 + (knowsOfNoMore(state) ? STANDS_STILL : "")));
             } else {
-                Probe now = before.seen(state, clock.nanoTime());
-                daemon.probe(before.isUsable() ? now : now.ofAge(ageOf(daemon)));
+                daemon.probe(before.seen(state, clock.nanoTime()).ofAge(doubt(daemon, before, state)));
             }
         } catch (NodeException e) {
             if (before.trouble().isEmpty() && stop.getCount() > 0) {
@@ -147,14 +149,18 @@ final class DaemonWatch {
         }
     }
 
-    /** Asked once each time that it comes back: another version needs a start. */
-    private String ageOf(CoinDaemon daemon) {
+    /** Its version is asked once each time that it comes back: another one needs a start. */
+    private DaemonAge.@Nullable Doubt doubt(CoinDaemon daemon, Probe before, ChainState state) {
         Network network = guard.known();
-        String problem = network == null ? "" : daemon.ask(rpc -> DaemonAge.problem(rpc, network));
-        if (!problem.isEmpty()) {
-            LOG.warn("{} {}", daemon, problem);
+        if (network != null && !before.isUsable()) {
+            ages.put(daemon, daemon.ask(rpc -> DaemonAge.of(rpc, network)));
         }
-        return problem;
+        DaemonAge age = ages.get(daemon);
+        DaemonAge.Doubt doubt = age == null ? null : age.at(state.height(), clock);
+        if (doubt != null && (before.age() == null || before.age().kind() != doubt.kind())) {
+            LOG.warn("{} {}. {}", daemon, doubt.problem(), doubt.kind().remedy());
+        }
+        return doubt;
     }
 
     /** Test chains stand still for days, which nodes mistake for a download. */

@@ -5,10 +5,13 @@ import io.otedama.node.rpc.CircuitState;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Turns what the watch and the feed know into one sentence for the operator. Never blocks; any thread. */
+@SuppressWarnings("removal")
 final class NodeHealth {
     /** With no node at all the miners may go on with the work they have for so long before we say DOWN. */
     static final long GRACE_NS = TimeUnit.SECONDS.toNanos(60);
@@ -56,7 +59,7 @@ final class NodeHealth {
         if (!feed.trouble().isEmpty() || !troubles.isEmpty()) {
             ComponentHealth health =
                     ComponentHealth.degraded(component, work + "; " + joined(feed.trouble(), troubles));
-            return troubles.isEmpty()
+            return troubles.isEmpty() || (!feed.trouble().isEmpty() && onlyNotices(daemons))
                     ? late(health)
                     : withCause(health, daemons.stream().map(CoinDaemon::probe).toList());
         }
@@ -92,6 +95,15 @@ final class NodeHealth {
                 "Start that coin daemon or let it catch up; another one gives work meanwhile.");
     }
 
+    /** Whether nothing is wrong with any daemon yet, but for what may come. */
+    private static boolean onlyNotices(List<CoinDaemon> daemons) {
+        return daemons.stream()
+                .map(CoinDaemon::probe)
+                .allMatch(probe -> probe.trouble().isEmpty()
+                        && probe.branch().isEmpty()
+                        && (probe.age() == null || probe.age().kind() != DaemonAge.Kind.TOO_OLD));
+    }
+
     /** The worst that is known of any daemon. */
     private static ComponentHealth withCause(ComponentHealth health, List<Probe> probes) {
         if (probes.stream().anyMatch(probe -> !probe.branch().isEmpty())) {
@@ -99,14 +111,22 @@ final class NodeHealth {
                     "a node may be on another chain",
                     "Compare its best block with a block explorer, and update or mend the daemon that differs.");
         }
-        return probes.stream().anyMatch(probe -> !probe.age().isEmpty())
-                ? health.because("a node is too old for its network", "Update the coin daemon.")
-                : oneAway(health);
+        Optional<DaemonAge.Kind> worst = probes.stream()
+                .map(Probe::age)
+                .filter(Objects::nonNull)
+                .map(DaemonAge.Doubt::kind)
+                .sorted()
+                .findFirst();
+        boolean away = probes.stream().anyMatch(probe -> !probe.trouble().isEmpty());
+        return worst.filter(kind -> kind == DaemonAge.Kind.TOO_OLD || !away) // what lasts for weeks hides no outage
+                .map(kind -> kind.explain(health))
+                .orElseGet(() -> oneAway(health));
     }
 
     private static String trouble(CoinDaemon daemon) {
         Probe probe = daemon.probe();
-        String doubt = probe.branch().isEmpty() ? probe.age() : probe.branch();
+        String doubt =
+                probe.branch().isEmpty() && probe.age() != null ? probe.age().problem() : probe.branch();
         return doubt.isEmpty() ? probe.trouble() : daemon.name() + " " + doubt;
     }
 
@@ -151,8 +171,9 @@ final class NodeHealth {
         if (!probe.branch().isEmpty()) {
             return ComponentHealth.degraded(daemon.name(), height + ", " + probe.branch());
         }
-        if (!probe.age().isEmpty()) {
-            return ComponentHealth.degraded(daemon.name(), height + ", " + probe.age());
+        if (probe.age() != null) {
+            return ComponentHealth.degraded(
+                    daemon.name(), height + ", " + probe.age().problem());
         }
         if (probe.behind()) {
             return ComponentHealth.degraded(daemon.name(), height + ", another node is higher");

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param behind true when the chain of another node has more work
  * @param behindSinceNs since when that is so
  * @param branch why its chain may not be the one that everybody builds on, empty when nothing speaks for that
- * @param age why its version is not safe, empty when nothing is known against it
+ * @param age why its version is not safe, null when nothing is known against it
  */
+@SuppressWarnings("removal")
 record Probe(
         @Nullable ChainState state,
         String trouble,
@@ -23,8 +24,8 @@ record Probe(
         boolean behind,
         long behindSinceNs,
         String branch,
-        String age) {
-    static final Probe NONE = new Probe(null, "it was not asked yet", 0, 0, false, 0, "", "");
+        DaemonAge.@Nullable Doubt age) {
+    static final Probe NONE = new Probe(null, "it was not asked yet", 0, 0, false, 0, "", null);
 
     boolean isUsable() {
         return state != null && trouble.isEmpty();
@@ -36,7 +37,7 @@ record Probe(
 
     /** The node could not be asked or is of no use. */
     Probe failed(@Nullable ChainState seen, String why) {
-        return new Probe(seen, why, 0, 0, false, 0, "", "");
+        return new Probe(seen, why, 0, 0, false, 0, "", null);
     }
 
     /** The node is of use and stands there. */
@@ -71,7 +72,7 @@ record Probe(
         return new Probe(state, trouble, goodSinceNs, tipSinceNs, behind, behindSinceNs, problem, age);
     }
 
-    Probe ofAge(String problem) {
+    Probe ofAge(DaemonAge.@Nullable Doubt problem) {
         return new Probe(state, trouble, goodSinceNs, tipSinceNs, behind, behindSinceNs, branch, problem);
     }
 

@@ -21,6 +21,26 @@ public final class UnknownChain {
 
     /** What to do, in one sentence with everything that a description needs. */
     public static String remedy(CoinRpc rpc, Hash256 genesis) {
+        return left(rpc, genesis).orElseGet(() -> description(rpc, genesis));
+    }
+
+    /** What to do about a daemon that is known to have left a chain with this block 0. */
+    static Optional<String> left(CoinRpc rpc, Hash256 genesis) {
+        for (Network twin : Network.known()) {
+            String leftBy = twin.rules().needs().leftBy();
+            Landmark landmark = twin.rules().landmark();
+            if (twin.genesis().equals(genesis)
+                    && landmark != null
+                    && !leftBy.isEmpty()
+                    && rpc.programs().contains(leftBy.split("[ :]", 2)[0])) {
+                return Optional.of("It has left the chain of " + twin.name() + " at block " + landmark.height()
+                        + ", like " + leftBy);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String description(CoinRpc rpc, Hash256 genesis) {
         String obstacle = obstacle(rpc);
         if (!obstacle.isEmpty()) {
             return "Leave it out; a description would not help, as the pool cannot use its work: " + obstacle;

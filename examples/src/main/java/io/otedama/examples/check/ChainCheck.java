@@ -7,6 +7,7 @@ import io.otedama.examples.check.NodeReport.Failure;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.pool.AlgorithmGuard;
 import io.otedama.examples.settings.PoolSettings;
+import io.otedama.node.DaemonAge;
 import io.otedama.pow.ProofOfWorks;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +43,8 @@ record ChainCheck(PoolSettings settings, Problems problems) {
     }
 
     /** Says which daemons cannot be used, and why. */
-    static void addFailures(List<NodeReport> reports, Problems problems) {
+    @SuppressWarnings("removal")
+    static void addFailures(List<NodeReport> reports, Problems problems, Problems hints) {
         for (int i = 0; i < reports.size(); i++) {
             NodeReport report = reports.get(i);
             Failure failure = report.failure();
@@ -57,9 +59,16 @@ record ChainCheck(PoolSettings settings, Problems problems) {
             } else if (!report.work().note().isEmpty()) {
                 LOG.warn("{}: {}", report.name(), report.work().note());
             }
-            if (!report.age().isEmpty()) {
-                problems.add("nodes[" + i + "]", report.name() + " " + report.age(), "Install a newer version of it");
-            }
+            addAge(report.age(), "nodes[" + i + "]", report.name(), problems, hints);
+        }
+    }
+
+    /** A daemon that is too old is a problem; what is still to come, or not known, is a hint. */
+    @SuppressWarnings("removal")
+    static void addAge(DaemonAge.@Nullable Doubt doubt, String key, String daemon, Problems problems, Problems hints) {
+        if (doubt != null) {
+            Problems list = doubt.kind() == DaemonAge.Kind.TOO_OLD ? problems : hints;
+            list.add(key, daemon + " " + doubt.problem(), doubt.kind().remedy());
         }
     }
 

@@ -68,7 +68,7 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
             start.ofMachine(taken);
             new StoreCheck(settings, problems).check();
             List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
-            ChainCheck.addFailures(reports, problems);
+            ChainCheck.addFailures(reports, problems, hints);
             Network network = start.ofChain(reports);
             callMembers(settings.federation(), network);
             start.ofBooks(network).ifPresent(change -> output.contract("check: payout: " + change));
@@ -103,7 +103,7 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
             if (e.problems().stream().allMatch(problem -> problem.key().equals(address))) {
                 Problems all = new Problems(options::written);
                 all.addAll(e, key -> key);
-                ChainCheck.addFailures(ask(options.nodes(environment), null), all);
+                ChainCheck.addFailures(ask(options.nodes(environment), null), all, new Problems(options::written));
                 all.throwIfAny();
             }
             throw e;

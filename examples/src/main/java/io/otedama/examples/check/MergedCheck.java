@@ -88,10 +88,8 @@ record MergedCheck(String key, MergedSettings coin, Problems problems, Problems 
 
     private void checkRights(NodeEndpoint endpoint) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
-            String age = DaemonAge.problem(new CoinRpc(client), coin.chain());
-            if (!age.isEmpty()) {
-                problems.add(key, endpoint.name() + " " + age, "Install a newer version of it");
-            }
+            ChainCheck.addAge(
+                    DaemonAge.doubt(new CoinRpc(client), coin.chain()), key, endpoint.name(), problems, hints);
             List<String> forbidden = new RpcRights(client).forbiddenMergedMethods();
             if (forbidden.size() == RpcRights.neededMergedMethods().size()) {
                 problems.add(

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param peers -1 when it does not tell
  * @param work what it gives
  * @param failure what keeps the pool from using it, null when nothing does
- * @param age why its version is not safe, empty when nothing is known against it
+ * @param age why its version is not safe, null when nothing is known against it
  */
 @SuppressWarnings("removal")
 record NodeReport(
@@ -41,7 +41,7 @@ record NodeReport(
         int peers,
         Work work,
         @Nullable Failure failure,
-        String age) {
+        DaemonAge.@Nullable Doubt age) {
 
     private static final String CUT_OFF =
             ". If it never is, it has no good peers, enforces a rule that others do not, or its"
@@ -94,7 +94,7 @@ record NodeReport(
     }
 
     private static NodeReport unusable(String name, Failure failure) {
-        return new NodeReport(name, null, 0, false, 0, Work.UNKNOWN, failure, "");
+        return new NodeReport(name, null, 0, false, 0, Work.UNKNOWN, failure, null);
     }
 
     private static NodeReport ask(String name, JsonRpcClient client, CoinRpc rpc, @Nullable String algorithm) {
@@ -135,7 +135,7 @@ record NodeReport(
                 peers(client),
                 work,
                 failure,
-                DaemonAge.problem(rpc, network));
+                DaemonAge.doubt(rpc, network));
     }
 
     /** As the pool asks for it and reads it. */

@@ -39,7 +39,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
                 .map(node -> NodeReport.ask(node, settings.algorithmName()))
                 .toList();
         if (reports.stream().noneMatch(NodeReport::givesWork)) {
-            ChainCheck.addFailures(reports, problems);
+            ChainCheck.addFailures(reports, problems, new Problems(keyNames));
             reports.stream()
                     .map(report -> report.work().none())
                     .filter(Objects::nonNull)

@@ -18,6 +18,7 @@ import io.otedama.node.wallet.CoreWallet;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -55,11 +56,11 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
                         "Name a wallet of a daemon on " + mined.name());
                 return;
             }
-            String age = mined == null ? "" : DaemonAge.problem(new CoinRpc(client), mined);
-            if (!age.isEmpty()
-                    && problems.list().stream()
-                            .noneMatch(known -> known.problem().endsWith(age))) {
-                hints.add(WALLET, "its daemon " + name + " " + age, "Install a newer version of it");
+            DaemonAge.Doubt age = mined == null ? null : DaemonAge.doubt(new CoinRpc(client), mined);
+            if (age != null
+                    && Stream.concat(problems.list().stream(), hints.list().stream())
+                            .noneMatch(known -> known.problem().endsWith(age.problem()))) {
+                ChainCheck.addAge(age, WALLET, "its daemon " + name, hints, hints);
             }
             ask(client, mined, address);
         } catch (NodeException e) {

@@ -140,6 +140,9 @@ public final class PoolOptions extends SharedOptions {
         if (cookie != null && nodes == null) {
             problems.add("cookie", "stands alone", "Say with --node whose cookie it is");
         }
+        if (config != null) {
+            NewerChains.readBeside(config, problems);
+        }
         EnvironmentSettings variables = variables();
         PoolSettings settings =
                 new SettingsReader(new Section("", document, problems, environment.with(variables)), problems).read();

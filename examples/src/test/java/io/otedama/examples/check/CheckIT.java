@@ -2,6 +2,7 @@ package io.otedama.examples.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Chains;
 import io.otedama.chain.Network;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.testkit.CommandRun;
@@ -102,6 +103,47 @@ class CheckIT {
                     "--payout",
                     "pplns");
             assertThat(check.err()).contains("wallet: its daemon " + other.name() + " is too old for litecoin");
+        }
+    }
+
+    @Test
+    void aNewerFileOfAChainBesideTheSettingsTellsWhatIsComing() throws Exception {
+        String file = "name: besidecoin\ngenesis: " + "be".repeat(32)
+                + "\nalgorithm: sha256d\npubkeyAddress: 48\nscriptAddress: 50\nbech32: ltc\nrules: segwit\ndaemon: Beside:1\n";
+        try (FakeNode node = new FakeNode(
+                Chains.add("built in", file + "checked: 2020-01-01").get(0))) {
+            node.chain().version("/Beside:1.5/");
+            Path settings = Files.writeString(
+                    directory.resolve("pool.yaml"),
+                    "nodes: " + node.url() + "\naddress: " + LITECOIN + "\nlisten: 127.0.0.1:0\nhttp: off\n");
+            Files.writeString(directory.resolve("bitcoin.txt"), "notes of the operator");
+            CommandRun old = CommandRun.of("check", "--config", settings.toString());
+            assertThat(old.exitCode()).as(old.err()).isZero();
+            assertThat(old.err()).contains("2020-01-01", "io/otedama/chain/besidecoin.txt", "beside pool.yaml");
+
+            String newer = file + "checked: 2020-02-01\ncoming: 2020-03-01 Beside:2\n";
+            Files.writeString(directory.resolve("besidecoin.txt"), "\ufeff" + newer.replace("\n", "\r\n"));
+            CommandRun check = CommandRun.of("check", "--config", settings.toString());
+            assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(check.err()).contains("is too old for besidecoin", "Beside:2");
+        }
+    }
+
+    @Test
+    void knotsOnItsOwnBranchIsNoCoinToDescribe() {
+        try (FakeNode node = new FakeNode(Network.BITCOIN)) {
+            node.chain().version("/Satoshi:29.3.0/Knots:20260508/");
+            node.fault(
+                    "getblockhash",
+                    request -> request.path("params").path(0).asInt() == 0
+                            ? node.answer(request)
+                            : FakeNode.reply(request, 200, "0a".repeat(32), null));
+            CommandRun check = CommandRun.of("check", "--node", node.url(), "--address", LITECOIN);
+
+            assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(check.err())
+                    .contains("left the chain of bitcoin at block 961632", "Knots", "Bitcoin Core")
+                    .doesNotContain("Describe it");
         }
     }
 

@@ -297,11 +297,15 @@ public final class CoinRpc {
 
     /** What the node is; empty when it does not tell, or not us. */
     public Optional<DaemonVersion> version() {
+        return DaemonVersion.of(programs());
+    }
+
+    /** As it names itself to others, with the programs that are built upon it; empty when it does not tell. */
+    public String programs() {
         try {
-            return DaemonVersion.of(
-                    client.ask("getnetworkinfo").path("subversion").asText(""));
+            return client.ask("getnetworkinfo").path("subversion").asText("");
         } catch (ForbiddenException | RpcException e) {
-            return Optional.empty();
+            return "";
         }
     }
 

@@ -5,11 +5,13 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.node.DaemonAge;
 import io.otedama.node.rpc.CallCircuit;
 import io.otedama.node.rpc.CallGate.Kind;
 import io.otedama.node.rpc.CircuitLimits;
 import io.otedama.node.rpc.CircuitOpenException;
 import io.otedama.node.rpc.CircuitState;
+import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcException;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A daemon that failed to answer again and again is left alone for a few seconds. The circuit breaker lets a whole task
  * through or none of it: {@code NOT_ASKED} means that no call of the task was sent.
  */
+@SuppressWarnings("removal")
 public final class CoreWallet implements Wallet, AutoCloseable {
     private static final String NAME = "wallet";
 
@@ -56,6 +59,8 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     private final TransactionTracker tracker;
     private final Broadcaster broadcaster;
     private boolean verified;
+    private volatile @Nullable DaemonAge age;
+    private volatile int poolHeight;
 
     CoreWallet(
             NodeEndpoint endpoint,
@@ -145,6 +150,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public Optional<String> lag(@Nullable Hash256 newest, int height) {
+        poolHeight = height;
         return ask(() -> lag.explain(newest, height));
     }
 
@@ -201,6 +207,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
                             + "; correct the wallet's address");
         }
         rpc.learn();
+        age = DaemonAge.of(new CoinRpc(client), network);
         locks.freeLeftovers();
         verified = true;
     }
@@ -227,6 +234,12 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         ComponentHealth health = state.isClosed()
                 ? ComponentHealth.up(NAME, "at " + rpc.name())
                 : ComponentHealth.degraded(NAME, "left alone for the moment: " + state.lastError());
+        DaemonAge known = age;
+        DaemonAge.Doubt doubt = known == null ? null : known.at(poolHeight, clock);
+        if (doubt != null && state.isClosed()) {
+            health = doubt.kind()
+                    .explain(ComponentHealth.degraded(NAME, "its daemon " + rpc.name() + " " + doubt.problem()));
+        }
         return state.addTo(health, clock.nanoTime())
                 .with("retriesLeft", client.retries().left());
     }
