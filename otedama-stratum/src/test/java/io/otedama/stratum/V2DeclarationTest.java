@@ -31,6 +31,9 @@ import io.otedama.stratum.v2.message.DeclarationMessages.ProvideMissingTransacti
 import io.otedama.stratum.v2.message.DeclarationMessages.PushSolution;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
+import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
+import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import io.otedama.stratum.v2.message.SetupFlags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -294,25 +297,47 @@ class V2DeclarationTest extends V2ServerTest {
         byte[] token = token(declarator());
         V2Peer peer = miner(SetupFlags.REQUIRES_WORK_SELECTION);
         long channel = openExtended(peer, "addr.w").channelId();
-        byte[] outputs = Hex.decode("01" + FIFTY_COINS + "16" + Hex.encode(POOL));
-        sendWithFormerBit(
-                peer,
-                out -> new SetCustomMiningJob(
-                                channel,
-                                3,
-                                token,
-                                0x20000000,
-                                Hash256.ZERO,
-                                1_700_000_000,
-                                EASY_BITS,
-                                2,
-                                new byte[] {0x52},
-                                0xffffffffL,
-                                outputs,
-                                0,
-                                List.of())
-                        .encode(out));
+        sendWithFormerBit(peer, out -> customJob(channel, token).encode(out));
         assertThat(peer.expect(SetCustomMiningJobSuccess.class).requestId()).isEqualTo(3);
+    }
+
+    @Test
+    void workForAGroupIsForEachOfItsChannels() throws Exception {
+        byte[] token = token(declarator());
+        V2Peer peer = miner(SetupFlags.REQUIRES_WORK_SELECTION);
+        var one = openExtended(peer, "addr.one");
+        long other = openExtended(peer, "addr.other").channelId();
+        peer.send(customJob(other, token));
+        long alone = peer.expect(SetCustomMiningJobSuccess.class).jobId();
+        peer.send(customJob(one.groupChannelId(), token));
+        SetCustomMiningJobSuccess granted = peer.expect(SetCustomMiningJobSuccess.class);
+        assertThat(granted.channelId()).isEqualTo(one.groupChannelId());
+        assertThat(granted.jobId()).isNotEqualTo(alone);
+        byte[] extranonce = new byte[one.extranonceSize()];
+        for (long channel : List.of(one.channelId(), other)) {
+            peer.send(new SubmitSharesExtended(channel, 1, granted.jobId(), 1, 1_700_000_000, 0x20000000, extranonce));
+            assertThat(peer.expect(SubmitSharesSuccess.class).channelId()).isEqualTo(channel);
+        }
+        peer.send(new SubmitSharesExtended(one.channelId(), 2, alone, 1, 1_700_000_000, 0x20000000, extranonce));
+        assertThat(peer.expect(SubmitSharesError.class).errorCode()).isEqualTo("invalid-job-id");
+    }
+
+    private static SetCustomMiningJob customJob(long channel, byte[] token) {
+        byte[] outputs = Hex.decode("01" + FIFTY_COINS + "16" + Hex.encode(POOL));
+        return new SetCustomMiningJob(
+                channel,
+                3,
+                token,
+                0x20000000,
+                Hash256.ZERO,
+                1_700_000_000,
+                EASY_BITS,
+                2,
+                new byte[] {0x52},
+                0xffffffffL,
+                outputs,
+                0,
+                List.of());
     }
 
     @Test

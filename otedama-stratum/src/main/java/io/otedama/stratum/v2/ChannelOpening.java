@@ -274,14 +274,7 @@ final class ChannelOpening {
 
     /** Closes a channel, or all of a group. */
     void close(CloseChannel wish) {
-        MiningChannel channel = channels.find(wish.channelId());
-        if (channel != null) {
-            close(channel);
-        } else if (wish.channelId() <= ChannelTable.WIDE_GROUP) {
-            channels.copy().stream()
-                    .filter(member -> member.group() == wish.channelId())
-                    .forEach(this::close);
-        }
+        channels.named(wish.channelId()).forEach(this::close);
     }
 
     void closeAll() {

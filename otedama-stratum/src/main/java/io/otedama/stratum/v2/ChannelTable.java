@@ -45,6 +45,17 @@ final class ChannelTable {
         return byId.get(id);
     }
 
+    /** The channel with that number, or the channels of the group with it. A copy. */
+    List<MiningChannel> named(long id) {
+        MiningChannel channel = find(id);
+        if (channel != null) {
+            return List.of(channel);
+        }
+        return id > WIDE_GROUP
+                ? List.of()
+                : all().stream().filter(member -> member.group() == id).toList();
+    }
+
     void remove(MiningChannel channel) {
         byId.remove(channel.id());
     }

@@ -12,22 +12,27 @@ final class CustomJobTable {
     static final long ID_BIT = 0x8000_0000L;
 
     private final @Nullable Job[] jobs = new Job[MAX_JOBS];
-    private long next;
+    private final int[] ids = new int[MAX_JOBS];
+    private int next;
 
     static boolean isCustom(long jobId) {
         return (jobId & ID_BIT) != 0;
     }
 
-    /** Keeps a job and names it. */
-    long add(Job job) {
-        long number = next++;
-        jobs[(int) (number % MAX_JOBS)] = job;
-        return ID_BIT | number;
+    /** Keeps a job under its name. */
+    void add(long jobId, Job job) {
+        ids[next] = (int) jobId;
+        jobs[next] = job;
+        next = (next + 1) % MAX_JOBS;
     }
 
     @Nullable
     Job find(long jobId) {
-        long number = jobId & ~ID_BIT;
-        return number < next && number >= next - MAX_JOBS ? jobs[(int) (number % MAX_JOBS)] : null;
+        for (int i = 0; i < MAX_JOBS; i++) {
+            if (ids[i] == (int) jobId) {
+                return jobs[i];
+            }
+        }
+        return null;
     }
 }

@@ -9,6 +9,7 @@ import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobError;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobSuccess;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ final class CustomWorkIntake {
     private final DeclaredJobTable declared;
     private final @Nullable CustomJobs jobs; // null when the pool takes no such work
     private @Nullable Wish ahead;
+    private long made;
 
     CustomWorkIntake(V2Loop loop, V2Outbound out, ChannelTable channels) {
         this.tokens = loop.tokens();
@@ -38,10 +40,10 @@ final class CustomWorkIntake {
 
     void take(SetCustomMiningJob wish, long nowNs) {
         CustomJobs factory = jobs;
-        MiningChannel channel = channels.find(wish.channelId());
+        List<MiningChannel> named = selecting(wish.channelId());
         if (factory == null) {
             refuse(wish, ErrorCodes.JD_NOT_SUPPORTED);
-        } else if (channel == null || !channel.selectsWork()) {
+        } else if (named.isEmpty()) {
             refuse(wish, ErrorCodes.INVALID_CHANNEL_ID);
         } else if (!tokens.isValid(wish.miningJobToken())) {
             refuse(wish, ErrorCodes.INVALID_MINING_JOB_TOKEN);
@@ -52,7 +54,7 @@ final class CustomWorkIntake {
             if (factory.isAhead(whole.work)) {
                 ahead = whole;
             } else {
-                make(whole, channel, factory);
+                make(whole, named, factory);
             }
         }
     }
@@ -69,11 +71,18 @@ final class CustomWorkIntake {
             return false;
         }
         ahead = null;
-        MiningChannel channel = channels.find(waiting.channelId);
-        if (channel != null) {
-            make(waiting, channel, factory);
+        List<MiningChannel> named = selecting(waiting.channelId);
+        if (!named.isEmpty()) {
+            make(waiting, named, factory);
         }
-        return channel != null;
+        return !named.isEmpty();
+    }
+
+    /** The channel, or those of the group, that select their work. */
+    private List<MiningChannel> selecting(long channelId) {
+        return channels.named(channelId).stream()
+                .filter(MiningChannel::selectsWork)
+                .toList();
     }
 
     /** Each second: whoever has waited too long is on another chain. */
@@ -91,10 +100,11 @@ final class CustomWorkIntake {
         }
     }
 
-    private void make(Wish wish, MiningChannel channel, CustomJobs factory) {
+    private void make(Wish wish, List<MiningChannel> named, CustomJobs factory) {
         try {
             Job job = factory.make(wish.work, wish.declared);
-            long id = channel.customJobs().add(job);
+            long id = CustomJobTable.ID_BIT | made++; // one name on all channels
+            named.forEach(channel -> channel.customJobs().add(id, job));
             out.send(new SetCustomMiningJobSuccess(wish.channelId, wish.requestId, id));
         } catch (CustomWorkException e) {
             refuse(wish.channelId, wish.requestId, e.errorCode());
