@@ -10,6 +10,7 @@ import io.otedama.bench.cases.RestartCase;
 import io.otedama.bench.cases.SessionsCase;
 import io.otedama.bench.cases.WithholdingCase;
 import io.otedama.bench.curve.CurveCommand;
+import io.otedama.bench.jmh.JmhCommand;
 import io.otedama.bench.load.LoadCommand;
 import io.otedama.bench.load.TipCommand;
 import io.otedama.bench.run.UserPath;
@@ -63,6 +64,13 @@ public final class BenchMain implements Callable<Integer> {
     /** Runs one command to its end; returns the exit code. */
     public static int execute(String... args) {
         CommandLine line = new CommandLine(new BenchMain());
+        line.getSubcommands().values().stream()
+                .filter(command -> !(command.getCommand() instanceof JmhCommand)) // whose help is JMH's
+                .forEach(command -> command.getCommandSpec()
+                        .mixinStandardHelpOptions(true)
+                        .usageMessage()
+                        .showDefaultValues(true)
+                        .sortOptions(false));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.registerConverter(Path.class, new UserPath());
         line.setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command.getErr()));

@@ -22,7 +22,6 @@ import picocli.CommandLine.Spec;
 /** Serves templates until it is stopped. */
 @Command(
         name = "mock-node",
-        mixinStandardHelpOptions = true,
         description = "A scripted Bitcoin Core on loopback: any pool can take work from it. Accepts every block.",
         footer = {"", "Prints 'mock-node: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."})
 public final class MockNodeCommand implements Callable<Integer> {
@@ -44,24 +43,17 @@ public final class MockNodeCommand implements Callable<Integer> {
             paramLabel = "HOST:PORT",
             defaultValue = "127.0.0.1:18332",
             converter = LoopbackAddress.class,
-            description = "address of this machine alone; port 0 takes a free one (default ${DEFAULT-VALUE})")
+            description = "address of this machine alone; port 0 takes a free one")
     private InetSocketAddress listen = new InetSocketAddress(0);
 
-    @Option(
-            names = "--chain",
-            defaultValue = "main",
-            description = "${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE})")
+    @Option(names = "--chain", description = "${COMPLETION-CANDIDATES}")
     private Chain chain = Chain.MAIN;
 
-    @Option(names = "--transactions", defaultValue = "2000", description = "per template, 0 to 5000 (default 2000)")
-    private int transactions;
+    @Option(names = "--transactions", description = "per template, 0 to 5000")
+    private int transactions = 2000;
 
-    @Option(
-            names = "--block-every",
-            paramLabel = "SECONDS",
-            defaultValue = "0",
-            description = "a new block each time; 0: never by itself (default 0)")
-    private double blockEverySeconds;
+    @Option(names = "--block-every", paramLabel = "SECONDS", description = "a new block each time; 0: never by itself")
+    private double blockEverySeconds = 0;
 
     @Option(names = "--difficulty", paramLabel = "DECIMAL", description = "of the network (default 1)")
     private @Nullable String difficulty;
@@ -72,15 +64,11 @@ public final class MockNodeCommand implements Callable<Integer> {
             description = "compact target of the network, instead of --difficulty")
     private @Nullable String bits;
 
-    @Option(
-            names = "--accept-blocks",
-            arity = "1",
-            defaultValue = "true",
-            description = "a submitted block on the tip becomes the tip (default true)")
-    private boolean acceptBlocks;
+    @Option(names = "--accept-blocks", arity = "1", description = "a submitted block on the tip becomes the tip")
+    private boolean acceptBlocks = true;
 
-    @Option(names = "--seed", defaultValue = "1", description = "of the transactions (default 1)")
-    private long seed;
+    @Option(names = "--seed", description = "of the transactions")
+    private long seed = 1;
 
     @Override
     public Integer call() throws IOException, InterruptedException {

@@ -6,7 +6,8 @@ import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.dsl.ProducerType;
-import io.otedama.bench.SampleWork;
+import io.otedama.bench.jmh.SampleWork;
+import io.otedama.internal.Threads;
 import io.otedama.job.Job;
 import io.otedama.session.MinerConnection;
 import io.otedama.session.MinerSession;
@@ -89,13 +90,7 @@ final class EmptyDisruptor implements AutoCloseable {
     @Override
     public void close() {
         stages.forEach(BatchEventProcessor::halt);
-        try {
-            for (Thread thread : threads) {
-                thread.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        threads.forEach(Threads::awaitEnd);
     }
 
     /** A stage that does nothing. */

@@ -1,14 +1,18 @@
 package io.otedama.pipeline;
 
-import io.otedama.bench.ScratchDirectory;
-import io.otedama.bench.ShortRuns;
+import io.otedama.bench.jmh.ShortRuns;
+import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.pipeline.PipelineConfig.WaitMode;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.Retention;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -120,5 +124,30 @@ public class PipelineBenchmark extends ShortRuns {
     public void baselineEmpty(Empty empty) throws InterruptedException, ExecutionException {
         empty.disruptor.newBlock();
         empty.crew.run();
+    }
+
+    /** Threads that each run one task, all at the same time, as often as asked: the event loops of a pool. */
+    private static final class Crew implements AutoCloseable {
+        private final List<Runnable> tasks;
+        private final ExecutorService threads;
+
+        Crew(List<? extends Runnable> tasks) {
+            this.tasks = List.copyOf(tasks);
+            this.threads = Executors.newFixedThreadPool(tasks.size());
+        }
+
+        /** Runs all tasks and waits for the last. */
+        void run() throws InterruptedException, ExecutionException {
+            List<? extends Future<?>> running =
+                    tasks.stream().map(threads::submit).toList();
+            for (Future<?> task : running) {
+                task.get();
+            }
+        }
+
+        @Override
+        public void close() {
+            threads.shutdownNow();
+        }
     }
 }

@@ -1,7 +1,7 @@
 package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.bench.SampleWork;
+import io.otedama.bench.jmh.SampleWork;
 import io.otedama.chain.Difficulty;
 import io.otedama.job.Job;
 import io.otedama.metrics.InMemoryMetrics;

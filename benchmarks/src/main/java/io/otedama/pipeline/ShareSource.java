@@ -2,7 +2,7 @@ package io.otedama.pipeline;
 
 import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
-import io.otedama.bench.SampleWork;
+import io.otedama.bench.jmh.SampleWork;
 import io.otedama.job.Job;
 import io.otedama.session.MinerSession;
 import io.otedama.session.ReplyQueue;

@@ -2,7 +2,9 @@ package io.otedama.bench.attack;
 
 import io.otedama.bench.load.OpenFiles;
 import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.ExamplePool;
 import io.otedama.bench.run.LoopbackAddress;
+import io.otedama.bench.run.PoolProcess;
 import io.otedama.bench.run.ResultOutput;
 import io.otedama.bench.run.ServerProcess;
 import java.io.IOException;
@@ -22,8 +24,6 @@ import picocli.CommandLine.Option;
 /** Attacks a pool and says how its honest miners fared. */
 @Command(
         name = "attack",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Attacks a pool of this machine in many ways while honest miners mine, and says how they fared."
                 + " Loopback only; bounded in connections, messages, bytes and seconds.",
         footer = {"", "Exit code 3: the pool did not hold against one of them."})
@@ -31,6 +31,7 @@ public final class AttackCommand implements Callable<Integer> {
     /** The pool did not hold. */
     static final int NOT_HELD = 3;
 
+    private static final int TRANSACTIONS = 500;
     private static final double LEAST_SECONDS = 0.1;
     private static final int MAX_WARMUP_SECONDS = 300;
 
@@ -41,90 +42,44 @@ public final class AttackCommand implements Callable<Integer> {
             description = "These attacks only; repeatable. Default: all.")
     private @Nullable List<String> only;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "S",
-            defaultValue = "10",
-            description = "Of each attack. Default ${DEFAULT-VALUE}.")
-    private double seconds;
+    @Option(names = "--seconds", paramLabel = "S", description = "Of each attack.")
+    private double seconds = 10;
 
-    @Option(
-            names = "--quiet",
-            paramLabel = "S",
-            defaultValue = "10",
-            description = "Seconds without attack before each. Default ${DEFAULT-VALUE}.")
-    private double quiet;
+    @Option(names = "--quiet", paramLabel = "S", description = "Seconds without attack before each.")
+    private double quiet = 10;
 
-    @Option(
-            names = "--warmup",
-            paramLabel = "S",
-            defaultValue = "10",
-            description = "Seconds before the first. Default ${DEFAULT-VALUE}.")
-    private double warmup;
+    @Option(names = "--warmup", paramLabel = "S", description = "Seconds before the first.")
+    private double warmup = 10;
 
-    @Option(
-            names = "--honest",
-            paramLabel = "N",
-            defaultValue = "40",
-            description = "Honest miners with Stratum V1. Default ${DEFAULT-VALUE}.")
-    private int honest;
+    @Option(names = "--honest", paramLabel = "N", description = "Honest miners with Stratum V1.")
+    private int honest = 40;
 
-    @Option(
-            names = "--honest-sv2",
-            paramLabel = "N",
-            defaultValue = "10",
-            description = "Honest miners with Stratum V2. Default ${DEFAULT-VALUE}.")
-    private int honestSv2;
+    @Option(names = "--honest-sv2", paramLabel = "N", description = "Honest miners with Stratum V2.")
+    private int honestSv2 = 10;
 
-    @Option(
-            names = "--rate",
-            paramLabel = "R",
-            defaultValue = "200",
-            description = "Honest shares per second, all together. Default ${DEFAULT-VALUE}.")
-    private int rate;
+    @Option(names = "--rate", paramLabel = "R", description = "Honest shares per second, all together.")
+    private int rate = 200;
 
     @Option(
             names = "--attackers",
             paramLabel = "N",
-            defaultValue = "64",
-            description = "Connections of an attack at one time, each from an address of its own."
-                    + " Default ${DEFAULT-VALUE}.")
-    private int attackers;
+            description = "Connections of an attack at one time, each from an address of its own.")
+    private int attackers = 64;
 
-    @Option(
-            names = "--connects",
-            paramLabel = "N",
-            defaultValue = "2000",
-            description = "Connections per second that an attack begins. Default ${DEFAULT-VALUE}.")
-    private int connects;
+    @Option(names = "--connects", paramLabel = "N", description = "Connections per second that an attack begins.")
+    private int connects = 2000;
 
-    @Option(
-            names = "--messages",
-            paramLabel = "N",
-            defaultValue = "10000",
-            description = "Messages per second of an attack. Default ${DEFAULT-VALUE}.")
-    private int messages;
+    @Option(names = "--messages", paramLabel = "N", description = "Messages per second of an attack.")
+    private int messages = 10_000;
 
-    @Option(
-            names = "--bytes",
-            paramLabel = "N",
-            defaultValue = "10000000",
-            description = "Bytes per second of an attack. Default ${DEFAULT-VALUE}.")
-    private int bytes;
+    @Option(names = "--bytes", paramLabel = "N", description = "Bytes per second of an attack.")
+    private int bytes = 10_000_000;
 
-    @Option(
-            names = "--seed",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "Of all that is random. Default ${DEFAULT-VALUE}.")
-    private long seed;
+    @Option(names = "--seed", paramLabel = "N", description = "Of all that is random.")
+    private long seed = 1;
 
-    @Option(
-            names = "--pool",
-            paramLabel = "JAR",
-            defaultValue = "examples/target/otedama-pool.jar",
-            description = "Starts this example pool on a mock node of its own. Default ${DEFAULT-VALUE}.")
-    private Path pool = Path.of("");
+    @Mixin
+    private final ExamplePool.Jar pool = new ExamplePool.Jar();
 
     @Option(names = "--settings", paramLabel = "FILE", description = "YAML that is added to that pool's settings.")
     private @Nullable Path settings;
@@ -177,13 +132,10 @@ public final class AttackCommand implements Callable<Integer> {
         if (given != null) {
             return attack(attacks, plan, limits, new Victim(given, sv2, http, pids()), null);
         }
-        if (!Files.isReadable(pool)) {
-            throw output.wrong("--pool: " + pool + " cannot be read; build it with ./mvnw -q package -DskipTests");
-        }
-        try (VictimProcess started = new VictimProcess()) {
-            Victim own = started.start(pool, settings == null ? List.of() : Files.readAllLines(settings));
-            Victim victim = http == null ? own : new Victim(own.stratum(), own.sv2(), http, own.pids());
-            return attack(attacks, plan, limits, victim, started);
+        String yaml = Victim.yaml(settings == null ? List.of() : Files.readAllLines(settings));
+        try (ExamplePool own = new ExamplePool(pool.require(output), null, TRANSACTIONS, yaml)) {
+            PoolProcess started = own.start(List.of("-Xmx512m"));
+            return attack(attacks, plan, limits, Victim.of(started, http), started);
         }
     }
 
@@ -195,7 +147,7 @@ public final class AttackCommand implements Callable<Integer> {
     }
 
     private int attack(
-            List<Attack> attacks, HonestPlan plan, AttackLimits limits, Victim victim, @Nullable VictimProcess started)
+            List<Attack> attacks, HonestPlan plan, AttackLimits limits, Victim victim, @Nullable PoolProcess started)
             throws IOException {
         PrintWriter out = output.out();
         BenchResult result = describe();
@@ -210,7 +162,7 @@ public final class AttackCommand implements Callable<Integer> {
             out.print(AttackTable.line(row));
             out.flush();
         }
-        List<String> troubles = started == null ? List.of() : started.troubles();
+        List<String> troubles = started == null ? List.of() : started.errors();
         boolean dead = started != null && !started.isAlive();
         if (!troubles.isEmpty() || dead) {
             out.println("the pool " + (dead ? "has ended; it " : "") + "logged " + troubles.size() + " errors, first: "

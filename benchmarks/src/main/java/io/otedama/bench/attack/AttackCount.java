@@ -1,7 +1,7 @@
 package io.otedama.bench.attack;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * What an attack did and what became of it. Event loop only while the attack lasts.
@@ -10,6 +10,7 @@ import java.util.Map;
  *   attempts = failed + refused + ended + left + open (at the end) + what had not connected by then
  * </pre>
  */
+@JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
 final class AttackCount {
     long attempts;
     long failed;
@@ -24,6 +25,7 @@ final class AttackCount {
     long left;
 
     /** Connections that stood when the attack was over. */
+    @JsonProperty("openAtEnd")
     long open;
 
     long addresses;
@@ -35,25 +37,7 @@ final class AttackCount {
     long bytesReceived;
 
     /** Shares of attackers. */
-    long accepted;
+    long sharesAccepted;
 
-    long rejected;
-
-    /** For a report. */
-    Map<String, Object> toMap() {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("attempts", attempts);
-        map.put("failed", failed);
-        map.put("refused", refused);
-        map.put("ended", ended);
-        map.put("left", left);
-        map.put("openAtEnd", open);
-        map.put("addresses", addresses);
-        map.put("messages", messages);
-        map.put("bytesSent", bytesSent);
-        map.put("bytesReceived", bytesReceived);
-        map.put("sharesAccepted", accepted);
-        map.put("sharesRejected", rejected);
-        return map;
-    }
+    long sharesRejected;
 }

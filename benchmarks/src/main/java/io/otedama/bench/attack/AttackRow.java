@@ -112,7 +112,7 @@ public record AttackRow(
             map.put("p99Ratio", LoadReport.round(found.latency()));
             map.put("quiet", found.quiet().toMap());
             map.put("under", found.under().toMap());
-            map.put("attackers", found.count().toMap());
+            map.put("attackers", found.count());
             map.put("serverCoresQuiet", LoadReport.round(found.machine().quietCores()));
             map.put("serverCoresUnder", LoadReport.round(found.machine().underCores()));
             map.put("hiccupP99MillisQuiet", LoadReport.round(found.machine().quietHiccup()));

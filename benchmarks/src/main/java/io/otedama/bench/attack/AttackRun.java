@@ -1,20 +1,13 @@
 package io.otedama.bench.attack;
 
 import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.otedama.bench.miner.MinerLoops;
 import io.otedama.bench.miner.MinerProtocol;
-import io.otedama.pow.ProofOfWorks;
+import io.otedama.security.TokenBucket;
 import io.otedama.stratum.client.LoadConnections;
-import io.otedama.stratum.client.StratumClient;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HashSet;
@@ -34,16 +27,14 @@ final class AttackRun implements AutoCloseable {
     static final int TURN_MILLIS = 5;
 
     private static final int CONNECT_MILLIS = 5_000;
-    private static final int CLOSE_SECONDS = 5;
 
     private final Attack attack;
     private final int index;
-    private final AttackLimits limits;
     private final InetSocketAddress target;
-    private final EventLoopGroup group;
-    private final EventLoop loop;
+    private final MinerLoops group = new MinerLoops("attack", 1);
+    private final EventLoop loop = group.next();
     private final SplittableRandom random;
-    private final MinerProtocol miners;
+    private final MinerProtocol miners = LoadConnections.plain(number -> "attacker." + number);
     private final AttackCount count = new AttackCount();
     private final AttackBudget budget;
     private final @Nullable AttackWire[] seats;
@@ -60,19 +51,11 @@ final class AttackRun implements AutoCloseable {
     AttackRun(Attack attack, int index, Victim victim, AttackLimits limits, long seed) {
         this.attack = attack;
         this.index = index;
-        this.limits = limits;
         this.target = Objects.requireNonNull(
                 attack.door() == Attack.Door.HTTP ? victim.http() : victim.stratum(), attack.name());
-        this.group =
-                new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("attack", true), NioIoHandler.newFactory());
-        this.loop = group.next();
+
         this.random = new SplittableRandom(seed);
-        this.miners = new LoadConnections(number -> StratumClient.builder()
-                .server(target)
-                .user("attacker." + number)
-                .userAgent("attacker/1")
-                .pipelinedHandshake(true)
-                .proofOfWork(ProofOfWorks.byName("sha256d")));
+
         this.budget = new AttackBudget(limits, System.nanoTime());
         this.seats = new AttackWire[limits.connections()];
         this.taken = new boolean[limits.connections()];
@@ -144,22 +127,15 @@ final class AttackRun implements AutoCloseable {
         origins.add(from);
         count.attempts++;
         taken[seat] = true;
-        Bootstrap bootstrap = new Bootstrap()
-                .group(loop)
-                .channel(NioSocketChannel.class)
-                .option(ChannelOption.TCP_NODELAY, true)
+        Bootstrap bootstrap = MinerLoops.dial(loop, channel -> {
+                    AttackWire wire = new AttackWire(this, channel, miners, number);
+                    channel.pipeline().addLast(wire);
+                    wire.use(attack.attacker().apply(wire));
+                    seats[seat] = wire;
+                })
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_LINGER, 0) // thousands of closed sockets must not linger on this machine
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .handler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        AttackWire wire = new AttackWire(AttackRun.this, channel, miners, number);
-                        channel.pipeline().addLast(wire);
-                        wire.use(attack.attacker().apply(wire));
-                        seats[seat] = wire;
-                    }
-                });
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
         if (attack.receiveBufferBytes() > 0) {
             bootstrap.option(ChannelOption.SO_RCVBUF, attack.receiveBufferBytes());
         }
@@ -196,11 +172,41 @@ final class AttackRun implements AutoCloseable {
 
     @Override
     public void close() {
-        group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+        group.close();
     }
 
-    @Override
-    public String toString() {
-        return attack.name() + " with " + limits;
+    /** What is left of an attack's {@link AttackLimits} at this moment. Event loop only. */
+    static final class AttackBudget {
+        /** Longest burst: a fiftieth of what a second allows. */
+        private static final int BURSTS_PER_SECOND = 50;
+
+        private final TokenBucket connects;
+        private final TokenBucket messages;
+        private final TokenBucket bytes;
+        private final int mostBytes;
+
+        AttackBudget(AttackLimits limits, long nowNs) {
+            connects = bucket(limits.connectsPerSecond(), 1, nowNs);
+            messages = bucket(limits.messagesPerSecond(), 1, nowNs);
+            bytes = bucket(limits.bytesPerSecond(), AttackWire.MAX_MESSAGE_BYTES, nowNs);
+            mostBytes = Math.max(limits.bytesPerSecond() / BURSTS_PER_SECOND, AttackWire.MAX_MESSAGE_BYTES);
+        }
+
+        private static TokenBucket bucket(int perSecond, int least, long nowNs) {
+            return new TokenBucket(Math.max(perSecond / BURSTS_PER_SECOND, least), perSecond, nowNs);
+        }
+
+        boolean mayConnect() {
+            return connects.tryTake(1, System.nanoTime());
+        }
+
+        /** Takes what one message needs, or nothing. */
+        boolean maySend(int messageBytes) {
+            long now = System.nanoTime();
+            if (messageBytes > mostBytes || bytes.waitNs(messageBytes, now) > 0 || !messages.tryTake(1, now)) {
+                return false;
+            }
+            return bytes.tryTake(messageBytes, now);
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.otedama.bench.load.Measurement;
 import io.otedama.bench.load.Pace;
 import io.otedama.bench.load.PlanOptions;
 import io.otedama.bench.load.Tally;
+import io.otedama.internal.Threads;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +65,8 @@ final class HonestMiners implements AutoCloseable {
     HonestPhase mine(double seconds) {
         List<CompletableFuture<Measurement>> measuring = parties.stream()
                 .map(party -> CompletableFuture.supplyAsync(
-                        () -> party.run().measure(party.pace(), seconds), HonestMiners::onThread))
+                        () -> party.run().measure(party.pace(), seconds),
+                        task -> Threads.of("honest", task).start()))
                 .toList();
         Tally tally = new Tally();
         double longest = 0;
@@ -81,12 +83,6 @@ final class HonestMiners implements AutoCloseable {
             unanswered += end.unanswered();
         }
         return new HonestPhase(longest, tally, rest, unanswered);
-    }
-
-    private static void onThread(Runnable task) {
-        Thread thread = new Thread(task, "honest");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     @Override

@@ -55,32 +55,20 @@ final class MinerAttacker implements Attacker, MinerEvents {
 
     private void submit(MinerJob current) {
         if (repeats) {
-            miner.submit(source.extranonce2(), source.nonce());
+            miner.submit(current, source.extranonce2(), source.nonce());
             return;
         }
         byte[] extranonce2 = new byte[current.extranonceSize()];
         wire.random().nextBytes(extranonce2);
-        miner.submit(extranonce2, wire.random().nextInt());
+        miner.submit(current, extranonce2, wire.random().nextInt());
     }
 
     @Override
     public void onReply(long id, int code, String message) {
         if (code == 0) {
-            wire.count().accepted++;
+            wire.count().sharesAccepted++;
         } else {
-            wire.count().rejected++;
+            wire.count().sharesRejected++;
         }
     }
-
-    @Override
-    public void onReady() {}
-
-    @Override
-    public void onNotice(String previousBlock) {}
-
-    @Override
-    public void onReadComplete() {}
-
-    @Override
-    public void onClosed(String why) {}
 }

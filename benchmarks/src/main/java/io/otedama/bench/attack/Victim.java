@@ -1,5 +1,6 @@
 package io.otedama.bench.attack;
 
+import io.otedama.bench.run.PoolProcess;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,41 @@ public record Victim(
         @Nullable InetSocketAddress sv2,
         @Nullable InetSocketAddress http,
         List<Long> pids) {
+    /** One hash in 256 is a share: enough for flooders to miss, little enough for miners to hit. */
+    static final String DIFFICULTY = "0.000000059604644775390625";
+
+    private static final long START_SECONDS = 60;
+    private static final long HTTP_SECONDS = 2;
+
+    /**
+     * Settings of any operator, but that shares are easy and nobody is exempt: attackers and miners share a machine.
+     *
+     * @param more lines that are added as they are
+     */
+    static String yaml(List<String> more) {
+        return """
+                listen: 127.0.0.1:0
+                sv2: 127.0.0.1:0
+                sv2Acknowledge: 1
+                difficulty: %s
+                guard:
+                  exempt: []
+                """.formatted(DIFFICULTY) + String.join("\n", more) + "\n";
+    }
+
+    /**
+     * Returns when miners can connect.
+     *
+     * @param http null: where the pool says
+     */
+    static Victim of(PoolProcess pool, @Nullable InetSocketAddress http) {
+        return new Victim(
+                pool.require("stratum", START_SECONDS),
+                pool.require("sv2", START_SECONDS),
+                http == null ? pool.await("http", HTTP_SECONDS) : http,
+                List.of(pool.pid()));
+    }
+
     /**
      * @throws IllegalArgumentException when an address is not this machine's own
      */

@@ -2,7 +2,7 @@
  * What a pool does for its honest miners while others try to hurt it. Loopback only, bounded in everything.
  *
  * <pre>
- *   AttackCommand -> VictimProcess (a pool of its own), or a server that the user owns -> Victim
+ *   AttackCommand -> ExamplePool (a pool of its own), or a server that the user owns -> Victim
  *     AttackSession, for each Attack:  HonestMiners quiet -> AttackRun + HonestMiners -> AttackRow -> AttackTable, JSON
  *       AttackRun: seats, each with one AttackWire (socket, budget) and one Attacker (what it sends, and when)
  *

@@ -18,7 +18,6 @@ import picocli.CommandLine.Spec;
 /** Serves the floor until it is stopped. */
 @Command(
         name = "bare",
-        mixinStandardHelpOptions = true,
         description = "The floor: a Netty loop that parses submits, checks their hashes and echoes the answer.",
         footer = {"", "Prints 'bare: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."})
 public final class BareCommand implements Callable<Integer> {
@@ -30,20 +29,20 @@ public final class BareCommand implements Callable<Integer> {
             paramLabel = "HOST:PORT",
             defaultValue = "127.0.0.1:3334",
             converter = LoopbackAddress.class,
-            description = "address of this machine alone; port 0 takes a free one (default ${DEFAULT-VALUE})")
+            description = "address of this machine alone; port 0 takes a free one")
     private InetSocketAddress listen = new InetSocketAddress(0);
 
     @Option(names = "--loops", description = "threads that serve connections (default: one per core)")
     private int loops = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--branches", defaultValue = "11", description = "of the merkle tree (default ${DEFAULT-VALUE})")
+    @Option(names = "--branches", defaultValue = "11", description = "of the merkle tree")
     private int branches;
 
     @Option(
             names = "--extranonce2",
             paramLabel = "BYTES",
             defaultValue = "8",
-            description = "size, 4 to 8 (default ${DEFAULT-VALUE}, as in our pool)")
+            description = "size, 4 to 8; the default is that of our pool")
     private int extranonce2;
 
     @Option(

@@ -1,13 +1,13 @@
 package io.otedama.bench.cases;
 
 import com.sun.management.ThreadMXBean;
-import io.otedama.bench.ScratchDirectory;
 import io.otedama.bench.load.LoadPlan;
 import io.otedama.bench.load.LoadRun;
 import io.otedama.bench.load.Measurement;
 import io.otedama.bench.load.Pace;
 import io.otedama.bench.load.PlanOptions;
 import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.node.regtest.MockNodeConfig;
@@ -27,7 +27,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "allocation",
-        mixinStandardHelpOptions = true,
         description = "Bytes that a pool allocates per accepted share, from decoding to the answer.")
 public final class AllocationCase extends CaseCommand {
     private static final int UNLIMITED = 1_000_000_000;
@@ -43,11 +42,8 @@ public final class AllocationCase extends CaseCommand {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    @Option(
-            names = "--seconds",
-            defaultValue = "10",
-            description = "to measure, after as many (default ${DEFAULT-VALUE})")
-    private int seconds;
+    @Option(names = "--seconds", description = "to measure, after as many")
+    private int seconds = 10;
 
     @Override
     @SuppressWarnings("try") // the pool need only run

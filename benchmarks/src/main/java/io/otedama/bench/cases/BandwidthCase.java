@@ -33,7 +33,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "bandwidth",
-        mixinStandardHelpOptions = true,
         description = "Bytes per share, job and hour of a miner: Stratum V1, V2 standard, V2 extended, behind the edge"
                 + " proxy.")
 public final class BandwidthCase extends CaseCommand {
@@ -49,17 +48,14 @@ public final class BandwidthCase extends CaseCommand {
 
     private static final int JOBS_PER_HOUR = 126;
 
-    @Option(names = "--seconds", defaultValue = "300", description = "to measure (default ${DEFAULT-VALUE})")
-    private int seconds;
+    @Option(names = "--seconds", description = "to measure")
+    private int seconds = 300;
 
-    @Option(
-            names = "--seconds-per-share",
-            defaultValue = "5",
-            description = "of each miner, on average (default ${DEFAULT-VALUE})")
-    private int secondsPerShare;
+    @Option(names = "--seconds-per-share", description = "of each miner, on average")
+    private int secondsPerShare = 5;
 
-    @Option(names = "--transactions", defaultValue = "2500", description = "in each block (default ${DEFAULT-VALUE})")
-    private int transactions;
+    @Option(names = "--transactions", description = "in each block")
+    private int transactions = 2500;
 
     @Override
     BenchResult run() throws Exception {

@@ -1,11 +1,10 @@
 package io.otedama.bench.cases;
 
+import io.otedama.internal.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /**
  * The floor under a block's way through a pool: a thread reads a byte from one connection and writes it to another. What other
@@ -18,24 +17,20 @@ import java.util.concurrent.Executors;
 final class BareHop implements AutoCloseable {
     private static final int BUSY = 1;
 
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "bench-hop");
-        thread.setDaemon(true);
-        return thread;
-    });
     private final Link in = new Link();
     private final Link out = new Link();
 
     BareHop() throws IOException {
-        threads.execute(() -> {
-            try {
-                while (in.far.getInputStream().read() >= 0) {
-                    out.near.getOutputStream().write(BUSY);
-                }
-            } catch (IOException e) {
-                // closed
-            }
-        });
+        Threads.of("bench-hop", () -> {
+                    try {
+                        while (in.far.getInputStream().read() >= 0) {
+                            out.near.getOutputStream().write(BUSY);
+                        }
+                    } catch (IOException e) {
+                        // closed
+                    }
+                })
+                .start();
     }
 
     /** Both ends of a connection. */
@@ -72,6 +67,5 @@ final class BareHop implements AutoCloseable {
     public void close() throws IOException {
         in.close();
         out.close();
-        threads.shutdown();
     }
 }

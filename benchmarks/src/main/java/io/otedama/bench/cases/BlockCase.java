@@ -1,17 +1,15 @@
 package io.otedama.bench.cases;
 
-import io.otedama.bench.ScratchDirectory;
 import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.node.regtest.MockNode;
 import io.otedama.node.regtest.MockNodeConfig;
 import io.otedama.stratum.StratumServer;
-import io.otedama.stratum.client.SubmitOutcome;
 import io.otedama.stratum.client.WorkUnit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -31,11 +29,10 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "block",
-        mixinStandardHelpOptions = true,
         description = "Time from a miner's submit of a block to the first byte of submitblock at the node.")
 public final class BlockCase extends BlocksCase {
-    @Option(names = "--transactions", defaultValue = "5000", description = "per template (default ${DEFAULT-VALUE})")
-    private int transactions;
+    @Option(names = "--transactions", description = "per template")
+    private int transactions = 5000;
 
     @Option(names = "--directory", description = "for journal and archive: the disk to measure (default: temporary)")
     private @Nullable Path directory;
@@ -52,7 +49,7 @@ public final class BlockCase extends BlocksCase {
                         server,
                         MeasuredPool.EVERY_HASH,
                         settings -> settings.journal(data.journal()).dataDirectory(data.path()));
-                BlockMiner miner = new BlockMiner(server.localAddress(), MeasuredPool.ADDRESS);
+                BlockMiner miner = new BlockMiner(server.localAddress());
                 BareHop floor = new BareHop()) {
             return measure(pool.node, miner, firstBytes, floor);
         }
@@ -70,10 +67,10 @@ public final class BlockCase extends BlocksCase {
             rest();
             long bareNs = floor.measure();
             rest();
-            CompletableFuture<SubmitOutcome> outcome = new CompletableFuture<>();
-            BlockMiner.Sent sent = miner.submit(solved, outcome);
+
+            BlockMiner.Sent sent = miner.submit(solved);
             Long firstByteNs = firstBytes.poll(WAIT_SECONDS, TimeUnit.SECONDS);
-            if (firstByteNs == null || outcome.get(WAIT_SECONDS, TimeUnit.SECONDS) != SubmitOutcome.ACCEPTED) {
+            if (firstByteNs == null || !sent.accepted().get(WAIT_SECONDS, TimeUnit.SECONDS)) {
                 throw new IllegalStateException("block " + i + " did not arrive, or its share was refused");
             }
             firstNs = i == 0 ? firstByteNs - sent.beginNs() : firstNs;

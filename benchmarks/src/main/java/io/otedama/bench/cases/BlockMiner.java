@@ -1,109 +1,83 @@
 package io.otedama.bench.cases;
 
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import io.otedama.bench.miner.MinerConnection;
+import io.otedama.bench.miner.MinerEvents;
+import io.otedama.bench.miner.MinerLoops;
+import io.otedama.bench.miner.MinerProtocol;
+import io.otedama.bench.run.Waits;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
-import io.otedama.stratum.client.ClientListener;
-import io.otedama.stratum.client.StratumClient;
-import io.otedama.stratum.client.StratumJob;
-import io.otedama.stratum.client.SubmitOutcome;
+import io.otedama.stratum.client.LoadConnections;
+import io.otedama.stratum.client.MinerJob;
 import io.otedama.stratum.client.WorkUnit;
 import java.net.InetSocketAddress;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Finds blocks, one per tip, and notes when the miner sent each. One thread calls; the connection has an event loop of its
- * own, on which a submit is written without a hand-over.
- */
-final class BlockMiner implements AutoCloseable {
-    private static final long WAIT_SECONDS = 60;
-    private static final int MAX_JOBS = 1_024;
-
-    private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory("bench-miner", true), NioIoHandler.newFactory());
+/** Finds blocks, one per tip, and notes when it sent each. One thread calls; a submit is written on the connection's own event loop. */
+final class BlockMiner implements AutoCloseable, MinerEvents {
+    private final MinerLoops group = new MinerLoops("bench-miner", 1);
     private final EventLoop loop = group.next();
-    private final BlockingQueue<StratumJob> jobs = new ArrayBlockingQueue<>(MAX_JOBS);
-    private final StratumClient client;
-    private final Sha256d sha = new Sha256d();
-    private final byte[] hash = new byte[Hash256.BYTES];
+    private final CompletableFuture<MinerConnection> connection = new CompletableFuture<>();
+    private volatile @Nullable MinerJob job;
+    private volatile CompletableFuture<Boolean> accepted = new CompletableFuture<>();
     private Hash256 lastSolved = Hash256.ZERO;
 
     /**
      * @param beginNs {@code System.nanoTime()} before the miner's submit
      * @param writtenNs the same, when its line was handed to the socket
+     * @param accepted the pool's answer to the share
      */
-    record Sent(long beginNs, long writtenNs) {}
+    record Sent(long beginNs, long writtenNs, Future<Boolean> accepted) {}
 
-    BlockMiner(InetSocketAddress pool, String user) throws InterruptedException, ExecutionException, TimeoutException {
-        client = StratumClient.builder()
-                .server(pool)
-                .user(user)
-                .group(group)
-                .listener(new ClientListener() {
-                    @Override
-                    public void onJob(StratumJob job) {
-                        if (!jobs.offer(job)) {
-                            throw new IllegalStateException("the pool sends jobs that nobody takes");
-                        }
-                    }
-                })
-                .build();
-        client.start().get(WAIT_SECONDS, TimeUnit.SECONDS);
+    BlockMiner(InetSocketAddress pool) throws InterruptedException {
+        MinerProtocol protocol = LoadConnections.plain(number -> MeasuredPool.ADDRESS);
+        MinerLoops.dial(loop, channel -> connection.complete(protocol.join(channel, 0, this)))
+                .connect(pool)
+                .sync();
+    }
+
+    @Override
+    public void onReadComplete() {
+        job = connection.join().job();
+    }
+
+    @Override
+    public void onReply(long id, int code, String message) {
+        accepted.complete(code == 0);
     }
 
     /** Waits for a job on another block than the one solved last, and solves it. */
-    WorkUnit solveNext() throws InterruptedException {
-        StratumJob job;
-        do {
-            job = jobs.poll(WAIT_SECONDS, TimeUnit.SECONDS);
-            if (job == null) {
-                throw new IllegalStateException("no job on a new block within " + WAIT_SECONDS + " s");
-            }
-        } while (job.previousBlock().equals(lastSolved) || !jobs.isEmpty());
-        lastSolved = job.previousBlock();
-        WorkUnit unit = new WorkUnit(job);
-        int nonce = -1;
-        do {
-            unit.nonce(++nonce);
-            sha.hash(unit.header(), 0, unit.header().length, hash, 0);
-        } while (!job.networkTarget().isMetBy(hash, 0));
+    WorkUnit solveNext() {
+        Waits.require(
+                () -> job != null && !job.previousBlock().equals(lastSolved),
+                BlocksCase.WAIT_SECONDS,
+                "no job on a new block");
+        WorkUnit unit = new WorkUnit(Objects.requireNonNull(job));
+        lastSolved = unit.job().previousBlock();
+        while (!unit.job().networkTarget().isMetBy(Sha256d.of(unit.header()).toBytes(), 0)) {
+            unit.nonce(unit.nonce() + 1);
+        }
         return unit;
     }
 
-    /**
-     * @param accepted completes with the pool's answer to the share
-     */
-    Sent submit(WorkUnit solved, CompletableFuture<SubmitOutcome> accepted)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        CompletableFuture<Sent> sent = new CompletableFuture<>();
-        loop.execute(() -> {
-            long begin = System.nanoTime();
-            client.submit(
-                    0,
-                    solved.job(),
-                    solved.extranonce2(),
-                    solved.time(),
-                    solved.nonce(),
-                    0,
-                    (token, outcome, code, message) -> accepted.complete(outcome));
-            sent.complete(new Sent(begin, System.nanoTime()));
-        });
-        return sent.get(WAIT_SECONDS, TimeUnit.SECONDS);
+    Sent submit(WorkUnit solved) throws InterruptedException {
+        accepted = new CompletableFuture<>();
+        return loop.submit(() -> {
+                    long begin = System.nanoTime();
+                    connection.join().submit(solved.job(), solved.extranonce2(), solved.nonce());
+                    connection.join().flush();
+                    return new Sent(begin, System.nanoTime(), accepted);
+                })
+                .sync()
+                .getNow();
     }
 
     @Override
     public void close() {
-        client.close();
-        group.shutdownGracefully(0, WAIT_SECONDS, TimeUnit.SECONDS)
-                .awaitUninterruptibly(WAIT_SECONDS, TimeUnit.SECONDS);
+        group.close();
     }
 }

@@ -13,18 +13,14 @@ abstract class BlocksCase extends CaseCommand {
     private static final int MAX_BLOCKS = 5_000;
     private static final int MAX_REST_MILLIS = 60_000;
 
-    @Option(names = "--blocks", defaultValue = "200", description = "to measure (default ${DEFAULT-VALUE})")
-    int blocks;
+    @Option(names = "--blocks", description = "to measure")
+    int blocks = 200;
 
-    @Option(names = "--warm-up", defaultValue = "100", description = "blocks before them (default ${DEFAULT-VALUE})")
-    int warmUp;
+    @Option(names = "--warm-up", description = "blocks before them")
+    int warmUp = 100;
 
-    @Option(
-            names = "--rest",
-            paramLabel = "MILLIS",
-            defaultValue = "50",
-            description = "between a new job and the next block (default ${DEFAULT-VALUE})")
-    private int restMillis;
+    @Option(names = "--rest", paramLabel = "MILLIS", description = "between a new job and the next block")
+    private int restMillis = 50;
 
     /** Looks at the options; returns a chain on which every second hash is a block. */
     final MockNodeConfig chain(int transactions) {

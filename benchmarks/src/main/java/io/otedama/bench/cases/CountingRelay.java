@@ -1,5 +1,6 @@
 package io.otedama.bench.cases;
 
+import io.otedama.internal.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,13 +22,7 @@ public final class CountingRelay implements AutoCloseable {
     public CountingRelay(InetSocketAddress server) throws IOException {
         this.server = server;
         this.listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        daemon("relay", this::accept);
-    }
-
-    private static void daemon(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
+        Threads.of("relay", this::accept).start();
     }
 
     /** Where to connect, on this machine. */
@@ -50,10 +45,10 @@ public final class CountingRelay implements AutoCloseable {
                 Socket pool = new Socket(server.getAddress(), server.getPort())) {
             miner.setTcpNoDelay(true);
             pool.setTcpNoDelay(true);
-            daemon("relay-down", () -> copy(pool, miner, down));
+            Threads.of("relay-down", () -> copy(pool, miner, down)).start();
             copy(miner, pool, up);
         } catch (IOException e) {
-            up.compareAndSet(0, 0); // one of the two has ended: nothing more to count
+            // one of the two has ended: nothing more to count
         }
     }
 
@@ -67,7 +62,7 @@ public final class CountingRelay implements AutoCloseable {
                 out.write(buffer, 0, read);
             }
         } catch (IOException e) {
-            count.addAndGet(0); // ended
+            // ended
         }
     }
 

@@ -2,17 +2,22 @@ package io.otedama.bench.cases;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.local.LocalAddress;
 import io.netty.channel.local.LocalChannel;
 import io.netty.channel.local.LocalIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.otedama.bench.miner.MinerConnection;
+import io.otedama.bench.miner.MinerEvents;
+import io.otedama.bench.miner.MinerLoops;
+import io.otedama.bench.miner.MinerProtocol;
+import io.otedama.stratum.client.LoadConnections;
+import io.otedama.stratum.client.MinerJob;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** Machines in this process that mine at a {@link LocalV1FrontEnd}, which ends their connections and is closed before them. For one thread. */
 final class LocalMiners implements AutoCloseable {
@@ -22,61 +27,84 @@ final class LocalMiners implements AutoCloseable {
     private static final long WAIT_SECONDS = 60;
 
     private final LocalV1FrontEnd pool;
-    private final String address;
+    private final int shares;
+    private final MinerProtocol protocol = LoadConnections.plain(MeasuredPool::worker);
+    private final Semaphore places = new Semaphore(AT_ONCE);
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("local-miners", true), LocalIoHandler.newFactory());
+    private volatile @Nullable String trouble;
 
     /**
-     * @param address that they mine for
+     * @param shares of each machine
      */
-    LocalMiners(LocalV1FrontEnd pool, String address) {
+    LocalMiners(LocalV1FrontEnd pool, int shares) {
         this.pool = pool;
-        this.address = address;
+        this.shares = shares;
     }
 
-    /**
-     * Opens sessions {@code from} to {@code to}, exclusive, and waits until each has answers to its shares, or nothing moves.
-     *
-     * @param shares of each, 1 to 9
-     * @return the first thing that the pool refused; empty when it accepted all
-     */
-    String open(int from, int to, int shares) throws InterruptedException {
-        Semaphore places = new Semaphore(AT_ONCE);
-        AtomicReference<String> trouble = new AtomicReference<>("");
-        AtomicInteger number = new AtomicInteger(from);
-        Bootstrap bootstrap = new Bootstrap()
-                .group(group)
-                .channel(LocalChannel.class)
-                .handler(new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        String worker = address + ".rig" + number.getAndIncrement();
-                        channel.pipeline().addLast(new LocalMiner(worker, shares, problem -> {
-                            trouble.compareAndSet("", problem);
-                            places.release();
-                        }));
-                    }
-                });
-        boolean moves = true;
-        for (int i = from; i < to && moves; i++) {
-            moves = places.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS);
+    /** Opens sessions {@code from} to {@code to}, exclusive, and waits until each has its shares accepted. */
+    void open(int from, int to) throws InterruptedException {
+        for (int i = from; i < to; i++) {
+            int number = i;
+            take(1);
             // without a name of its own a channel takes 32 bits of hash, and two of 100,000 may be the same
-            bootstrap.connect(pool.address(), new LocalAddress("miner-" + i)).addListener(connected -> {
-                if (!connected.isSuccess()) {
-                    trouble.compareAndSet("", String.valueOf(connected.cause()));
-                    places.release();
-                }
-            });
+            var unused = new Bootstrap()
+                    .group(group)
+                    .channel(LocalChannel.class)
+                    .handler(MinerLoops.initializer(channel -> new Miner(channel, number)))
+                    .connect(pool.address(), new LocalAddress("miner-" + number));
         }
-        if (!moves || !places.tryAcquire(AT_ONCE, WAIT_SECONDS, TimeUnit.SECONDS)) {
-            trouble.compareAndSet("", "no answer for " + WAIT_SECONDS + " s");
+        take(AT_ONCE);
+        places.release(AT_ONCE);
+    }
+
+    private void take(int count) throws InterruptedException {
+        if (!places.tryAcquire(count, WAIT_SECONDS, TimeUnit.SECONDS) || trouble != null) {
+            throw new IllegalStateException("sessions did not come about: "
+                    + Objects.toString(trouble, "no answer for " + WAIT_SECONDS + " s"));
         }
-        return String.valueOf(trouble.get());
     }
 
     @Override
     public void close() {
-        group.shutdownGracefully(0, WAIT_SECONDS, TimeUnit.SECONDS)
-                .awaitUninterruptibly(WAIT_SECONDS, TimeUnit.SECONDS);
+        MinerLoops.end(group);
+    }
+
+    /** Leaves its channel when its shares are answered: its memory is not the pool's. */
+    private final class Miner implements MinerEvents {
+        private final Channel channel;
+        private final MinerConnection connection;
+        private int submitted;
+        private int answered;
+
+        private Miner(Channel channel, int number) {
+            this.channel = channel;
+            connection = protocol.join(channel, number, this);
+        }
+
+        @Override
+        public void onReadComplete() {
+            MinerJob job = connection.job();
+            while (job != null && submitted < shares) {
+                connection.submit(job, new byte[job.extranonceSize()], submitted++);
+            }
+        }
+
+        @Override
+        public void onReply(long id, int code, String message) {
+            if (code != 0) {
+                trouble = "a share was refused: " + message;
+            }
+            if (++answered == shares) {
+                channel.pipeline().removeLast();
+                places.release();
+            }
+        }
+
+        @Override
+        public void onClosed(String why) {
+            trouble = why;
+            places.release();
+        }
     }
 }

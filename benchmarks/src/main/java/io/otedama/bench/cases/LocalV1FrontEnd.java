@@ -2,7 +2,6 @@ package io.otedama.bench.cases;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -10,6 +9,8 @@ import io.netty.channel.local.LocalAddress;
 import io.netty.channel.local.LocalIoHandler;
 import io.netty.channel.local.LocalServerChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.otedama.bench.load.SourceAddresses;
+import io.otedama.bench.miner.MinerLoops;
 import io.otedama.security.AddressVerdict;
 import io.otedama.session.FrontEnd;
 import io.otedama.session.MinerIngress;
@@ -19,11 +20,9 @@ import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v1.V1Service;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalV1FrontEnd implements FrontEnd {
     private static final String NAME = "stratum-local";
-    private static final long CLOSE_SECONDS = 20;
 
     private final LocalAddress address = new LocalAddress(LocalV1FrontEnd.class);
     private final StratumLimits limits;
@@ -84,37 +82,24 @@ final class LocalV1FrontEnd implements FrontEnd {
         new ServerBootstrap()
                 .group(group)
                 .channel(LocalServerChannel.class)
-                .childHandler(new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        accept(started, channel);
-                    }
-                })
+                .childHandler(MinerLoops.initializer(channel -> accept(started, channel)))
                 .bind(address)
                 .syncUninterruptibly();
     }
 
     private void accept(V1Service to, Channel channel) {
-        InetAddress from = addressOf(accepted.incrementAndGet());
+        int number = accepted.incrementAndGet();
+        InetAddress from = SourceAddresses.ipv4(10, number >>> 16, number >>> 8, number);
         if (gate.enter(from) != AddressVerdict.ADMITTED) {
             throw new IllegalStateException("more connections than the limits allow");
         }
         to.serve(channel, from);
     }
 
-    /** 10.0.0.0/8, one address after the other. */
-    private static InetAddress addressOf(int number) {
-        try {
-            return InetAddress.getByAddress(
-                    new byte[] {10, (byte) (number >>> 16), (byte) (number >>> 8), (byte) number});
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("four bytes are an address", e);
-        }
-    }
-
     @Override
     public void drain() {
-        // its miners are the caller's own: he stops connecting them
+        // the caller owns its miners, and stops connecting them
+
     }
 
     @Override
@@ -122,8 +107,7 @@ final class LocalV1FrontEnd implements FrontEnd {
         if (service != null) {
             service.close();
         }
-        group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
-                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        MinerLoops.end(group);
     }
 
     @Override

@@ -54,6 +54,11 @@ final class MeasuredPool implements AutoCloseable {
         pool.start();
     }
 
+    /** The user name of a machine on the main chain. */
+    static String worker(int number) {
+        return MAIN_ADDRESS + ".rig" + number;
+    }
+
     /** For miners over a free port of 127.0.0.1. */
     static StratumConfig.Builder server() {
         return StratumConfig.builder().listen(new InetSocketAddress("127.0.0.1", 0));

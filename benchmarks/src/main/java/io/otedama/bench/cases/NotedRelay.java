@@ -1,5 +1,6 @@
 package io.otedama.bench.cases;
 
+import io.otedama.bench.run.Waits;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -18,7 +19,7 @@ final class NotedRelay implements BlockRelay {
 
     private final Federation federation;
     private final BlockingQueue<Long> found = new ArrayBlockingQueue<>(MAX_WAITING);
-    private Hash256 workOn = Hash256.ZERO;
+    private volatile Hash256 workOn = Hash256.ZERO;
 
     NotedRelay(Federation federation) {
         this.federation = federation;
@@ -34,15 +35,8 @@ final class NotedRelay implements BlockRelay {
     }
 
     /** Waits until the pool has work on a block, and with it the transactions of the next. */
-    synchronized void awaitWorkOn(Hash256 block, long seconds) throws InterruptedException {
-        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (!workOn.equals(block)) {
-            long leftMs = TimeUnit.NANOSECONDS.toMillis(endNs - System.nanoTime());
-            if (leftMs <= 0) {
-                throw new IllegalStateException("the member has no work on block " + block);
-            }
-            wait(leftMs);
-        }
+    void awaitWorkOn(Hash256 block, long seconds) {
+        Waits.require(() -> workOn.equals(block), seconds, "the member has no work on block " + block);
     }
 
     @Override
@@ -59,10 +53,7 @@ final class NotedRelay implements BlockRelay {
     @Override
     public void onTemplate(BlockTemplate template) {
         federation.onTemplate(template);
-        synchronized (this) {
-            workOn = template.previousBlock();
-            notifyAll();
-        }
+        workOn = template.previousBlock();
     }
 
     @Override

@@ -1,23 +1,20 @@
 package io.otedama.bench.cases;
 
-import io.otedama.bench.ScratchDirectory;
 import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.bench.run.Waits;
 import io.otedama.chain.BlockHeader;
 import io.otedama.node.regtest.MockNodeConfig;
 import io.otedama.p2p.Federation;
+import io.otedama.p2p.MemberState;
 import io.otedama.stratum.StratumServer;
-import io.otedama.stratum.client.SubmitOutcome;
 import io.otedama.stratum.client.WorkUnit;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -32,7 +29,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "relay",
-        mixinStandardHelpOptions = true,
         description = "Time and bytes from a found block to the node of another pool of the federation.")
 public final class RelayCase extends BlocksCase {
     /** Makes transactions of 500 bytes on average. */
@@ -40,11 +36,8 @@ public final class RelayCase extends BlocksCase {
 
     private static final String LOOPBACK = "127.0.0.1";
 
-    @Option(
-            names = "--transactions",
-            defaultValue = "4000",
-            description = "per block, 500 bytes each (default ${DEFAULT-VALUE})")
-    private int transactions;
+    @Option(names = "--transactions", description = "per block, 500 bytes each")
+    private int transactions = 4000;
 
     /** What reaches a node: when, and how large. */
     private record Arrival(long firstByteNs, int blockBytes) {}
@@ -86,7 +79,7 @@ public final class RelayCase extends BlocksCase {
     }
 
     @Override
-    BenchResult run() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    BenchResult run() throws IOException, InterruptedException {
         MockNodeConfig chain = chain(transactions).withScriptBytes(SCRIPT_BYTES);
         try (ScratchDirectory keys = new ScratchDirectory()) {
             Path one = keys.path().resolve("one");
@@ -103,22 +96,19 @@ public final class RelayCase extends BlocksCase {
                         .member(Federation.keyOf(one) + "@" + LOOPBACK + ":" + wire.port())
                         .build();
                 try (Site member = new Site(chain, second);
-                        BlockMiner miner = new BlockMiner(finder.server.localAddress(), MeasuredPool.ADDRESS)) {
-                    awaitLink(second);
+                        BlockMiner miner = new BlockMiner(finder.server.localAddress())) {
+                    Waits.require(
+                            () -> second.members().stream().anyMatch(MemberState::linked),
+                            WAIT_SECONDS,
+                            "the two pools have no link");
                     return measure(finder, member, miner, wire);
                 }
             }
         }
     }
 
-    private static void awaitLink(Federation federation) {
-        if (!Waits.await(() -> federation.members().stream().anyMatch(member -> member.linked()), WAIT_SECONDS)) {
-            throw new IllegalStateException("the two pools do not link: " + federation.members());
-        }
-    }
-
     private BenchResult measure(Site finder, Site member, BlockMiner miner, CountingRelay wire)
-            throws InterruptedException, ExecutionException, TimeoutException {
+            throws InterruptedException {
         Latencies latencies = new Latencies(blocks);
         long bytesBefore = 0;
         long blockBytes = 0;
@@ -131,8 +121,8 @@ public final class RelayCase extends BlocksCase {
             if (i == warmUp) {
                 bytesBefore = wire.down() + wire.up();
             }
-            CompletableFuture<SubmitOutcome> outcome = new CompletableFuture<>();
-            miner.submit(solved, outcome);
+
+            miner.submit(solved);
             long foundNs = finder.relay.awaitFound(WAIT_SECONDS);
             Arrival arrival = member.awaitArrival(foundNs);
             if (i >= warmUp) {

@@ -1,13 +1,13 @@
 package io.otedama.bench.cases;
 
-import io.otedama.bench.ScratchDirectory;
 import io.otedama.bench.load.OpenFiles;
 import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.ExamplePool;
 import io.otedama.bench.run.PoolProcess;
+import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.storage.snapshot.RestartFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,16 +15,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
  * How long a pool with a full window takes from the start of its {@code main} method to the first accepted share, each start in
  * a process of its own: without snapshots; with a ledger store, whose close takes a snapshot; from that snapshot.
  */
-@Command(
-        name = "restart",
-        mixinStandardHelpOptions = true,
-        description = "Time until a pool with a full share window accepts shares again.")
+@Command(name = "restart", description = "Time until a pool with a full share window accepts shares again.")
 public final class RestartCase extends CaseCommand {
     private static final int MAX_SHARES = 100_000_000;
     private static final int MAX_MINERS = 50_000;
@@ -36,16 +34,12 @@ public final class RestartCase extends CaseCommand {
 
     @Option(
             names = "--shares",
-            defaultValue = "11000000",
-            description =
-                    "in the journal; the window holds 10.7 million of them (default ${DEFAULT-VALUE}); 0: leaves those"
-                            + " starts out")
-    private int shares;
+            description = "in the journal; the window holds 10.7 million of them; 0: leaves those starts out")
+    private int shares = 11_000_000;
 
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
-            defaultValue = "",
             description = "of the pool's process, such as 2g (default: the JVM's choice)")
     private String heap = "";
 
@@ -54,16 +48,11 @@ public final class RestartCase extends CaseCommand {
 
     @Option(
             names = "--miners",
-            defaultValue = "0",
             description = "that the example pool is restarted under, as a service is; 0, the default: leaves that out")
-    private int miners;
+    private int miners = 0;
 
-    @Option(
-            names = "--pool",
-            paramLabel = "JAR",
-            defaultValue = "examples/target/otedama-pool.jar",
-            description = "that example pool (default ${DEFAULT-VALUE})")
-    private Path pool = Path.of("");
+    @Mixin
+    private final ExamplePool.Jar pool = new ExamplePool.Jar();
 
     @Override
     BenchResult run() throws IOException, InterruptedException {
@@ -73,9 +62,7 @@ public final class RestartCase extends CaseCommand {
             throw output.wrong("--shares: 0 without --miners leaves nothing to measure");
         }
         OpenFiles.check("--miners", miners, output.refusal());
-        if (miners > 0 && !Files.isReadable(pool)) {
-            throw output.wrong("--pool: " + pool + " cannot be read; build it with ./mvnw -q package -DskipTests");
-        }
+        Path jar = miners > 0 ? pool.require(output) : null;
         BenchResult result = new BenchResult("restart")
                 .parameter("shares", shares)
                 .parameter("heap", heap)
@@ -83,8 +70,8 @@ public final class RestartCase extends CaseCommand {
         if (shares > 0) {
             measureStarts(result);
         }
-        if (miners > 0) {
-            new RestartWithMiners(pool, flags(), miners, result).measure(directory);
+        if (jar != null) {
+            new RestartWithMiners(flags(), miners, result).measure(jar, directory);
         }
         return result;
     }

@@ -1,29 +1,23 @@
 package io.otedama.bench.cases;
 
-import io.otedama.bench.ScratchDirectory;
+import io.otedama.bench.cases.ReturningMiners.Answers;
 import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.ExamplePool;
 import io.otedama.bench.run.PoolProcess;
 import io.otedama.bench.run.ServerProcess;
 import io.otedama.bench.run.Waits;
-import io.otedama.chain.Difficulty;
-import io.otedama.chain.Network;
-import io.otedama.node.regtest.MockNode;
-import io.otedama.node.regtest.MockNodeConfig;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.storage.journal.JournalReader;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,75 +38,59 @@ final class RestartWithMiners {
     private static final int BARE_STARTS = 5;
     private static final int[] PERCENT = {50, 90, 99, 100};
 
-    private final Path jar;
     private final List<String> flags;
     private final int count;
     private final BenchResult result;
 
     /**
-     * @param jar of the example pool
      * @param flags of its virtual machine
      */
-    RestartWithMiners(Path jar, List<String> flags, int count, BenchResult result) {
-        this.jar = jar;
+    RestartWithMiners(List<String> flags, int count, BenchResult result) {
+
         this.flags = flags;
         this.count = count;
         this.result = result;
     }
 
-    void measure(@Nullable Path parent) throws IOException, InterruptedException {
-        int bits = Difficulty.of("1000000").toTarget(1).toCompact();
-        try (ScratchDirectory directory = new ScratchDirectory(parent);
-                MockNode node = new MockNode(MockNodeConfig.of(Network.BITCOIN, TRANSACTIONS, bits))) {
-            Path settings = directory.path().resolve("pool.yaml");
-            Path data = directory.path().resolve("data");
-            Files.writeString(settings, yaml(node.url(), data));
-            Map<String, Long> answered = restart(settings);
-            compare(data.resolve("journal"), answered, result);
+    void measure(Path jar, @Nullable Path disk) throws IOException, InterruptedException {
+        try (ExamplePool pool = new ExamplePool(jar, disk, TRANSACTIONS, yaml())) {
+            Answers answers = restart(pool);
+            result.number("sharesRefused", answers.refused()).number("sharesNeverAnswered", answers.unanswered());
+            compare(pool.data().resolve("journal"), answers.accepted(), result);
         }
     }
 
-    private static String yaml(String node, Path data) throws IOException {
+    private static String yaml() throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
         return """
-                nodes: ["%s"]
-                address: bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4
                 payout: pplns
                 listen: 127.0.0.1:%d
                 http: 127.0.0.1:0
                 difficulty: %s
-                data: "%s"
-                """.formatted(node, port, MeasuredPool.EVERY_HASH, data);
+                """.formatted(port, MeasuredPool.EVERY_HASH);
     }
 
-    /** Returns how many shares of each worker were accepted. */
-    private Map<String, Long> restart(Path settings) throws IOException, InterruptedException {
-        try (PoolProcess pool = PoolProcess.start(jar, flags, settings)) {
-            InetSocketAddress address = pool.await("stratum", PATIENCE_SECONDS);
-            if (address == null) {
-                throw new IllegalStateException("the pool did not start: " + pool.log());
-            }
-            try (ReturningMiners miners = new ReturningMiners(address, count)) {
-                miners.start();
-                awaitAll(miners);
-                Waits.millis(TimeUnit.SECONDS.toMillis(MINING_SECONDS));
-                bareStart();
-                long begin = System.nanoTime();
-                try (PoolProcess next = PoolProcess.start(jar, flags, settings, "--replace")) {
-                    awaitSignal(next);
-                    long signal = System.nanoTime();
-                    result.number("readyMillis", millis(signal - begin));
-                    miners.countAnew();
-                    if (!pool.awaitEnd()) {
-                        throw new IllegalStateException("the pool did not end: " + pool.log());
-                    }
-                    result.number("stopMillis", millis(System.nanoTime() - signal));
-                    watchReturn(next, miners, signal);
-                    return answers(miners);
+    private Answers restart(ExamplePool example) throws IOException, InterruptedException {
+        PoolProcess pool = example.start(flags);
+        try (ReturningMiners miners = new ReturningMiners(pool.require("stratum", PATIENCE_SECONDS), count)) {
+            awaitAll(miners);
+            Waits.millis(TimeUnit.SECONDS.toMillis(MINING_SECONDS));
+            bareStart();
+            long begin = System.nanoTime();
+            try (PoolProcess next = example.start(flags, "--replace")) {
+                awaitSignal(next);
+                long signal = System.nanoTime();
+                result.number("readyMillis", millis(signal - begin));
+                miners.countAnew();
+                if (!pool.awaitEnd()) {
+                    throw new IllegalStateException("the pool did not end: " + pool.log());
                 }
+                result.number("stopMillis", millis(System.nanoTime() - signal));
+                watchReturn(next, miners, signal);
+                return miners.rest(PATIENCE_SECONDS);
             }
         }
     }
@@ -129,19 +107,8 @@ final class RestartWithMiners {
         return millis(new ServerProcess(List.of(pool.pid())).cpuNs());
     }
 
-    private Map<String, Long> answers(ReturningMiners miners) {
-        miners.rest(PATIENCE_SECONDS);
-        List<ReturningMiner> all = miners.miners();
-        result.number(
-                "sharesRefused", all.stream().mapToLong(ReturningMiner::refused).sum());
-        result.number(
-                "sharesNeverAnswered",
-                all.stream().mapToLong(ReturningMiner::unanswered).sum());
-        return all.stream().collect(Collectors.toMap(ReturningMiner::worker, ReturningMiner::accepted));
-    }
-
     private void awaitAll(ReturningMiners miners) {
-        if (!Waits.await(() -> miners.back().size() == count, PATIENCE_SECONDS)) {
+        if (!Waits.await(() -> miners.returned() == count, PATIENCE_SECONDS)) {
             throw new IllegalStateException(
                     "only " + miners.back().size() + " of " + count + " miners mine after " + PATIENCE_SECONDS + " s");
         }

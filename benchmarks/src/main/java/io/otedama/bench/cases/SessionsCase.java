@@ -1,9 +1,9 @@
 package io.otedama.bench.cases;
 
 import io.netty.buffer.PooledByteBufAllocator;
-import io.otedama.bench.ScratchDirectory;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.Machine;
+import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.chain.Network;
 import io.otedama.node.regtest.MockNodeConfig;
 import io.otedama.node.regtest.SubmitObserver;
@@ -23,29 +23,24 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "sessions",
-        mixinStandardHelpOptions = true,
         description = "Memory of many Stratum V1 sessions in one process, over Netty's local transport.",
         footer = {"", "Give the heap yourself: java -Xmx1g -jar benchmarks/target/otedama-bench.jar sessions"})
 public final class SessionsCase extends CaseCommand {
     private static final int MAX_SESSIONS = 1_000_000;
     private static final int MAX_SHARES = 9;
-    private static final String ADDRESS = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
+
     private static final int TRANSACTIONS = 2_000;
     private static final long IDLE_HOURS = 2;
     private static final double MIB = 1 << 20;
 
-    @Option(names = "--sessions", defaultValue = "100000", description = "to open (default ${DEFAULT-VALUE})")
-    private int sessions;
+    @Option(names = "--sessions", description = "to open")
+    private int sessions = 100_000;
 
-    @Option(names = "--shares", defaultValue = "3", description = "accepted of each, 1 to 9 (default ${DEFAULT-VALUE})")
-    private int sharesEach;
+    @Option(names = "--shares", description = "accepted of each, 1 to 9")
+    private int sharesEach = 3;
 
-    @Option(
-            names = "--histogram",
-            paramLabel = "LINES",
-            defaultValue = "0",
-            description = "classes that take most memory")
-    private int histogramLines;
+    @Option(names = "--histogram", paramLabel = "LINES", description = "classes that take most memory")
+    private int histogramLines = 0;
 
     @Override
     @SuppressWarnings("try") // the pool need only run
@@ -60,7 +55,7 @@ public final class SessionsCase extends CaseCommand {
                 new LocalV1FrontEnd(limits, Runtime.getRuntime().availableProcessors());
         MockNodeConfig chain = MockNodeConfig.of(Network.BITCOIN, TRANSACTIONS, MockNodeConfig.DIFFICULTY_1_BITS);
         try (ScratchDirectory data = new ScratchDirectory();
-                LocalMiners miners = new LocalMiners(frontEnd, ADDRESS);
+                LocalMiners miners = new LocalMiners(frontEnd, sharesEach);
                 MeasuredPool pool = new MeasuredPool(
                         chain,
                         SubmitObserver.NOBODY,
@@ -72,11 +67,11 @@ public final class SessionsCase extends CaseCommand {
     }
 
     private BenchResult measure(LocalV1FrontEnd frontEnd, LocalMiners miners) throws InterruptedException {
-        open(miners, 0, 1); // loads the classes
+        miners.open(0, 1); // loads the classes
         long heapBefore = heapAfterCollection();
         long residentBefore = Machine.residentBytes();
         long begin = System.nanoTime();
-        open(miners, 1, sessions);
+        miners.open(1, sessions);
         double seconds = (System.nanoTime() - begin) / 1e9;
         long residentPeak = Machine.residentBytes();
         long heap = heapAfterCollection();
@@ -98,14 +93,6 @@ public final class SessionsCase extends CaseCommand {
                 .number(
                         "nettyDirectMiB",
                         Math.round(PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory() / MIB));
-    }
-
-    /** Opens sessions {@code from} to {@code to}, exclusive, and waits until each has its shares accepted. */
-    private void open(LocalMiners miners, int from, int to) throws InterruptedException {
-        String trouble = miners.open(from, to, sharesEach);
-        if (!trouble.isEmpty()) {
-            throw new IllegalStateException("sessions did not come about: " + trouble);
-        }
     }
 
     /** What ends elsewhere in the process lets go of its memory little by little: collected until nothing more goes. */

@@ -20,10 +20,7 @@ import picocli.CommandLine.Option;
  * What attack detection finds, and how often it is wrong, by simulation. Withholding: Poisson blocks, looked at every quarter of an
  * expected block. All detectors: {@link HonestTraffic} says what it assumes.
  */
-@Command(
-        name = "withholding",
-        mixinStandardHelpOptions = true,
-        description = "What attack detection finds, and how often it is wrong, by simulation.")
+@Command(name = "withholding", description = "What attack detection finds, and how often it is wrong, by simulation.")
 public final class WithholdingCase extends CaseCommand {
     private static final double STEP = 0.25;
     private static final double[] PARTS = {0.25, 0.5, 0.75, 1};
@@ -33,26 +30,17 @@ public final class WithholdingCase extends CaseCommand {
     private static final long STEPS_PER_DAY = 86_400_000 / HonestTraffic.STEP_MS;
     private static final double NETWORK_DIFFICULTY = 1e7; // the honest pool finds nine blocks a day
 
-    @Option(names = "--seed", defaultValue = "2011", description = "of all chance (default ${DEFAULT-VALUE})")
-    private long seed;
+    @Option(names = "--seed", description = "of all chance")
+    private long seed = 2011;
 
-    @Option(
-            names = "--runs",
-            defaultValue = "10000",
-            description = "simulated miners for each part of blocks withheld (default ${DEFAULT-VALUE})")
-    private int runs;
+    @Option(names = "--runs", description = "simulated miners for each part of blocks withheld")
+    private int runs = 10_000;
 
-    @Option(
-            names = "--honest-blocks",
-            defaultValue = "20000000",
-            description = "expected blocks of honest work (default ${DEFAULT-VALUE})")
-    private long honestBlocks;
+    @Option(names = "--honest-blocks", description = "expected blocks of honest work")
+    private long honestBlocks = 20_000_000;
 
-    @Option(
-            names = "--days",
-            defaultValue = "5",
-            description = "of an honest pool with 601 workers, for all detectors (default ${DEFAULT-VALUE})")
-    private int days;
+    @Option(names = "--days", description = "of an honest pool with 601 workers, for all detectors")
+    private int days = 5;
 
     @Override
     BenchResult run() {

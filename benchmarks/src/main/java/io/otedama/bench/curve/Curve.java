@@ -33,7 +33,7 @@ record Curve(
     }
 
     /**
-     * Reads what {@link CurveRun} wrote.
+     * Reads what {@link CurveCommand} wrote.
      *
      * @throws IllegalArgumentException saying what is missing
      */

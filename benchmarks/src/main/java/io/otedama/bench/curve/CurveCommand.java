@@ -2,74 +2,51 @@ package io.otedama.bench.curve;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.otedama.bench.load.LoadPlan;
+import io.otedama.bench.load.LoadReport;
+import io.otedama.bench.load.LoadRun;
+import io.otedama.bench.load.LoadingCommand;
 import io.otedama.bench.load.Measurement;
-import io.otedama.bench.load.PlanOptions;
+import io.otedama.bench.load.Pace;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ResultFile;
-import io.otedama.bench.run.ResultOutput;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Measures a saturation curve, or draws one that was measured. */
 @Command(
         name = "curve",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Saturates a Stratum V1 server, then loads it at parts of that rate: latency and processor time"
                 + " of each step as JSON and as a picture.")
-public final class CurveCommand implements Callable<Integer> {
+public final class CurveCommand extends LoadingCommand {
     private static final double MIN_SECONDS = 0.1;
     private static final double NS_PER_MICRO = 1e3;
     private static final String HEAD =
             "  step   offered/s  accepted/s     p50 µs     p99 µs   p99.9 µs     max µs  µs/share  server    load";
 
-    @ArgGroup(exclusive = false, heading = "%nWhom and with what:%n")
-    private @Nullable PlanOptions options;
-
     @Option(
             names = "--steps",
             paramLabel = "P,...",
-            defaultValue = "5,10,20,30,40,50,60,70,80,90,100,110",
-            description = "Percent of what the server accepts when it is saturated. Default ${DEFAULT-VALUE}.")
-    private String steps = "";
+            description = "Percent of what the server accepts when it is saturated.")
+    private String steps = "5,10,20,30,40,50,60,70,80,90,100,110";
 
-    @Option(
-            names = "--first-warmup",
-            paramLabel = "S",
-            defaultValue = "10",
-            description = "Seconds of load before saturation is measured. Default ${DEFAULT-VALUE}.")
-    private double firstWarmup;
+    @Option(names = "--first-warmup", paramLabel = "S", description = "Seconds of load before saturation is measured.")
+    private double firstWarmup = 10;
 
-    @Option(
-            names = "--warmup",
-            paramLabel = "S",
-            defaultValue = "2",
-            description = "Seconds of load before each step. Default ${DEFAULT-VALUE}.")
-    private double warmup;
+    @Option(names = "--warmup", paramLabel = "S", description = "Seconds of load before each step.")
+    private double warmup = 2;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "S",
-            defaultValue = "10",
-            description = "That saturation and each step are measured. Default ${DEFAULT-VALUE}.")
-    private double seconds;
-
-    @Option(names = "--label", paramLabel = "TEXT", defaultValue = "curve", description = "Name of the result.")
-    private String label = "";
-
-    @Mixin
-    private final ResultOutput output = new ResultOutput();
+    @Option(names = "--seconds", paramLabel = "S", description = "That saturation and each step are measured.")
+    private double seconds = 10;
 
     @Option(
             names = "--svg",
@@ -93,20 +70,57 @@ public final class CurveCommand implements Callable<Integer> {
     }
 
     private JsonNode measure() throws IOException {
-        CurveRun run = run();
-        BenchResult result = new BenchResult(label);
-        PrintWriter out = output.out();
-        out.println(HEAD);
-        out.flush();
+        output.require("--first-warmup", firstWarmup, 0, LoadPlan.MAX_SECONDS);
+        output.require("--warmup", warmup, 0, LoadPlan.MAX_SECONDS);
+        output.require("--seconds", seconds, MIN_SECONDS, LoadPlan.MAX_SECONDS);
+        CurveSteps parsed;
         try {
-            run.run(result, (step, measurement) -> print(out, step, measurement));
-        } catch (RuntimeException e) {
-            result.failed(e);
-            throw e;
-        } finally {
-            output.write(result);
+            parsed = CurveSteps.parse(steps);
+        } catch (IllegalArgumentException e) {
+            throw output.wrong("--steps: " + e.getMessage());
         }
-        return new ObjectMapper().valueToTree(result.toMap());
+        LoadPlan plan = plan(", or --draw FILE");
+        if (!plan.mix().isOnlyGood()) {
+            throw output.wrong("--mix: a curve is one of accepted shares; leave it away");
+        }
+        output.out().println(HEAD);
+        output.out().flush();
+        return new ObjectMapper()
+                .valueToTree(load(plan, (run, into) -> measure(run, parsed, into), result -> {})
+                        .toMap());
+    }
+
+    /** Saturation, then each step: everything on the same connections. A cold server would seem to saturate too early. */
+    private void measure(LoadRun run, CurveSteps percents, BenchResult into) {
+        into.parameter("steps", percents.toString())
+                .parameter("firstWarmupSeconds", firstWarmup)
+                .parameter("warmupSeconds", warmup)
+                .parameter("seconds", seconds);
+        into.number("connect", LoadReport.crowd(run.connect()));
+        into.number("premineSeconds", LoadReport.round(run.warmUp(Pace.MAX, firstWarmup)));
+        Measurement saturated = run.measure(Pace.MAX, seconds);
+        print(output.out(), "max", saturated);
+        into.number("saturation", LoadReport.phase(saturated));
+        run.requireConnections();
+        if (saturated.accepted() == 0) {
+            throw new IllegalStateException("the server accepted none of " + saturated.submitted() + " shares"
+                    + (saturated.unexpected().isEmpty() ? "" : ": " + saturated.unexpected()));
+        }
+        ArrayNode reports = JsonNodeFactory.instance.arrayNode();
+        into.number("steps", reports); // first, so that a step that fails does not take the others with it
+        for (int percent : percents.percents()) {
+            run.drain();
+            Pace pace = new Pace(saturated.acceptedPerSecond() * percent / 100);
+            run.warmUp(pace, warmup);
+            Measurement measured = run.measure(pace, seconds);
+            print(output.out(), percent + " %", measured);
+            reports.addObject()
+                    .put("percentOfSaturation", percent)
+                    .put("offeredPerSecond", LoadReport.round(pace.perSecond()))
+                    .setAll(LoadReport.phase(measured));
+            run.requireConnections();
+        }
+        into.number("unanswered", run.drain());
     }
 
     private static void print(PrintWriter out, String step, Measurement m) {
@@ -128,7 +142,7 @@ public final class CurveCommand implements Callable<Integer> {
     }
 
     private JsonNode read(Path measured) throws IOException {
-        if (options != null || output.hasFile()) {
+        if (hasPlan() || output.hasFile()) {
             throw output.wrong("--draw loads nobody: give it with --svg FILE and nothing else");
         }
         if (svg == null) {
@@ -150,26 +164,5 @@ public final class CurveCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw output.wrong("--draw: " + e.getMessage());
         }
-    }
-
-    private CurveRun run() {
-        PlanOptions given = options;
-        if (given == null) {
-            throw output.wrong("Missing required option: --server HOST:PORT, or --draw FILE");
-        }
-        output.require("--first-warmup", firstWarmup, 0, LoadPlan.MAX_SECONDS);
-        output.require("--warmup", warmup, 0, LoadPlan.MAX_SECONDS);
-        output.require("--seconds", seconds, MIN_SECONDS, LoadPlan.MAX_SECONDS);
-        CurveSteps parsed;
-        try {
-            parsed = CurveSteps.parse(steps);
-        } catch (IllegalArgumentException e) {
-            throw output.wrong("--steps: " + e.getMessage());
-        }
-        LoadPlan plan = given.check(output.refusal());
-        if (!plan.mix().isOnlyGood()) {
-            throw output.wrong("--mix: a curve is one of accepted shares; leave it away");
-        }
-        return new CurveRun(plan, parsed, firstWarmup, warmup, seconds);
     }
 }

@@ -2,7 +2,7 @@
  * The saturation curve of a server: how long answers take, and what they cost, the closer it comes to all that it can do.
  *
  * <pre>
- *   CurveCommand -&gt; CurveRun: connect, saturate, then CurveSteps: so many percent of that, one after the other
+ *   CurveCommand: connect, saturate, then CurveSteps: so many percent of that, one after the other
  *                      |             (load.LoadRun does the work)
  *                      v
  *                  JSON file &lt;-- --draw

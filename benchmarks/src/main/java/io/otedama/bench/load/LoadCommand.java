@@ -6,60 +6,38 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LoopbackAddress;
-import io.otedama.bench.run.ResultOutput;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Loads a Stratum server, or compares two reports. */
 @Command(
         name = "load",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Loads any Stratum server with miners, measures what comes back; or compares two reports.")
-public final class LoadCommand implements Callable<Integer> {
+public final class LoadCommand extends LoadingCommand {
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    @ArgGroup(exclusive = false, heading = "%nWhom and with what:%n")
-    private @Nullable PlanOptions options;
 
     @Option(
             names = "--rate",
             paramLabel = "R",
-            defaultValue = "max",
-            description = "Shares per second of all together, 'max' (each answer is followed by the next submit) or"
-                    + " 'none'. Default ${DEFAULT-VALUE}.")
-    private String rate = "";
+            description =
+                    "Shares per second of all together, 'max' (each answer is followed by the next submit) or 'none'.")
+    private String rate = "max";
 
-    @Option(
-            names = "--warmup",
-            paramLabel = "S",
-            defaultValue = "5",
-            description = "Seconds. Default ${DEFAULT-VALUE}.")
-    private int warmup;
+    @Option(names = "--warmup", paramLabel = "S", description = "Seconds.")
+    private int warmup = 5;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "S",
-            defaultValue = "10",
-            description = "Measured. Default ${DEFAULT-VALUE}.")
-    private int seconds;
+    @Option(names = "--seconds", paramLabel = "S", description = "Measured.")
+    private int seconds = 10;
 
-    @Option(
-            names = "--storm",
-            paramLabel = "N",
-            defaultValue = "0",
-            description = "After that, N more connect all at once and leave. Default ${DEFAULT-VALUE}.")
-    private int storm;
+    @Option(names = "--storm", paramLabel = "N", description = "After that, N more connect all at once and leave.")
+    private int storm = 0;
 
     @Option(names = "--storm-rounds", paramLabel = "N", description = "Of --storm. Default 1.")
     private @Nullable Integer stormRounds;
@@ -70,12 +48,6 @@ public final class LoadCommand implements Callable<Integer> {
             converter = LoopbackAddress.class,
             description = "Where an Otedama serves HTTP: each storm is also timed by the pool's own clock.")
     private @Nullable InetSocketAddress metrics;
-
-    @Option(names = "--label", paramLabel = "TEXT", defaultValue = "load", description = "Name of the result.")
-    private String label = "";
-
-    @Mixin
-    private final ResultOutput output = new ResultOutput();
 
     @Option(
             names = "--compare",
@@ -95,23 +67,10 @@ public final class LoadCommand implements Callable<Integer> {
         }
         LoadPlan plan = plan();
         Pace pace = pace();
-        BenchResult report = new BenchResult(label);
-        LoadReport.plan(plan).properties().forEach(one -> report.parameter(one.getKey(), one.getValue()));
-        report.parameter("rate", pace.toString());
-        report.parameter("warmupSeconds", warmup);
-        report.parameter("seconds", seconds);
-        output.measures(plan.pids());
-        try (LoadRun run = new LoadRun(plan)) {
-            run(plan, pace, run, report);
-        } catch (RuntimeException e) {
-            report.failed(e);
-            throw e;
-        } finally {
-            output.finish(report);
-            out.print(ReportTable.of(JSON.valueToTree(report.toMap())));
-            out.flush();
-            output.write(report);
-        }
+        load(
+                plan,
+                (run, report) -> run(plan, pace, run, report),
+                report -> out.print(ReportTable.of(JSON.valueToTree(report.toMap()))));
         return 0;
     }
 
@@ -123,6 +82,9 @@ public final class LoadCommand implements Callable<Integer> {
     }
 
     private void run(LoadPlan plan, Pace pace, LoadRun run, BenchResult report) {
+        report.parameter("rate", pace.toString())
+                .parameter("warmupSeconds", warmup)
+                .parameter("seconds", seconds);
         report.number("connect", LoadReport.crowd(run.connect()));
         double premineSeconds = run.warmUp(pace, warmup);
         if (plan.premine() > 0) {
@@ -157,10 +119,7 @@ public final class LoadCommand implements Callable<Integer> {
     }
 
     private LoadPlan plan() {
-        PlanOptions given = options;
-        if (given == null) {
-            throw output.wrong("Missing required option: --server HOST:PORT");
-        }
+
         output.require("--warmup", warmup, 0, LoadPlan.MAX_SECONDS);
         output.require("--seconds", seconds, 1, LoadPlan.MAX_SECONDS);
         output.require("--storm", storm, 0, LoadPlan.MAX_CONNECTIONS);
@@ -168,7 +127,7 @@ public final class LoadCommand implements Callable<Integer> {
         if ((stormRounds != null || metrics != null) && storm == 0) {
             throw output.wrong((metrics == null ? "--storm-rounds" : "--metrics") + " is of no use without --storm");
         }
-        LoadPlan plan = given.check(output.refusal());
+        LoadPlan plan = plan("");
         OpenFiles.check("--storm", plan.connections() + storm, output.refusal());
         return plan;
     }

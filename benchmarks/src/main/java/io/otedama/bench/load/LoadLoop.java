@@ -1,10 +1,7 @@
 package io.otedama.bench.load;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.otedama.bench.miner.MinerLoops;
 import io.otedama.bench.miner.MinerProtocol;
 import io.otedama.pow.PowHasher;
 import java.net.SocketAddress;
@@ -36,13 +33,12 @@ final class LoadLoop {
     private static final long TURN_NS = 100_000;
 
     private static final long ANSWER_SECONDS = 600;
-    private static final int CONNECT_MILLIS = 30_000;
 
     private final LoadPlan plan;
     private final EventLoop eventLoop;
     private final Consumer<LoadMiner> settled;
     private final BiConsumer<LoadMiner, String> gone;
-    private final Class<? extends Channel> channelType;
+
     private final MinerProtocol protocol;
     private final FanoutLog fanout = new FanoutLog();
     private final List<LoadMiner> miners = new ArrayList<>();
@@ -66,13 +62,12 @@ final class LoadLoop {
     LoadLoop(
             LoadPlan plan,
             EventLoop eventLoop,
-            Class<? extends Channel> channelType,
             long seed,
             Consumer<LoadMiner> settled,
             BiConsumer<LoadMiner, String> gone) {
         this.plan = plan;
         this.eventLoop = eventLoop;
-        this.channelType = channelType;
+
         this.protocol = plan.newProtocol();
         this.hasher = plan.algorithm().newHasher();
         this.random = new SplittableRandom(seed);
@@ -88,6 +83,11 @@ final class LoadLoop {
     /** Asks on the loop's own thread, and waits for the answer. Any other thread. */
     <T> T ask(Function<LoadLoop, T> question) {
         return await(eventLoop.submit(() -> question.apply(this)));
+    }
+
+    /** Has it done on the loop's own thread, and waits for that. Any other thread. */
+    void run(Runnable task) {
+        await(eventLoop.submit(task));
     }
 
     /**
@@ -183,17 +183,7 @@ final class LoadLoop {
 
     void connect(LoadMiner miner, @Nullable SocketAddress from) {
         miner.connecting(System.nanoTime());
-        new Bootstrap()
-                .group(eventLoop)
-                .channel(channelType)
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .handler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        miner.use(protocol.join(channel, miner.index, miner));
-                    }
-                })
+        MinerLoops.dial(eventLoop, channel -> miner.use(protocol.join(channel, miner.index, miner)))
                 .connect(plan.server(), from)
                 .addListener(done -> {
                     if (!done.isSuccess()) {

@@ -165,7 +165,7 @@ final class LoadMiner implements MinerEvents {
                 return to.submitMalformed();
             }
         }
-        return to.submit(source.extranonce2(), source.nonce());
+        return to.submit(job, source.extranonce2(), source.nonce());
     }
 
     private int slot(long id) {

@@ -1,16 +1,7 @@
 package io.otedama.bench.load;
 
-import io.netty.channel.Channel;
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.bench.load.FanoutLog.Wave;
+import io.otedama.bench.miner.MinerLoops;
 import io.otedama.bench.run.ServerProcess;
 import io.otedama.bench.run.Waits;
 import java.net.SocketAddress;
@@ -18,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +28,7 @@ public final class LoadRun implements AutoCloseable {
     private final LoadPlan plan;
     private final ServerProcess server;
     private final IntFunction<@Nullable SocketAddress> addresses;
-    private final EventLoopGroup group;
+    private final MinerLoops group;
     private final List<LoadLoop> loops = new ArrayList<>();
     private final LoadLoop stormLoop;
     private final List<LoadMiner> miners = new ArrayList<>();
@@ -57,21 +47,15 @@ public final class LoadRun implements AutoCloseable {
         this.plan = plan;
         this.server = new ServerProcess(plan.pids());
         this.addresses = addresses;
-        boolean epoll = Epoll.isAvailable();
-        this.group = new MultiThreadIoEventLoopGroup(
-                plan.threads() + 1,
-                new DefaultThreadFactory("load", true),
-                epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-        Class<? extends Channel> type = epoll ? EpollSocketChannel.class : NioSocketChannel.class;
+        this.group = new MinerLoops("load", plan.threads() + 1);
         for (int i = 0; i < plan.threads(); i++) {
-            loops.add(newLoop(type, i));
+            loops.add(newLoop(i));
         }
-        stormLoop = newLoop(type, plan.threads());
+        stormLoop = newLoop(plan.threads());
     }
 
-    private LoadLoop newLoop(Class<? extends Channel> type, int index) {
-        EventLoop loop = group.next();
-        return new LoadLoop(plan, loop, type, seed + index, miner -> arrivals.add(miner), this::onGone);
+    private LoadLoop newLoop(int index) {
+        return new LoadLoop(plan, group.next(), seed + index, miner -> arrivals.add(miner), this::onGone);
     }
 
     private void onGone(LoadMiner miner, String why) {
@@ -95,18 +79,8 @@ public final class LoadRun implements AutoCloseable {
         long resident = server.isKnown() ? server.residentBytes() : 0;
         Crowd crowd = gather(plan.connections(), plan.rampPerSecond(), miners, this::loopOf);
         for (LoadMiner miner : miners) {
-            int index = miner.index;
-            if (index < plan.slowReaders()) {
-                loopOf(index).ask(loop -> {
-                    miner.stopReading();
-                    return 0;
-                });
-            } else {
-                loopOf(index).ask(loop -> {
-                    loop.enlist(miner);
-                    return 0;
-                });
-            }
+            LoadLoop loop = loopOf(miner.index);
+            loop.run(miner.index < plan.slowReaders() ? miner::stopReading : () -> loop.enlist(miner));
         }
         long grown = server.isKnown() ? server.residentBytes() - resident : 0;
         return new Crowd(crowd.connections(), crowd.seconds(), crowd.connectLatency(), grown);
@@ -256,11 +230,7 @@ public final class LoadRun implements AutoCloseable {
     }
 
     private int outstanding() {
-        int sum = 0;
-        for (LoadLoop loop : loops) {
-            sum += loop.ask(LoadLoop::outstanding);
-        }
-        return sum;
+        return loops.stream().mapToInt(loop -> loop.ask(LoadLoop::outstanding)).sum();
     }
 
     private Tally begin(Pace pace) {
@@ -271,10 +241,7 @@ public final class LoadRun implements AutoCloseable {
 
     @Override
     public void close() {
-        loops.forEach(loop -> loop.ask(l -> {
-            l.end();
-            return 0;
-        }));
-        group.shutdownGracefully(0, DRAIN_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+        loops.forEach(loop -> loop.run(loop::end));
+        group.close();
     }
 }

@@ -1,8 +1,7 @@
 package io.otedama.bench.load;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.function.Consumer;
 
 /** The system's limit of open files, which is one of connections. */
@@ -27,17 +26,8 @@ public final class OpenFiles {
     }
 
     private static long limit() {
-        try {
-            return Files.readString(Path.of("/proc/self/limits"))
-                    .lines()
-                    .filter(line -> line.startsWith("Max open files"))
-                    .map(line ->
-                            line.substring("Max open files".length()).trim().split(" +", -1)[0])
-                    .mapToLong(soft -> soft.equals("unlimited") ? Long.MAX_VALUE : Long.parseLong(soft))
-                    .findFirst()
-                    .orElse(Long.MAX_VALUE);
-        } catch (IOException e) {
-            return Long.MAX_VALUE; // no Linux: the system will say so itself
-        }
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                ? system.getMaxFileDescriptorCount()
+                : Long.MAX_VALUE;
     }
 }

@@ -6,6 +6,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
+import io.otedama.stratum.v2.noise.AuthorityKey;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,28 +30,28 @@ public final class PlanOptions {
     @Option(names = "--i-own-this-server", description = "The server may be on another machine: you may load it.")
     private boolean owned;
 
-    @Option(names = "--connections", paramLabel = "N", defaultValue = "50", description = "Default ${DEFAULT-VALUE}.")
+    @Option(names = "--connections", paramLabel = "N", defaultValue = "50")
     private int connections;
 
     @Option(
             names = "--source-addresses",
             paramLabel = "N",
             defaultValue = "100",
-            description = "Loopback addresses to come from; 0 leaves it to the system. Default ${DEFAULT-VALUE}.")
+            description = "Loopback addresses to come from; 0 leaves it to the system.")
     private int sourceAddresses;
 
     @Option(
             names = "--ramp",
             paramLabel = "N",
             defaultValue = "2000",
-            description = "Connections begun per second; 0: all at once. Default ${DEFAULT-VALUE}.")
+            description = "Connections begun per second; 0: all at once.")
     private int ramp;
 
     @Option(
             names = "--depth",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Submits of a connection that may wait for an answer. Default ${DEFAULT-VALUE}.")
+            description = "Submits of a connection that may wait for an answer.")
     private int depth;
 
     @Option(
@@ -63,30 +64,25 @@ public final class PlanOptions {
             names = "--premine",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Shares per connection that are found beforehand; further ones are found while measuring."
-                    + " Needless where the difficulty is next to nothing. Default ${DEFAULT-VALUE}.")
+            description =
+                    "Shares per connection that are found beforehand; further ones are found while measuring. Needless where the difficulty is next to nothing.")
     private int premine;
 
     @Option(
             names = "--roll",
             paramLabel = "FIELD",
             defaultValue = "extranonce2",
-            description = "What differs between shares: extranonce2 or nonce; on a standard channel, nonce."
-                    + " Default ${DEFAULT-VALUE}.")
+            description = "What differs between shares: extranonce2 or nonce; on a standard channel, nonce.")
     private String roll = "";
 
-    @Option(
-            names = "--threads",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "Event loops of the generator. Default ${DEFAULT-VALUE}.")
+    @Option(names = "--threads", paramLabel = "N", defaultValue = "1", description = "Event loops of the generator.")
     private int threads;
 
     @Option(
             names = "--slow-readers",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Of the connections, so many stop reading once they have work. Default ${DEFAULT-VALUE}.")
+            description = "Of the connections, so many stop reading once they have work.")
     private int slowReaders;
 
     @Option(
@@ -100,7 +96,7 @@ public final class PlanOptions {
             names = "--user",
             paramLabel = "NAME",
             defaultValue = "load.{n}",
-            description = "User name; {n} is the connection's number. Default ${DEFAULT-VALUE}.")
+            description = "User name; {n} is the connection's number.")
     private String user = "";
 
     @Option(names = "--password", paramLabel = "TEXT", description = "Of Stratum V1. Default x.")
@@ -112,18 +108,14 @@ public final class PlanOptions {
             description = "Asks the server for it (mining.suggest_difficulty, Stratum V1). Default: does not ask.")
     private @Nullable String difficulty;
 
-    @Option(
-            names = "--algorithm",
-            paramLabel = "NAME",
-            defaultValue = "sha256d",
-            description = "sha256d or scrypt. Default ${DEFAULT-VALUE}.")
+    @Option(names = "--algorithm", paramLabel = "NAME", defaultValue = "sha256d", description = "sha256d or scrypt.")
     private String algorithm = "";
 
     @Option(
             names = "--connect-seconds",
             paramLabel = "S",
             defaultValue = "60",
-            description = "Within which every connection must have work. Default ${DEFAULT-VALUE}.")
+            description = "Within which every connection must have work.")
     private int connectSeconds;
 
     @ArgGroup(exclusive = false)
@@ -214,6 +206,49 @@ public final class PlanOptions {
         } catch (IllegalArgumentException | ConfigurationException e) {
             wrong.add(option + ": " + e.getMessage());
             return Optional.empty();
+        }
+    }
+
+    /** The options of Stratum V2; without {@code --sv2} Stratum V1 is spoken. */
+    private static final class Sv2Options {
+        @Option(names = "--sv2", description = "The server speaks Stratum V2: encrypted, one channel per connection.")
+        private boolean sv2;
+
+        @Option(
+                names = "--channel",
+                paramLabel = "KIND",
+                defaultValue = "standard",
+                description = "standard or extended.")
+        private String channel = "";
+
+        @Option(
+                names = "--authority",
+                paramLabel = "KEY",
+                description = "Who must have signed the server's certificate. Default: not looked at.")
+        private @Nullable String authority;
+
+        @Option(
+                names = "--sv2-plain",
+                description = "Without encryption, which servers take from their own machine only.")
+        private boolean plain;
+
+        /** The terms; every mistake goes to {@code wrong}. */
+        Sv2Terms check(InetSocketAddress server, List<String> wrong) {
+            if (!sv2) {
+                wrong.add("--channel, --authority and --sv2-plain are of no use without --sv2");
+            }
+            if (!channel.equals("standard") && !channel.equals("extended")) {
+                wrong.add("--channel: '" + channel + "' is neither standard nor extended");
+            }
+            if (plain && !server.getAddress().isLoopbackAddress()) {
+                wrong.add("--sv2-plain: " + server.getAddress().getHostAddress() + " is not this machine");
+            }
+            if (plain && authority != null) {
+                wrong.add("--authority: is of no use with --sv2-plain, where nobody shows a certificate");
+            }
+            AuthorityKey key = PlanOptions.read("--authority", authority, AuthorityKey::parse, wrong)
+                    .orElse(null);
+            return new Sv2Terms(channel.equals("extended"), plain, key);
         }
     }
 }

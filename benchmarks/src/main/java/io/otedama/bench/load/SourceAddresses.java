@@ -33,9 +33,13 @@ public final class SourceAddresses {
 
     /** 127.second.third.fourth, any port. */
     public static SocketAddress loopback(int second, int third, int fourth) {
-        byte[] address = {127, (byte) second, (byte) third, (byte) fourth};
+        return new InetSocketAddress(ipv4(127, second, third, fourth), 0);
+    }
+
+    /** Of each number the lowest byte counts. */
+    public static InetAddress ipv4(int first, int second, int third, int fourth) {
         try {
-            return new InetSocketAddress(InetAddress.getByAddress(address), 0);
+            return InetAddress.getByAddress(new byte[] {(byte) first, (byte) second, (byte) third, (byte) fourth});
         } catch (UnknownHostException e) {
             throw new IllegalStateException("four bytes are an address", e);
         }

@@ -1,11 +1,13 @@
 package io.otedama.bench.load;
 
+import io.otedama.bench.run.LoopbackAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import picocli.CommandLine.TypeConversionException;
 
 /** Whom a generator may load. */
 final class TargetAddress {
-    private static final int MAX_PORT = 65_535;
+
     private static final InetSocketAddress NOWHERE = new InetSocketAddress("127.0.0.1", 0);
 
     private TargetAddress() {}
@@ -16,20 +18,15 @@ final class TargetAddress {
      * @param owned whether the user vouches for a server elsewhere
      */
     static InetSocketAddress parse(String text, boolean owned, List<String> wrong) {
-        int colon = text.lastIndexOf(':');
-        String port = text.substring(colon + 1);
-        if (colon < 1
-                || !port.matches("\\d{1,5}")
-                || Integer.parseInt(port) > MAX_PORT
-                || Integer.parseInt(port) == 0) {
-            wrong.add("--server: '" + text + "' is no HOST:PORT");
+        InetSocketAddress address;
+        try {
+            address = LoopbackAddress.parse(text);
+        } catch (TypeConversionException e) {
+            wrong.add("--server: " + e.getMessage());
             return NOWHERE;
         }
-        InetSocketAddress address =
-                new InetSocketAddress(text.substring(0, colon).replaceAll("[\\[\\]]", ""), Integer.parseInt(port));
-        if (address.isUnresolved()) {
-            wrong.add("--server: host '" + address.getHostString() + "' is unknown");
-            return NOWHERE;
+        if (address.getPort() == 0) {
+            wrong.add("--server: '" + text + "' is no HOST:PORT");
         }
         if (!address.getAddress().isLoopbackAddress() && !owned) {
             wrong.add("--server: " + address.getAddress().getHostAddress() + " is not this machine."

@@ -2,19 +2,16 @@ package io.otedama.bench.load;
 
 import io.otedama.bench.load.FanoutLog.Wave;
 import io.otedama.bench.run.BenchResult;
-import io.otedama.bench.run.ResultOutput;
 import io.otedama.bench.run.Waits;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.node.rpc.NodeEndpoint;
 import java.io.IOException;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 
 /**
@@ -28,63 +25,36 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "tip",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Time from a daemon's new block until the last miner of a Stratum server has work on it.")
-public final class TipCommand implements Callable<Integer> {
+public final class TipCommand extends LoadingCommand {
     /** Seldom: whoever looks disturbs the miners. */
     private static final long LOOK_MILLIS = 100;
 
     private static final long LONGEST_NS = TimeUnit.HOURS.toNanos(1);
 
-    @ArgGroup(exclusive = false, multiplicity = "1", heading = "%nWhom and with what:%n")
-    private PlanOptions options = new PlanOptions();
-
     @Option(
             names = "--node",
             paramLabel = "URL",
             required = true,
+            showDefaultValue = Visibility.NEVER,
             description = "The daemon that gives the server its work: http://USER:PASSWORD@HOST:PORT.")
     private String node = "";
 
-    @Option(
-            names = "--blocks",
-            paramLabel = "N",
-            defaultValue = "20",
-            description = "So many new blocks are waited for. Default ${DEFAULT-VALUE}.")
-    private int blocks;
+    @Option(names = "--blocks", paramLabel = "N", description = "So many new blocks are waited for.")
+    private int blocks = 20;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "S",
-            defaultValue = "600",
-            description = "Ends after so long in any case. Default ${DEFAULT-VALUE}.")
-    private int seconds;
-
-    @Option(names = "--label", paramLabel = "TEXT", defaultValue = "tip", description = "Name of the result.")
-    private String label = "";
-
-    @Mixin
-    private final ResultOutput output = new ResultOutput();
+    @Option(names = "--seconds", paramLabel = "S", description = "Ends after so long in any case.")
+    private int seconds = 600;
 
     @Override
     public Integer call() throws IOException {
         output.require("--blocks", blocks, 1, 10_000);
         output.require("--seconds", seconds, 1, LoadPlan.MAX_SECONDS);
         NodeEndpoint daemon = daemon();
-        LoadPlan plan = options.check(output.refusal());
-        BenchResult report = new BenchResult(label);
-        LoadReport.plan(plan).properties().forEach(one -> report.parameter(one.getKey(), one.getValue()));
-        output.measures(plan.pids());
-        try (TipLog tips = new TipLog(daemon);
-                LoadRun run = new LoadRun(plan)) {
-            measure(tips, run, report);
-        } catch (RuntimeException e) {
-            report.failed(e);
-            output.accept(report);
-            throw e;
+        LoadPlan plan = plan("");
+        try (TipLog tips = new TipLog(daemon)) {
+            load(plan, (run, report) -> measure(tips, run, report), output.out()::println);
         }
-        output.accept(report);
         return 0;
     }
 

@@ -2,6 +2,7 @@ package io.otedama.bench.load;
 
 import io.otedama.bench.load.FanoutLog.Wave;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Threads;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
@@ -18,17 +19,16 @@ final class TipLog implements AutoCloseable {
 
     private final JsonRpcClient client;
     private final Map<String, Long> toldNs = new ConcurrentHashMap<>();
-    private final Thread thread = new Thread(this::listen, "tips");
+
     private volatile boolean closed;
     private volatile @Nullable NodeException failure;
 
     TipLog(NodeEndpoint daemon) {
         client = new JsonRpcClient(daemon, RpcLimits.DEFAULT);
-        thread.setDaemon(true);
     }
 
     void start() {
-        thread.start();
+        Threads.of("tips", this::listen).start();
     }
 
     private void listen() {

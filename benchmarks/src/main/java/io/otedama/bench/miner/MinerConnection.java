@@ -16,11 +16,11 @@ public interface MinerConnection {
     long nextId();
 
     /**
-     * Adds a share of the job that {@link #job} returned last; its id is told with the answer.
+     * Adds a share of a job that {@link #job} has returned; its id is told with the answer.
      *
      * @param extranonce as long as the job says
      */
-    long submit(byte[] extranonce, int nonce);
+    long submit(MinerJob job, byte[] extranonce, int nonce);
 
     /** Adds a submit for a job that never was. */
     long submitUnknownJob();

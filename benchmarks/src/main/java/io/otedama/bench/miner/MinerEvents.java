@@ -3,14 +3,14 @@ package io.otedama.bench.miner;
 /** What a {@link MinerConnection} tells its miner; on the event loop. */
 public interface MinerEvents {
     /** The server has taken the miner in. */
-    void onReady();
+    default void onReady() {}
 
     /**
      * A job came.
      *
      * @param previousBlock its hash, as people write it
      */
-    void onNotice(String previousBlock);
+    default void onNotice(String previousBlock) {}
 
     /**
      * The answer to a submit, once for each id.
@@ -20,8 +20,8 @@ public interface MinerEvents {
     void onReply(long id, int code, String message);
 
     /** All that one read has brought has been told; what is submitted now goes out in one write. */
-    void onReadComplete();
+    default void onReadComplete() {}
 
     /** The end of the connection, exactly once. */
-    void onClosed(String why);
+    default void onClosed(String why) {}
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -74,7 +76,7 @@ public final class BenchResult {
         if (!commit.isEmpty()) {
             map.put("commit", commit);
         }
-        map.put("machine", machine.toMap());
+        map.put("machine", JSON.convertValue(machine, Map.class));
         map.put("parameters", parameters);
         map.put("numbers", numbers);
         if (failure != null) {
@@ -101,5 +103,42 @@ public final class BenchResult {
         numbers.forEach(
                 (key, value) -> text.append("\n  ").append(key).append(' ').append(value));
         return text.toString();
+    }
+
+    /** Which commit a number was measured with, as git says. */
+    static final class Commit {
+        private Commit() {}
+
+        /** That of the tree in which this program was built; empty where it lies elsewhere. */
+        static String ofThisProgram() {
+            try {
+                Path program = Path.of(Commit.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI());
+                Path directory = program.getParent();
+                return directory == null ? "" : of(directory);
+            } catch (URISyntaxException e) {
+                return "";
+            }
+        }
+
+        /** Empty where there is no repository, or no git. */
+        static String of(Path directory) {
+            try {
+                Process git = new ProcessBuilder("git", "rev-parse", "--verify", "--quiet", "HEAD")
+                        .directory(directory.toFile())
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start();
+                String hash = new String(git.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
+                return git.waitFor() == 0 ? hash : "";
+            } catch (IOException e) {
+                return "";
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return "";
+            }
+        }
     }
 }

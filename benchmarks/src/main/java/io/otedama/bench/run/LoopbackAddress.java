@@ -1,8 +1,6 @@
 package io.otedama.bench.run;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -12,23 +10,28 @@ public final class LoopbackAddress implements ITypeConverter<InetSocketAddress> 
 
     @Override
     public InetSocketAddress convert(String text) {
+        InetSocketAddress address = parse(text);
+        if (!address.getAddress().isLoopbackAddress()) {
+            throw new TypeConversionException("'" + text + "' is not an address of this machine alone; use 127.0.0.1");
+        }
+        return address;
+    }
+
+    /**
+     * Of any machine.
+     *
+     * @throws TypeConversionException when the text is none, or its host is unknown
+     */
+    public static InetSocketAddress parse(String text) {
         int colon = text.lastIndexOf(':');
-        if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
-            throw new TypeConversionException("'" + text + "' is no address; write 127.0.0.1:PORT");
+        String port = text.substring(colon + 1);
+        if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) > MAX_PORT) {
+            throw new TypeConversionException("'" + text + "' is no HOST:PORT; write 127.0.0.1:PORT");
         }
-        int port = Integer.parseInt(text.substring(colon + 1));
-        if (port > MAX_PORT) {
-            throw new TypeConversionException("port " + port + " is above " + MAX_PORT);
+        InetSocketAddress address = new InetSocketAddress(text.substring(0, colon), Integer.parseInt(port));
+        if (address.isUnresolved()) {
+            throw new TypeConversionException("host '" + address.getHostString() + "' is unknown; use 127.0.0.1");
         }
-        try {
-            InetAddress host = InetAddress.getByName(text.substring(0, colon));
-            if (!host.isLoopbackAddress()) {
-                throw new TypeConversionException(
-                        "'" + text + "' is not an address of this machine alone; use 127.0.0.1");
-            }
-            return new InetSocketAddress(host, port);
-        } catch (UnknownHostException e) {
-            throw new TypeConversionException("host of '" + text + "' is unknown; use 127.0.0.1");
-        }
+        return address;
     }
 }

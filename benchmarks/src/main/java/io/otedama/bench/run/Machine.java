@@ -3,8 +3,6 @@ package io.otedama.bench.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -31,18 +29,11 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
 
     /** Resident memory of this process now, in bytes; 0 where the kernel does not tell. */
     public static long residentBytes() {
-        return kibibytes(field(Path.of("/proc/self/status"), "VmRSS", "0 kB"));
+        return residentBytes(ProcessHandle.current().pid());
     }
 
-    /** In the order of the record's components. */
-    public Map<String, Object> toMap() {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("cores", cores);
-        map.put("cpuModel", cpuModel);
-        map.put("memoryBytes", memoryBytes);
-        map.put("os", os);
-        map.put("jdk", jdk);
-        return map;
+    static long residentBytes(long pid) {
+        return kibibytes(field(Path.of("/proc/" + pid + "/status"), "VmRSS", "0 kB"));
     }
 
     /** One line for people. */

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The example pool in a process of its own, as operators run it; {@code close} ends it. One thread. */
+/** One process of an {@link ExamplePool}; {@code close} ends it. One thread. */
 public final class PoolProcess implements AutoCloseable {
     private static final long STOP_SECONDS = 60;
 
@@ -19,32 +19,19 @@ public final class PoolProcess implements AutoCloseable {
     private final Path output;
     private final Path log;
 
-    private PoolProcess(Process process, Path output, Path log) {
-        this.process = process;
-        this.output = output;
-        this.log = log;
-    }
-
-    /**
-     * Starts it and returns at once. What it says is kept beside its settings.
-     *
-     * @param jar of the example pool
-     * @param flags of its virtual machine
-     * @param options beside its settings
-     */
-    public static PoolProcess start(Path jar, List<String> flags, Path settings, String... options) throws IOException {
-        Path output = Files.createTempFile(settings.resolveSibling(""), "pool", ".out");
-        Path log = Files.createTempFile(settings.resolveSibling(""), "pool", ".log");
+    /** Starts it and returns at once. What it says is kept beside its settings. */
+    PoolProcess(Path jar, List<String> flags, Path settings, String... options) throws IOException {
+        output = Files.createTempFile(settings.resolveSibling(""), "pool", ".out");
+        log = Files.createTempFile(settings.resolveSibling(""), "pool", ".log");
         List<String> command = new ArrayList<>();
         command.add(java());
         command.addAll(flags);
         command.addAll(List.of("-jar", jar.toString(), "run", "--config", settings.toString()));
         command.addAll(List.of(options));
-        Process started = new ProcessBuilder(command)
+        process = new ProcessBuilder(command)
                 .redirectOutput(output.toFile())
                 .redirectError(log.toFile())
                 .start();
-        return new PoolProcess(started, output, log);
     }
 
     /** The program that runs this process, too. */
@@ -53,9 +40,18 @@ public final class PoolProcess implements AutoCloseable {
     }
 
     /** Where it says that it listens; null when it does not say so in time, or has ended. */
-    public @Nullable InetSocketAddress await(String port, long seconds) throws IOException {
+    public @Nullable InetSocketAddress await(String port, long seconds) {
         Waits.await(() -> !process.isAlive() || announced(read(output), port) != null, seconds);
         return process.isAlive() ? announced(read(output), port) : null;
+    }
+
+    /** As {@link #await}, of a port that it must have. */
+    public InetSocketAddress require(String port, long seconds) {
+        InetSocketAddress address = await(port, seconds);
+        if (address == null) {
+            throw new IllegalStateException("the pool did not start: " + log());
+        }
+        return address;
     }
 
     /** The address in {@code NAME: listening on HOST:PORT}; null where the line is missing. */
@@ -78,17 +74,19 @@ public final class PoolProcess implements AutoCloseable {
         return read(log);
     }
 
+    /** Errors and stack traces that it has logged. */
+    public List<String> errors() {
+        return log().lines()
+                .filter(line -> line.contains(" ERROR ") || line.matches("^(\\S+\\.)+\\S*(Exception|Error)\\b.*"))
+                .toList();
+    }
+
     public long pid() {
         return process.pid();
     }
 
     public boolean isAlive() {
         return process.isAlive();
-    }
-
-    /** Tells it to end, as {@code kill} does. */
-    public void signal() {
-        process.destroy();
     }
 
     /** Waits for its end; false when that takes longer than an operator's service would give it. */
@@ -98,7 +96,7 @@ public final class PoolProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        signal();
+        process.destroy();
         try {
             if (!awaitEnd()) {
                 process.destroyForcibly().waitFor(STOP_SECONDS, TimeUnit.SECONDS);

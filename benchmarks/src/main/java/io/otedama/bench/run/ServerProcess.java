@@ -59,14 +59,7 @@ public final class ServerProcess {
 
     /** Resident memory of the processes, in bytes. */
     public long residentBytes() {
-        long kib = 0;
-        for (String status : readAll("status")) {
-            kib += status.lines()
-                    .filter(line -> line.startsWith("VmRSS:"))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                    .sum();
-        }
-        return kib << 10;
+        return family().stream().mapToLong(Machine::residentBytes).sum();
     }
 
     /**

@@ -27,6 +27,17 @@ public final class Waits {
         untilNs(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
+    /**
+     * As {@link #await}, of what a measurement cannot do without.
+     *
+     * @param failure what is so when it has not come about
+     */
+    public static void require(BooleanSupplier event, long seconds, String failure) {
+        if (!await(event, seconds)) {
+            throw new IllegalStateException(failure + " after " + seconds + " s");
+        }
+    }
+
     /** Waits for something that tells nobody; false when it has not come about in time. */
     public static boolean await(BooleanSupplier event, long seconds) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);

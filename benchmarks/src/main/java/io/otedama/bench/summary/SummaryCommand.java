@@ -11,10 +11,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Prints what a directory of results says. */
-@Command(
-        name = "summary",
-        mixinStandardHelpOptions = true,
-        description = "Prints the results of benchmarks/performance.sh as tables in Markdown.")
+@Command(name = "summary", description = "Prints the results of benchmarks/performance.sh as tables in Markdown.")
 public final class SummaryCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIRECTORY", description = "With the JSON files of a run, for example benchmarks/results.")
     private @Nullable Path directory;

@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.otedama.bench.miner.MinerLoops;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
@@ -33,7 +34,6 @@ import java.util.concurrent.TimeUnit;
 public final class MockNode implements AutoCloseable {
     private static final int BACKLOG = 1_024;
     private static final int READ_BYTES = 64 << 10;
-    private static final long CLOSE_SECONDS = 5;
 
     private final ExecutorService threads = Executors.newCachedThreadPool(new DefaultThreadFactory("mock-node", true));
     private final EventLoopGroup serving = new MultiThreadIoEventLoopGroup(
@@ -77,17 +77,14 @@ public final class MockNode implements AutoCloseable {
 
     /** Some pools end their lines with a bare line feed: that is understood. */
     private ChannelInitializer<Channel> initializer(MockCalls calls, SubmitObserver observer) {
-        return new ChannelInitializer<>() {
-            @Override
-            protected void initChannel(Channel channel) {
-                FirstByteClock clock = new FirstByteClock();
-                channel.pipeline()
-                        .addLast(clock)
-                        .addLast(new HttpServerCodec(new HttpDecoderConfig().setStrictLineParsing(false)))
-                        .addLast(new HttpObjectAggregator(RpcEndpoint.MAX_REQUEST_BYTES))
-                        .addLast(new MockHandler(calls, observer, clock, threads));
-            }
-        };
+        return MinerLoops.initializer(channel -> {
+            FirstByteClock clock = new FirstByteClock();
+            channel.pipeline()
+                    .addLast(clock)
+                    .addLast(new HttpServerCodec(new HttpDecoderConfig().setStrictLineParsing(false)))
+                    .addLast(new HttpObjectAggregator(RpcEndpoint.MAX_REQUEST_BYTES))
+                    .addLast(new MockHandler(calls, observer, clock, threads));
+        });
     }
 
     /** The port in use. */
@@ -118,8 +115,7 @@ public final class MockNode implements AutoCloseable {
     /** Closes every connection and ends the threads. */
     @Override
     public void close() {
-        serving.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
-                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        MinerLoops.end(serving);
         threads.shutdownNow();
     }
 }

@@ -33,7 +33,7 @@ final class LoadConnection extends LoadSocket implements LineSink, ClientProtoco
     private final NoticeCache notices;
     private final LineDecoder decoder;
     private long nextId = RequestEncoder.FIRST_SUBMIT;
-    private @Nullable StratumJob job;
+
     private @Nullable JsonNode late;
     private boolean hasJob;
 
@@ -57,8 +57,7 @@ final class LoadConnection extends LoadSocket implements LineSink, ClientProtoco
     @Override
     public @Nullable MinerJob job() {
         applyLate();
-        job = protocol.currentJob();
-        return job;
+        return protocol.currentJob();
     }
 
     @Override
@@ -67,8 +66,8 @@ final class LoadConnection extends LoadSocket implements LineSink, ClientProtoco
     }
 
     @Override
-    public long submit(byte[] extranonce2, int nonce) {
-        StratumJob current = Objects.requireNonNull(job);
+    public long submit(MinerJob job, byte[] extranonce2, int nonce) {
+        StratumJob current = (StratumJob) job;
         ByteBuf out = gather(encoder.maxBytes(current, extranonce2));
         encoder.encode(out, nextId, current, extranonce2, current.time(), nonce, 0, protocol.rolling());
         return nextId++;
@@ -76,7 +75,7 @@ final class LoadConnection extends LoadSocket implements LineSink, ClientProtoco
 
     @Override
     public long submitUnknownJob() {
-        String extranonce2 = "00".repeat(Objects.requireNonNull(job).extranonceSize());
+        String extranonce2 = "00".repeat(Objects.requireNonNull(job()).extranonceSize());
         return raw("\"mining.submit\",\"params\":[" + quotedUser + ",\"ffffffffff\",\"" + extranonce2
                 + "\",\"00000000\",\"00000000\"]}");
     }

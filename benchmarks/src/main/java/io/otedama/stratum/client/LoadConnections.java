@@ -18,6 +18,15 @@ public final class LoadConnections implements MinerProtocol {
         this.settings = settings;
     }
 
+    /** For a pool of SHA-256d and a miner that asks for nothing. */
+    public static LoadConnections plain(IntFunction<String> user) {
+        return new LoadConnections(number -> StratumClient.builder()
+                .server("pool", 1)
+                .user(user.apply(number))
+                .userAgent("otedama-load/0.1")
+                .pipelinedHandshake(true));
+    }
+
     @Override
     public MinerConnection join(Channel channel, int number, MinerEvents events) {
         LoadConnection made = new LoadConnection(channel, settings.apply(number), number, notices, events);

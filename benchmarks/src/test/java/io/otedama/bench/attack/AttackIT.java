@@ -165,12 +165,12 @@ class AttackIT {
             assertThat(count.refused).isGreaterThanOrEqualTo(LIMITS.connections() - AttackPool.CONNECTIONS_PER_ADDRESS);
         }
         if (name.equals("ban-evasion")) {
-            assertThat(count.toMap().get("addresses")).isEqualTo(count.attempts);
+            assertThat(count.addresses).isEqualTo(count.attempts);
         }
         if (name.equals("duplicate-storm")) {
             // one good share per job: the guard sends another, and lets a dropped worker come again until it is banned
-            assertThat(count.accepted).isPositive();
-            assertThat(count.rejected).isGreaterThan(count.accepted);
+            assertThat(count.sharesAccepted).isPositive();
+            assertThat(count.sharesRejected).isGreaterThan(count.sharesAccepted);
         }
     }
 }

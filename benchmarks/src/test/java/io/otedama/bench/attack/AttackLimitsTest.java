@@ -3,6 +3,7 @@ package io.otedama.bench.attack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.bench.attack.AttackRun.AttackBudget;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.List;

@@ -50,7 +50,7 @@ final class AttackPool implements AutoCloseable {
                     .exempt(List.of())
                     .address(GuardedAction.CONNECT, new RateLimit(CONNECTS, CONNECTS))
                     .build())
-            .fixedDifficulty(Difficulty.of(VictimProcess.DIFFICULTY))
+            .fixedDifficulty(Difficulty.of(Victim.DIFFICULTY))
             .journal(new InMemoryJournal(4))
             .build();
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.bench.load.Tally;
 import io.otedama.bench.run.PoolProcess;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +59,7 @@ class AttackTableTest {
 
     @Test
     void settingsAreThoseOfAnyOperatorAndWhatIsAdded() {
-        assertThat(VictimProcess.yaml("http://u:p@127.0.0.1:1", Path.of("data"), List.of("guard:", "  exempt: []")))
-                .contains("  - \"http://u:p@127.0.0.1:1\"\n", "sv2: 127.0.0.1:0\n", "guard:\n  exempt: []\n");
+        assertThat(Victim.yaml(List.of("guard:", "  exempt: []")))
+                .contains("sv2: 127.0.0.1:0\n", "guard:\n  exempt: []\n");
     }
 }

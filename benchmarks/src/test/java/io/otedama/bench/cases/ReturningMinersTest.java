@@ -42,7 +42,7 @@ class ReturningMinersTest {
         InetSocketAddress address = first.localAddress();
         Map<String, Long> answered = new HashMap<>();
         try (ReturningMiners miners = new ReturningMiners(address, MINERS)) {
-            miners.start();
+
             assertThat(Waits.await(() -> miners.returned() == MINERS, PATIENCE_SECONDS))
                     .isTrue();
             before.close();
@@ -52,10 +52,9 @@ class ReturningMinersTest {
             try (MeasuredPool after = pool(next)) {
                 assertThat(Waits.await(() -> miners.returned() == MINERS, PATIENCE_SECONDS))
                         .isTrue();
-                assertThat(miners.rest(PATIENCE_SECONDS)).isTrue();
+                answered.putAll(miners.rest(PATIENCE_SECONDS).accepted());
                 assertThat(after.node.url()).isNotEmpty();
             }
-            miners.miners().forEach(miner -> answered.put(miner.worker(), miner.accepted()));
         }
         BenchResult result = new BenchResult("restart");
         RestartWithMiners.compare(journal, answered, result);

@@ -3,7 +3,6 @@ package io.otedama.bench.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.EventLoop;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.otedama.pow.ProofOfWorks;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
@@ -32,8 +31,7 @@ class LoadLoopTest {
             null);
 
     private final List<Runnable> timers = new ArrayList<>();
-    private final LoadLoop loop = new LoadLoop(
-            PLAN, eventLoopThatKeeps(timers), NioSocketChannel.class, 1, settled -> {}, (miner, why) -> {});
+    private final LoadLoop loop = new LoadLoop(PLAN, eventLoopThatKeeps(timers), 1, settled -> {}, (miner, why) -> {});
 
     static EventLoop eventLoopThatKeeps(List<Runnable> timers) {
         return (EventLoop) Proxy.newProxyInstance(

@@ -2,7 +2,6 @@ package io.otedama.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.otedama.bench.miner.MinerConnection;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
@@ -50,7 +49,6 @@ class LoadMinerTest {
         LoadLoop loop = new LoadLoop(
                 LoadLoopTest.PLAN,
                 LoadLoopTest.eventLoopThatKeeps(new ArrayList<>()),
-                NioSocketChannel.class,
                 1,
                 settled -> {},
                 (miner, why) -> {});

@@ -2,6 +2,7 @@ package io.otedama.bench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.bench.run.BenchResult.Commit;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

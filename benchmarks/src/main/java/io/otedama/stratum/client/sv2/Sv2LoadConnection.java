@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.otedama.bench.miner.LoadSocket;
 import io.otedama.bench.miner.MinerEvents;
 import io.otedama.stratum.client.DisconnectReason;
+import io.otedama.stratum.client.MinerJob;
 import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.client.Redirect;
 import io.otedama.stratum.v2.frame.FrameCipher;
@@ -73,8 +74,8 @@ final class Sv2LoadConnection extends LoadSocket implements FrameSink, Handshake
     }
 
     @Override
-    public long submit(byte[] extranonce, int nonce) {
-        Sv2Job job = Objects.requireNonNull(job());
+    public long submit(MinerJob solved, byte[] extranonce, int nonce) {
+        Sv2Job job = (Sv2Job) solved;
         return submit(job, config.kind(), job.id(), extranonce, nonce);
     }
 

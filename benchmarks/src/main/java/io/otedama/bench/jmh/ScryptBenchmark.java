@@ -1,0 +1,55 @@
+package io.otedama.bench.jmh;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.pow.PowHasher;
+import io.otedama.pow.ScryptProofOfWork;
+import java.util.concurrent.TimeUnit;
+import org.bouncycastle.crypto.generators.SCrypt;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+
+/** scrypt(1024, 1, 1) of a block header, as Litecoin and Dogecoin ask for it. */
+@BenchmarkMode(Mode.Throughput)
+@OutputTimeUnit(TimeUnit.SECONDS)
+public class ScryptBenchmark extends ShortRuns {
+    private static final int COST = 1024;
+
+    /** A multiple of each processor's lanes. */
+    private static final int TOGETHER = 16;
+
+    private final byte[] header = new byte[BlockHeader.BYTES];
+    private final byte[] hash = new byte[Hash256.BYTES];
+    private final PowHasher hasher = new ScryptProofOfWork().newHasher();
+    private final byte[][] headers = new byte[TOGETHER][BlockHeader.BYTES];
+    private final byte[][] hashes = new byte[TOGETHER][Hash256.BYTES];
+    private final PowHasher quickest =
+            new ScryptProofOfWork().wide().orElseGet(ScryptProofOfWork::new).newHasher();
+
+    @Benchmark
+    public byte[] header() {
+        header[0]++;
+        hasher.hash(header, 0, hash, 0);
+        return hash;
+    }
+
+    /** As a pool checks shares that wait together, where the processor has vectors. */
+    @Benchmark
+    @Fork(value = 1, jvmArgsAppend = "--add-modules=jdk.incubator.vector")
+    @OperationsPerInvocation(TOGETHER)
+    public byte[][] together() {
+        headers[0][0]++;
+        quickest.hashAll(headers, hashes, TOGETHER);
+        return hashes;
+    }
+
+    @Benchmark
+    public byte[] baselineBouncyCastle() {
+        header[0]++;
+        return SCrypt.generate(header, header, COST, 1, 1, Hash256.BYTES);
+    }
+}

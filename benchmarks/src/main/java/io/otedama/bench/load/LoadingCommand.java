@@ -1,0 +1,65 @@
+package io.otedama.bench.load;
+
+import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.ResultOutput;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A command that loads a server by a {@link LoadPlan}. What was measured before a failure is kept. */
+public abstract class LoadingCommand implements Callable<Integer> {
+    @ArgGroup(exclusive = false, heading = "%nWhom and with what:%n")
+    private @Nullable PlanOptions options;
+
+    @Option(names = "--label", paramLabel = "TEXT", description = "Name of the result. Default: that of the command.")
+    private @Nullable String label;
+
+    @Mixin
+    protected final ResultOutput output = new ResultOutput();
+
+    /** Whether a server was named. */
+    protected final boolean hasPlan() {
+        return options != null;
+    }
+
+    /**
+     * The plan of the command line.
+     *
+     * @param otherwise how the message ends that asks for a server
+     */
+    protected final LoadPlan plan(String otherwise) {
+        if (options == null) {
+            throw output.wrong("Missing required option: --server HOST:PORT" + otherwise);
+        }
+        return options.check(output.refusal());
+    }
+
+    /**
+     * Measures, and writes the result whatever happens.
+     *
+     * @param show gets the result in the end, also after a failure
+     */
+    protected final BenchResult load(
+            LoadPlan plan, BiConsumer<LoadRun, BenchResult> measure, Consumer<BenchResult> show) throws IOException {
+        BenchResult result = new BenchResult(label == null ? output.command() : label);
+        LoadReport.plan(plan).properties().forEach(one -> result.parameter(one.getKey(), one.getValue()));
+        output.measures(plan.pids());
+        try (LoadRun run = new LoadRun(plan)) {
+            measure.accept(run, result);
+            return result;
+        } catch (RuntimeException e) {
+            result.failed(e);
+            throw e;
+        } finally {
+            output.finish(result);
+            show.accept(result);
+            output.out().flush();
+            output.write(result);
+        }
+    }
+}

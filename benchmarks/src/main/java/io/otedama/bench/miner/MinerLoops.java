@@ -1,0 +1,73 @@
+package io.otedama.bench.miner;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The event loops that miners live on, and how a miner connects. Their threads end with {@link #close}. */
+public final class MinerLoops implements AutoCloseable {
+    private static final boolean EPOLL = Epoll.isAvailable();
+    private static final int CONNECT_MILLIS = 30_000;
+    private static final long CLOSE_SECONDS = 10;
+
+    private final EventLoopGroup group;
+
+    public MinerLoops(String name, int threads) {
+        group = new MultiThreadIoEventLoopGroup(
+                threads,
+                new DefaultThreadFactory(name, true),
+                EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    }
+
+    /** One loop after the other. */
+    public EventLoop next() {
+        return group.next();
+    }
+
+    /**
+     * Makes a connection on one of these loops.
+     *
+     * @param join puts a miner on the channel, before it connects
+     */
+    public static Bootstrap dial(EventLoop loop, Consumer<Channel> join) {
+        return new Bootstrap()
+                .group(loop)
+                .channel(EPOLL ? EpollSocketChannel.class : NioSocketChannel.class)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .handler(initializer(join));
+    }
+
+    /** Tells of each new channel, of any transport. */
+    public static ChannelInitializer<Channel> initializer(Consumer<Channel> join) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                join.accept(channel);
+            }
+        };
+    }
+
+    /** Ends a group of any transport, and waits for it. */
+    public static void end(EventLoopGroup group) {
+        group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        end(group);
+    }
+}

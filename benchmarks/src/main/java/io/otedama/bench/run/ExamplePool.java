@@ -1,0 +1,77 @@
+package io.otedama.bench.run;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Network;
+import io.otedama.node.regtest.MockNode;
+import io.otedama.node.regtest.MockNodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The runnable pool as operators start it, on a mock node of this process. Its processes, node and data end with {@code close}. One thread. */
+public final class ExamplePool implements AutoCloseable {
+    private final Path jar;
+    private final ScratchDirectory directory;
+    private final MockNode node;
+    private final List<PoolProcess> processes = new ArrayList<>();
+
+    /** Where the pool's jar is; a picocli mixin. */
+    public static final class Jar {
+        @Option(names = "--pool", paramLabel = "JAR", description = "The runnable pool, started on a mock node.")
+        private Path path = Path.of("examples/target/otedama-pool.jar");
+
+        /** Refuses one that is not there. */
+        public Path require(ResultOutput output) {
+            if (!Files.isReadable(path)) {
+                throw output.wrong("--pool: " + path + " cannot be read; build it with ./mvnw -q package -DskipTests");
+            }
+            return path;
+        }
+    }
+
+    /**
+     * @param disk where its data is kept; null: in the temporary directory
+     * @param transactions of each template
+     * @param settings YAML beside its node, address and data
+     */
+    public ExamplePool(Path jar, @Nullable Path disk, int transactions, String settings) throws IOException {
+        this.jar = jar;
+        directory = new ScratchDirectory(disk);
+        node = new MockNode(MockNodeConfig.of(
+                Network.BITCOIN,
+                transactions,
+                Difficulty.of("1000000").toTarget(1).toCompact()));
+        Files.writeString(directory.path().resolve("pool.yaml"), """
+                nodes: ["%s"]
+                address: bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4
+                data: "%s"
+                """.formatted(node.url(), data()) + settings);
+    }
+
+    public Path data() {
+        return directory.path().resolve("data");
+    }
+
+    /**
+     * Starts a process and returns at once.
+     *
+     * @param flags of its virtual machine
+     * @param options beside its settings
+     */
+    public PoolProcess start(List<String> flags, String... options) throws IOException {
+        PoolProcess started = new PoolProcess(jar, flags, directory.path().resolve("pool.yaml"), options);
+        processes.add(started);
+        return started;
+    }
+
+    @Override
+    public void close() {
+        processes.forEach(PoolProcess::close);
+        node.close();
+        directory.close();
+    }
+}

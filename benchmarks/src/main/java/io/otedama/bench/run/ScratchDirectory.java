@@ -1,0 +1,55 @@
+package io.otedama.bench.run;
+
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A directory of its own, gone with all that is in it when closed. Its disk is what file benchmarks measure. */
+public final class ScratchDirectory implements AutoCloseable {
+    private final Path path;
+
+    /** Under {@code java.io.tmpdir}. */
+    public ScratchDirectory() {
+        this(null);
+    }
+
+    /**
+     * @param parent on the disk that is to be measured; null: {@code java.io.tmpdir}
+     */
+    public ScratchDirectory(@Nullable Path parent) {
+        Path place = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
+        try {
+            path = Files.createTempDirectory(place, "otedama-bench");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** A new journal in it, as pools have them. */
+    public FileJournal journal() {
+        return FileJournal.open(path.resolve("journal"), JournalConfig.defaults());
+    }
+
+    @Override
+    public void close() {
+        try (Stream<Path> all = Files.walk(path)) {
+            List<Path> deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
+            for (Path file : deepestFirst) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
