@@ -199,6 +199,12 @@ public final class Pool implements AutoCloseable {
         return pool == null ? List.of() : pool.merged();
     }
 
+    /** What miners may expect of each coin, in the order of {@link #coins}. Any thread; asks nobody. */
+    public List<CoinOutlook> outlooks() {
+        RunningPool pool = running;
+        return pool == null ? List.of() : pool.outlooks();
+    }
+
     /** The payments of a coin, by its ticker or chain; empty without a wallet, or before the pool has started. */
     public Optional<PayoutRun> payouts(String name) {
         return coin(name).flatMap(PoolCoin::payouts);

@@ -2,14 +2,18 @@ package io.otedama;
 
 import io.otedama.block.BlockClaim;
 import io.otedama.chain.Network;
+import io.otedama.chain.Target;
 import io.otedama.coin.CoinBooks;
 import io.otedama.coin.CoinSummary;
 import io.otedama.coin.MinedCoin;
 import io.otedama.internal.SafeClose;
+import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutRun;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +22,14 @@ import org.jspecify.annotations.Nullable;
 public final class PoolCoin {
     private final CoinBooks books;
     private final LedgerCorrections corrections;
+    private final boolean bearsRisk;
     private volatile @Nullable QueryStore store;
     private volatile @Nullable StoreProjector projector;
 
     PoolCoin(CoinBooks books, PoolClock clock) {
         this.books = books;
+        PayoutTerms terms = books.coin().terms();
+        this.bearsRisk = terms != null && terms.bearsRisk();
         this.corrections = new LiveCorrections(books.gate(), chain(), clock);
     }
 
@@ -62,6 +69,33 @@ public final class PoolCoin {
     /** Answers about its blocks, their credits and its payments; empty without a store for it. */
     public Optional<PoolQuery> query() {
         return Optional.ofNullable(store).map(QueryStore::query);
+    }
+
+    /**
+     * What all miners have together in each bucket, base units. A pass over all accounts.
+     *
+     * @throws io.otedama.error.PoolException when the books do not answer
+     */
+    public Map<Bucket, Long> balances() {
+        return Map.copyOf(summary().miners());
+    }
+
+    /**
+     * @param target of the block that is worked on; null while there is none
+     * @param subsidy what that block creates: a scheme that bears the risk pays for shares by it
+     */
+    CoinOutlook outlook(@Nullable Target target, long value, long subsidy) {
+        MinedCoin coin = books.coin();
+        PayoutTerms terms = coin.terms();
+        return new CoinOutlook(
+                ticker(),
+                terms == null ? "" : terms.scheme(),
+                terms != null && coin.hasAddresses(),
+                coin.maturity(),
+                target == null ? 0 : 0x1p256 / (target.toBigInteger().doubleValue() + 1),
+                terms == null ? 0 : terms.minersPart(bearsRisk ? subsidy : value),
+                books.coinbasePays(),
+                payouts().map(PayoutRun::next).orElse(null));
     }
 
     CoinBooks books() {

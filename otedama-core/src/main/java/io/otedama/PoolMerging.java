@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.chain.Target;
 import io.otedama.coin.CoinSummary;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.SafeClose;
@@ -19,6 +20,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.SubmitResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The chains that a pool mines along: what their daemons want worked on, and the blocks solved there, which go to the books of their coins. */
@@ -108,6 +110,11 @@ final class PoolMerging implements MergedListener, AutoCloseable {
         return chains.stream().map(Chain::status).toList();
     }
 
+    /** In the order of the settings. */
+    Stream<CoinOutlook> outlooks() {
+        return chains.stream().map(Chain::outlook);
+    }
+
     @Override
     public void close() {
         SafeClose.close(mining);
@@ -135,6 +142,13 @@ final class PoolMerging implements MergedListener, AutoCloseable {
             outage = null;
             coin.books().onTip(next.height() - 1, wentBack);
             coin.books().onTarget(next.bits());
+        }
+
+        private CoinOutlook outlook() {
+            MergedWork now = outage == null ? work : null;
+            return now == null
+                    ? coin.outlook(null, 0, 0)
+                    : coin.outlook(Target.ofCompact(now.bits()), now.coinbaseValue(), now.coinbaseValue());
         }
 
         private MergedCoinStatus status() {

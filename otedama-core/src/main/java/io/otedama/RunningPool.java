@@ -13,6 +13,7 @@ import io.otedama.event.EventBus;
 import io.otedama.host.PoolMeters;
 import io.otedama.internal.SafeClose;
 import io.otedama.job.ExtranonceAllocator;
+import io.otedama.job.Job;
 import io.otedama.job.JobFactory;
 import io.otedama.job.JobTable;
 import io.otedama.job.TemplateFollower;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -255,6 +257,16 @@ final class RunningPool {
 
     PoolCoins coins() {
         return Objects.requireNonNull(coins);
+    }
+
+    List<CoinOutlook> outlooks() {
+        Job job = jobs.newest();
+        PoolCoin own = coins().own();
+        CoinOutlook first = job == null
+                ? own.outlook(null, 0, 0)
+                : own.outlook(job.networkTarget(), job.coinbaseValue(), job.subsidy());
+        return Stream.concat(Stream.of(first), Objects.requireNonNull(merging).outlooks())
+                .toList();
     }
 
     List<MergedCoinStatus> merged() {

@@ -1,8 +1,10 @@
 package io.otedama;
 
 import io.otedama.chain.Difficulty;
+import io.otedama.metrics.BestShares;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.session.Worker;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,39 @@ public record WorkerSnapshot(
         long acceptedShares,
         long rejectedShares,
         long lastShareMillis,
-        HashrateSnapshot hashrate) {
+        HashrateSnapshot hashrate,
+        BestShares bestShares) {
+    /** The report of an older version has no best shares. */
+    public WorkerSnapshot {
+        bestShares = Objects.requireNonNullElse(bestShares, BestShares.NONE);
+    }
+
+    /** Without best shares. */
+    public WorkerSnapshot(
+            int id,
+            String name,
+            String account,
+            boolean connected,
+            @Nullable Difficulty difficulty,
+            @Nullable Difficulty fixedDifficulty,
+            long acceptedShares,
+            long rejectedShares,
+            long lastShareMillis,
+            HashrateSnapshot hashrate) {
+        this(
+                id,
+                name,
+                account,
+                connected,
+                difficulty,
+                fixedDifficulty,
+                acceptedShares,
+                rejectedShares,
+                lastShareMillis,
+                hashrate,
+                BestShares.NONE);
+    }
+
     static WorkerSnapshot of(Worker worker, long nowMillis) {
         return new WorkerSnapshot(
                 worker.id(),
@@ -37,6 +71,7 @@ public record WorkerSnapshot(
                 worker.statistics().acceptedShares(),
                 worker.statistics().rejectedShares(),
                 worker.statistics().lastShareMillis(),
-                worker.statistics().hashrate().snapshot(nowMillis));
+                worker.statistics().hashrate().snapshot(nowMillis),
+                worker.statistics().bestShares());
     }
 }

@@ -44,6 +44,7 @@ public final class Accounting implements AutoCloseable {
     public static final int KEPT_SPLITS = CoinbaseSplits.MAX_KEPT;
 
     private final CreditBook credits = new CreditBook();
+    private final BestShareBook bests = new BestShareBook();
     private final BlockBook blocks = new BlockBook();
     private final AccountTable accounts = new AccountTable();
     private final WorkerAccounts workers = new WorkerAccounts(accounts);
@@ -85,7 +86,7 @@ public final class Accounting implements AutoCloseable {
         life = new BlockLife(rules, accounts, ledger, splits, carries, weigher);
         outlook = new PayoutOutlook(inForce, weigher);
         state = new BooksState(
-                origin, accounts, workers, credits, blocks, ledger, splits, carries, payments, inForce, life);
+                origin, accounts, workers, credits, bests, blocks, ledger, splits, carries, payments, inForce, life);
     }
 
     /**
@@ -103,6 +104,7 @@ public final class Accounting implements AutoCloseable {
             case WEIGHING -> life.onWeighing((WeighingRecord) new WeighingRecord().wrap(record));
             case BOOT -> origin.onBoot(record);
             case WORKER -> workers.add(record);
+            case BEST_SHARE -> bests.add(record);
             case JOB -> {
                 job.wrap(record);
                 inForce.onJob(job);
@@ -171,6 +173,10 @@ public final class Accounting implements AutoCloseable {
 
     public CreditBook credits() {
         return credits;
+    }
+
+    public BestShareBook bestShares() {
+        return bests;
     }
 
     public BlockBook blocks() {

@@ -17,6 +17,7 @@ record BooksState(
         AccountTable accounts,
         WorkerAccounts workers,
         CreditBook credits,
+        BestShareBook bests,
         BlockBook blocks,
         Ledger ledger,
         CoinbaseSplits splits,
@@ -32,6 +33,9 @@ record BooksState(
         accounts.write(out);
         workers.write(out);
         credits.write(out);
+        if (format >= BookRules.RECALL) {
+            bests.write(out);
+        }
         blocks.write(out);
         ledger.write(out);
         if (newer) {
@@ -52,6 +56,9 @@ record BooksState(
         accounts.read(in);
         workers.read(in);
         credits.read(in);
+        if (format >= BookRules.RECALL) {
+            bests.read(in);
+        }
         blocks.read(in);
         ledger.read(in);
         if (newer) {

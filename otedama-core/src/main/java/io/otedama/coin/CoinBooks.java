@@ -244,6 +244,11 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         return Optional.of(splits);
     }
 
+    /** Whether {@link #splits} has given any. */
+    public boolean coinbasePays() {
+        return splits != null;
+    }
+
     public CoinSummary summary() {
         return gate.ask(CoinSummary::of);
     }

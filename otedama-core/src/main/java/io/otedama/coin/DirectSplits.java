@@ -94,7 +94,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
 
     @Override
     public CoinbaseSplit split(long value, ClientClass clientClass, int budgetBytes) {
-        long pool = perOwner() ? value - rest(value) : 0;
+        long pool = perOwner() ? value - terms.minersPart(value) : 0;
         if (clientClass == ClientClass.all().get(0)) {
             ofThisJob.clear();
             claims = ask(value, pool).withScript(this::payableScript);
@@ -107,13 +107,6 @@ public final class DirectSplits implements CoinbaseSplitSource {
         return ofThisJob.computeIfAbsent(count, n -> split(n, value, pool));
     }
 
-    /** What is left of a block when fee and donation are taken. */
-    private long rest(long value) {
-        return value
-                - PayoutTerms.part(value, terms.feeBasisPoints())
-                - PayoutTerms.part(value, terms.donationBasisPoints());
-    }
-
     private CoinbaseClaims ask(long value, long pool) {
         if (perOwner() && (pool == 0 || !carriesDebts)) {
             return CoinbaseClaims.NONE;
@@ -122,7 +115,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
             return Answers.await(
                     gate.query(books -> perOwner()
                             ? CoinbaseClaims.debts(books)
-                            : CoinbaseClaims.byWeight(books, rest(value), carriesDebts)),
+                            : CoinbaseClaims.byWeight(books, terms.minersPart(value), carriesDebts)),
                     WAIT_MS,
                     SILENCE);
         } catch (PoolException e) {
@@ -184,7 +177,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
         List<Payee> payees = new ArrayList<>();
         payments.forEach(payment -> payees.add(new Payee(payment.address(), payment.share(), payment.carried())));
         if (perOwner()) {
-            payees.add(new Payee(finder, rest(block.coinbaseValue()), 0));
+            payees.add(new Payee(finder, terms.minersPart(block.coinbaseValue()), 0));
         }
         return payees;
     }

@@ -1,5 +1,6 @@
 package io.otedama.metrics;
 
+import io.otedama.chain.Difficulty;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
@@ -15,6 +16,8 @@ public final class WorkerStatistics {
     private final AtomicLongArray byReason = new AtomicLongArray(RejectReason.values().length);
     private final ExpectedBlocks expected = new ExpectedBlocks();
     private final AtomicLong lastShareMillis = new AtomicLong();
+
+    private volatile BestShares best = BestShares.NONE;
 
     public WorkerStatistics() {}
 
@@ -78,6 +81,15 @@ public final class WorkerStatistics {
     /** When the last credited share came, milliseconds since 1970, 0 when none. */
     public long lastShareMillis() {
         return lastShareMillis.get();
+    }
+
+    /** As far as the journal has them. */
+    public BestShares bestShares() {
+        return best;
+    }
+
+    /** A best share that the journal has; by the thread that counts accepted shares. */
+ public void bestShare(Difficulty difficulty, long epochMillis) { best = best.with(difficulty.toBigDecimal().doubleValue(), epochMillis);
     }
 
     public HashrateEstimate hashrate() {

@@ -11,6 +11,7 @@ import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.payment.PayoutPlan.Payee;
 import io.otedama.payment.PayoutPlan.Skipped;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
+import io.otedama.security.WorkerNames;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import java.nio.ByteBuffer;
@@ -117,6 +118,15 @@ public final class PaymentPlanner {
             return Reason.BELOW_THRESHOLD;
         }
         return owed.payable < leastOutput() ? Reason.DUST : null;
+    }
+
+    /** The amounts from which on {@link #plan} pays. */
+    NextPayout next(PayoutStatus.State state, long atMillis) {
+        Map<String, Long> own = new HashMap<>();
+        policy.thresholds()
+                .forEach((address, units) ->
+                        own.merge(WorkerNames.canonical(address, network), Math.max(units, leastOutput()), Math::max));
+        return new NextPayout(state, atMillis, Math.max(policy.threshold(), leastOutput()), own);
     }
 
     /** Where payees bear the fee, an output must be no dust after it either: up to half may go. */

@@ -245,6 +245,10 @@ final class PayoutRounds {
         return status;
     }
 
+    NextPayout next() {
+        return planner.next(status.state(), schedule.nextMillis());
+    }
+
     /** A run is due with the next round. */
     void makeDue() {
         schedule.makeDue();
@@ -301,6 +305,15 @@ final class PayoutRounds {
 
         private long slot(long epochMillis) {
             return interval.isZero() ? 0 : epochMillis / TimeUnit.MILLISECONDS.convert(interval);
+        }
+
+        /** As {@link NextPayout#atMillis}. Any thread. */
+        long nextMillis() {
+            long now = clock.epochMillis();
+            if (interval.compareTo(PaymentPolicy.ON_REQUEST) >= 0) {
+                return 0;
+            }
+            return interval.isZero() ? now : (slot(now) + 1) * interval.toMillis();
         }
 
         /** Looks at the clock. */

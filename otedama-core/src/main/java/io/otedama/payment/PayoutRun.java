@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,7 @@ public final class PayoutRun implements PoolComponent {
     private final PayoutRequests requests = new PayoutRequests(MAX_WAITING);
     private final Thread thread;
     private volatile boolean closed;
+    private CompletableFuture<Long> spendable = CompletableFuture.completedFuture(0L); // guarded by this
 
     /**
      * @param wallet closed together with this when it can be closed
@@ -156,6 +158,24 @@ public final class PayoutRun implements PoolComponent {
     /** Whom the last run has paid, as far as it came; nobody before the first one. */
     public PayoutPlan lastMade() {
         return rounds.lastMade();
+    }
+
+    /** Asks nobody. */
+    public NextPayout next() {
+        return rounds.next();
+    }
+
+    /**
+     * Asks the wallet what it could spend now, in base units. All that ask while it has not answered get the same answer.
+     *
+     * @return fails as {@link #runNow}, and when the wallet does
+     */
+    public synchronized CompletableFuture<Long> spendable() {
+        if (spendable.isDone()) {
+            AtomicLong units = new AtomicLong();
+            spendable = order(() -> units.set(wallet.spendable())).thenApply(status -> units.get());
+        }
+        return spendable.copy();
     }
 
     /** As of the last round. */

@@ -117,6 +117,11 @@ public record PayoutTerms(
                 .longValueExact();
     }
 
+    /** What is left of a block when fee and donation are taken; base units. */
+    public long minersPart(long value) {
+        return value - part(value, feeBasisPoints) - part(value, donationBasisPoints);
+    }
+
     /** The parameters as the journal keeps them: {@code key=value,key=value} in the order of the keys. */
     public String parameterText() {
         return new SchemeParameters(scheme, parameters).canonicalText();

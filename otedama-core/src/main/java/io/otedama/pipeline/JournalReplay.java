@@ -82,6 +82,7 @@ public final class JournalReplay {
             }
         }
         recallCounts();
+        recallBestShares();
         return records;
     }
 
@@ -96,6 +97,18 @@ public final class JournalReplay {
     private void recallCounts() {
         byId.forEach((id, worker) ->
                 worker.statistics().recall(0, accounting.credits().shares(id), 0));
+    }
+
+    /** A name that was forgotten and came back has several ids. */
+    private void recallBestShares() {
+        byId.forEach((id, known) -> {
+            Worker worker = workers.find(known.name());
+            if (worker != null
+                    && accounting.workers().account(worker.id())
+                            == accounting.workers().account(id)) {
+                accounting.bestShares().of(id).forEach(best -> worker.statistics().bestShare(best.difficulty(), best.epochMillis()));
+            }
+        });
     }
 
     private void apply(RecordView record) {

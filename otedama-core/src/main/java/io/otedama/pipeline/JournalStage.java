@@ -19,6 +19,7 @@ import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.MergedWork;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.WorkerRecord;
@@ -30,7 +31,7 @@ import io.otedama.spi.WorkerRecord;
  * solved them.
  *
  * <pre>
- *   event -> late records … , worker's introduction , the event's own record      all or nothing behind the last durable one
+ *   event -> late records … , worker's introduction , its new best , the event's own record      all or nothing behind the last durable one
  * </pre>
  */
 @SuppressWarnings("removal")
@@ -42,6 +43,7 @@ final class JournalStage implements Stage {
     private final PoolClock clock;
     private final ErrorHandler errors;
     private final JournalRetryQueue late;
+    private final BestShareRecords bests;
     private final PipelineMetrics metrics;
 
     /** Blocks of merged chains: one share solves each, others may repeat it. */
@@ -68,7 +70,9 @@ final class JournalStage implements Stage {
             PoolClock clock,
             ErrorHandler errors,
             PipelineMetrics metrics,
+            BestShareRecords bests,
             int maxBatch) {
+        this.bests = bests;
         this.journal = journal;
         this.filter = filter;
         this.clock = clock;
@@ -96,6 +100,9 @@ final class JournalStage implements Stage {
             } else {
                 event.journalSequence = journal.append(record);
                 record.assignSequence(event.journalSequence);
+                if (record.type() == RecordType.BOOT) {
+                    bests.onBoot(record);
+                }
             }
         } catch (JournalException e) {
             report(e);
@@ -123,9 +130,12 @@ final class JournalStage implements Stage {
         if (!worker.isJournaled()) {
             RecordView introduction = new WorkerRecord()
                     .encode(LittleEndian.bytes(512), batchMillis, worker.id(), worker.name(), worker.account());
-            introduction.assignSequence(journal.append(introduction));
-            event.preceding.add(introduction);
+            appendBefore(event, introduction);
             worker.markJournaled(true);
+        }
+        RecordView best = bests.of(worker, event.candidate, batchMillis);
+        if (best != null) {
+            appendBefore(event, best);
         }
         event.encodeShare(batchMillis, job, worker, target);
         event.journalSequence = journal.append(event.shareRecord);
@@ -137,6 +147,11 @@ final class JournalStage implements Stage {
         if (!event.candidate.solvedAlong.isEmpty()) {
             event.candidate.solvedAlong.forEach(block -> recordNext(block, job, worker.id()));
         }
+    }
+
+    private void appendBefore(ShareEvent event, RecordView record) {
+        record.assignSequence(journal.append(record));
+        event.preceding.add(record);
     }
 
     /**
@@ -219,8 +234,8 @@ final class JournalStage implements Stage {
                 RecordView record = event.preceding.get(p);
                 if (record.sequence() > durable) {
                     event.preceding.remove(p);
-                    if (!late.addFirst(record) && event.worker != null) {
-                        event.worker.markJournaled(false); // it was his introduction
+                    if (!late.addFirst(record) && event.worker != null && record.type() == RecordType.WORKER) {
+                        event.worker.markJournaled(false);
                     }
                 }
             }
@@ -239,6 +254,9 @@ final class JournalStage implements Stage {
         event.journalSequence = 0;
         if (event.kind == ShareEvent.Kind.SHARE) {
             event.verdict = ShareVerdict.JOURNAL_UNAVAILABLE;
+            if (event.worker != null) {
+                bests.takeBack(event.worker);
+            }
             Job job = event.candidate.job;
             if (job != null) {
                 filter.remove(job.previousBlock(), event.candidate.headerHash);

@@ -2,7 +2,9 @@ package io.otedama.pipeline;
 
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Work;
+import io.otedama.metrics.WorkerStatistics;
 import io.otedama.session.Worker;
+import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.PoolClock;
 
 /** Counts what happened, keeps hashrates, and empties the slot. The last stage. */
@@ -50,6 +52,7 @@ final class PublishStage implements Stage {
             return;
         }
         worker.release();
+        publishBest(event, worker.statistics());
         if (event.verdict.isAccepted() && target != null) {
             Work work = target.work();
             long at = event.shareRecord.epochMillis();
@@ -57,6 +60,14 @@ final class PublishStage implements Stage {
             metrics.poolHashrate().add(at, work.hi(), work.lo());
         } else {
             worker.statistics().rejected(event.verdict.reason());
+        }
+    }
+
+    private static void publishBest(ShareEvent event, WorkerStatistics statistics) {
+        for (int i = 0; i < event.preceding.size(); i++) {
+            if (event.preceding.get(i) instanceof BestShareRecord best) {
+                statistics.bestShare(best.difficulty(), best.epochMillis());
+            }
         }
     }
 }

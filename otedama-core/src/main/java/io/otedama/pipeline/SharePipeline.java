@@ -128,7 +128,14 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         List<List<Stage>> groups = List.of(
                 List.of(
                         new DedupeStage(filter, refusals),
-                        new JournalStage(journal, filter, clock, errors, metrics, maxBatch)),
+                        new JournalStage(
+                                journal,
+                                filter,
+                                clock,
+                                errors,
+                                metrics,
+                                new BestShareRecords(algorithm.shareMultiplier()),
+                                maxBatch)),
                 List.of(new AccountStage(accounting, merged, retain, refusals), new ReplyStage(metrics, clock)),
                 List.of(new PublishStage(metrics, clock)));
         for (List<Stage> group : StageGroup.onThreads(config.stageThreads(), groups)) {

@@ -46,6 +46,12 @@ public final class ShareCandidate {
     /** Result: the header's double SHA-256, the key of the duplicate filter. Internal order. */
     public final byte[] headerHash = new byte[Hash256.BYTES];
 
+    /** Result: the upper 64 bits of the proof of work, unsigned. */
+public long proofHigh = -1;
+
+/** Result: the 64 bits below them. */
+public long proofLow;
+
     /** Result: the hash meets the network target. */
     public boolean isBlock;
 
@@ -99,6 +105,8 @@ public final class ShareCandidate {
             refusal = other.refusal;
         }
         isBlock = other.isBlock;
+        proofHigh = other.proofHigh;
+proofLow = other.proofLow;
         if (!solvedAlong.isEmpty() || !other.solvedAlong.isEmpty()) {
             solvedAlong = other.solvedAlong;
         }

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class ShareValidator {
     private static final VarHandle INT_LE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
+    private static final VarHandle LONG_LE =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
     private final Sha256d sha = new Sha256d();
     private final PowHasher hasher;
     private final PowHasher names;
@@ -110,6 +113,8 @@ public final class ShareValidator {
 
     private static ShareVerdict compare(ShareCandidate c, byte[] hash, long nowSeconds) {
         Job job = jobOf(c);
+        c.proofHigh = (long) LONG_LE.get(hash, 24);
+c.proofLow = (long) LONG_LE.get(hash, 16);
         c.isSolution = job.easiestTarget().isMetBy(hash, 0);
         c.isBlock = c.isSolution && job.networkTarget().isMetBy(hash, 0);
         if (c.isSolution || !c.solvedAlong.isEmpty()) {

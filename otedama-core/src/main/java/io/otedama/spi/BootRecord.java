@@ -82,6 +82,11 @@ public final class BootRecord extends RecordView {
         return format() >= RECALL;
     }
 
+    /** Whether {@link BestShareRecord}s may follow. */
+    public boolean keepsBestShares() {
+        return format() >= RECALL;
+    }
+
     public long bootNumber() {
         return buffer.getLong(offset + 24);
     }

@@ -17,6 +17,7 @@ public enum RecordType {
     PAYMENT_NOTE(14),
     MERGED(15),
     TARGET(16),
+    BEST_SHARE(17),
     WEIGHING(18);
 
     private static final RecordType[] BY_CODE = new RecordType[19];

@@ -2,6 +2,7 @@ package io.otedama.examples.data;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
@@ -19,6 +20,7 @@ import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TargetRecord;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WorkerRecord;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,6 +65,7 @@ final class RecordFields {
             case TARGET ->
                 fields.put("bits", Hex.encode8(view(new TargetRecord(), record).bits()));
             case WEIGHING -> weighing(fields, view(new WeighingRecord(), record));
+            case BEST_SHARE -> best(fields, view(new BestShareRecord(), record));
             case MERGED -> merged(fields, view(new MergedRecord(), record));
         }
         return fields;
@@ -84,6 +87,11 @@ final class RecordFields {
         fields.put("boot", boot.bootNumber());
         fields.put("genesis", boot.genesis().toString());
         fields.put("pool", boot.poolName());
+    }
+
+    private static void best(Map<String, Object> fields, BestShareRecord best) {
+        fields.put("worker", best.workerId());
+        fields.put("difficulty", best.difficulty().toString());
     }
 
     private static void worker(Map<String, Object> fields, WorkerRecord worker) {

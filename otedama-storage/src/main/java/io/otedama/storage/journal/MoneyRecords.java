@@ -13,7 +13,7 @@ final class MoneyRecords {
     boolean has(RecordView record) {
         return switch (record.type()) {
             case SHARE -> ((ShareRecord) share.wrap(record)).isBlock();
-            case WORKER, JOB -> false;
+            case WORKER, JOB, BEST_SHARE -> false;
             default -> true;
         };
     }

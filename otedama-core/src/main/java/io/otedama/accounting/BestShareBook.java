@@ -1,0 +1,57 @@
+package io.otedama.accounting;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.spi.BestShareRecord;
+import io.otedama.spi.RecordView;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The best shares by worker id. They are part of the books, so that snapshots keep them when old records go. One thread. */
+public final class BestShareBook {
+    private final Map<Integer, List<Share>> byWorker = new TreeMap<>();
+    private final BestShareRecord record = new BestShareRecord();
+
+    /** As its record has it. */
+    public record Share(Difficulty difficulty, long epochMillis) {
+        private void write(StateWriter out) {
+            out.putLong(difficulty.unscaled()).putInt(difficulty.scale()).putLong(epochMillis);
+        }
+
+        private static Share read(StateReader in) {
+            return new Share(Difficulty.of(BigDecimal.valueOf(in.getLong(), in.getInt())), in.getLong());
+        }
+    }
+
+    BestShareBook() {}
+
+    void add(RecordView view) {
+        record.wrap(view);
+        Share newest = new Share(record.difficulty(), record.epochMillis());
+        List<Share> before = of(record.workerId());
+        boolean isBest = before.isEmpty() || newest.difficulty.compareTo(before.get(0).difficulty) > 0;
+        byWorker.put(record.workerId(), List.of(isBest ? newest : before.get(0), newest));
+    }
+
+    /** The best ever, then the best of the last day that had a share; empty before the first. */
+    public List<Share> of(int workerId) {
+        return byWorker.getOrDefault(workerId, List.of());
+    }
+
+    void write(StateWriter out) {
+        out.putInt(byWorker.size());
+        byWorker.forEach((id, both) -> {
+            out.putInt(id);
+            both.forEach(share -> share.write(out));
+        });
+    }
+
+    void read(StateReader in) {
+        for (int i = in.getInt(); i > 0; i--) {
+            byWorker.put(in.getInt(), List.of(Share.read(in), Share.read(in)));
+        }
+    }
+}
