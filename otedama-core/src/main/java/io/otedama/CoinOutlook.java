@@ -1,6 +1,6 @@
 package io.otedama;
 
-import io.otedama.payment.NextPayout;
+import io.otedama.payment.PayoutStatus;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ public record CoinOutlook(
         double blockHashes,
         long reward,
         boolean coinbasePays,
-        @Nullable NextPayout nextPayout) {
+        PayoutStatus.@Nullable Next nextPayout) {
     /** How long a block takes on average with so many hashes a second; null without work or hashes. */
     public @Nullable Double blockSeconds(double hashrate) {
         return blockHashes > 0 && hashrate >= Float.MIN_NORMAL ? blockHashes / hashrate : null;

@@ -9,6 +9,7 @@ import io.otedama.metrics.BestShares;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.RecordType;
 import io.otedama.testkit.FakeFrontEnd;
@@ -87,7 +88,7 @@ class BestSharesTest {
         });
     }
 
-    private int records() {
+    static int records(JournalSource journal) {
         int count = 0;
         try (JournalCursor cursor = journal.readFrom(1)) {
             while (cursor.next()) {
@@ -103,21 +104,21 @@ class BestSharesTest {
         List<Share> s = shares(6);
         submit(s.get(3), s.get(2), s.get(5), s.get(4));
         assertBest(s.get(5), s.get(5));
-        assertThat(records()).isEqualTo(2);
+        assertThat(records(journal)).isEqualTo(2);
 
         clock.set(Duration.ofDays(1));
         assertThat(pool.snapshot().workers().get(0).bestShares().today(clock.epochMillis()))
                 .isZero();
         submit(s.get(1), s.get(0));
         assertBest(s.get(1), s.get(5));
-        assertThat(records()).isEqualTo(3);
+        assertThat(records(journal)).isEqualTo(3);
 
         pool.close();
         assertThat(snapshots.kept).isNotEmpty();
         start();
         assertBest(s.get(1), s.get(5));
         submit(shares(400).get(0));
-        assertThat(records()).as("a start knows what is no new best").isEqualTo(3);
+        assertThat(records(journal)).as("a start knows what is no new best").isEqualTo(3);
     }
 
     @Test
@@ -138,7 +139,7 @@ class BestSharesTest {
     void aMinerThatSortsItsSharesWritesFewRecords() throws InterruptedException {
         start();
         submit(shares(400).toArray(Share[]::new));
-        assertThat(records()).isBetween(64, 100);
+        assertThat(records(journal)).isBetween(64, 100);
     }
 
     @Test
@@ -146,6 +147,6 @@ class BestSharesTest {
         journal.bootFormat = 3;
         start();
         submit(shares(1).get(0));
-        assertThat(records()).isZero();
+        assertThat(records(journal)).isZero();
     }
 }

@@ -110,7 +110,8 @@ class PoolLifeTest {
         frontEnd.drainNow();
         assertThat(miner.verdicts).hasSize(2_000);
         assertThat(miner.verdicts.values()).containsOnly(ShareVerdict.ACCEPTED);
-        assertThat(journal.durableSequence()).isEqualTo(2_000 + 4); // boot, job, worker, mark of the books
+        assertThat(journal.durableSequence() - BestSharesTest.records(journal))
+                .isEqualTo(2_000 + 4); // boot, job, worker, mark of the books
     }
 
     @Test

@@ -89,7 +89,8 @@ public final class WorkerStatistics {
     }
 
     /** A best share that the journal has; by the thread that counts accepted shares. */
- public void bestShare(Difficulty difficulty, long epochMillis) { best = best.with(difficulty.toBigDecimal().doubleValue(), epochMillis);
+    public void bestShare(Difficulty difficulty, long epochMillis) {
+        best = best.with(difficulty.toBigDecimal().doubleValue(), epochMillis);
     }
 
     public HashrateEstimate hashrate() {

@@ -121,12 +121,12 @@ public final class PaymentPlanner {
     }
 
     /** The amounts from which on {@link #plan} pays. */
-    NextPayout next(PayoutStatus.State state, long atMillis) {
+    PayoutStatus.Next next(PayoutStatus.State state, long atMillis) {
         Map<String, Long> own = new HashMap<>();
         policy.thresholds()
                 .forEach((address, units) ->
                         own.merge(WorkerNames.canonical(address, network), Math.max(units, leastOutput()), Math::max));
-        return new NextPayout(state, atMillis, Math.max(policy.threshold(), leastOutput()), own);
+        return new PayoutStatus.Next(state, atMillis, Math.max(policy.threshold(), leastOutput()), own);
     }
 
     /** Where payees bear the fee, an output must be no dust after it either: up to half may go. */

@@ -245,7 +245,7 @@ final class PayoutRounds {
         return status;
     }
 
-    NextPayout next() {
+    PayoutStatus.Next next() {
         return planner.next(status.state(), schedule.nextMillis());
     }
 
@@ -307,7 +307,7 @@ final class PayoutRounds {
             return interval.isZero() ? 0 : epochMillis / TimeUnit.MILLISECONDS.convert(interval);
         }
 
-        /** As {@link NextPayout#atMillis}. Any thread. */
+        /** As {@link PayoutStatus.Next#atMillis}. Any thread. */
         long nextMillis() {
             long now = clock.epochMillis();
             if (interval.compareTo(PaymentPolicy.ON_REQUEST) >= 0) {

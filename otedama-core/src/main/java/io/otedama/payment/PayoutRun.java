@@ -161,7 +161,7 @@ public final class PayoutRun implements PoolComponent {
     }
 
     /** Asks nobody. */
-    public NextPayout next() {
+    public PayoutStatus.Next next() {
         return rounds.next();
     }
 

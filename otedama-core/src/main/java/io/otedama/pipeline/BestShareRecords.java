@@ -1,15 +1,15 @@
 package io.otedama.pipeline;
 
 import io.otedama.chain.Difficulty;
-import java.math.BigDecimal;
-import io.otedama.share.ShareCandidate;
 import io.otedama.chain.Target;
 import io.otedama.internal.LittleEndian;
 import io.otedama.metrics.BestShares;
 import io.otedama.session.Worker;
+import io.otedama.share.ShareCandidate;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.RecordView;
+import java.math.BigDecimal;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -64,12 +64,18 @@ final class BestShareRecords {
         its.best = its.best.with(difficulty, nowMillis);
         its.today = count + 1;
         return new BestShareRecord()
-                .encode(LittleEndian.bytes(BestShareRecord.BYTES), nowMillis, worker.id(), Difficulty.of(BigDecimal.valueOf(difficulty)));
+                .encode(
+                        LittleEndian.bytes(BestShareRecord.BYTES),
+                        nowMillis,
+                        worker.id(),
+                        Difficulty.of(BigDecimal.valueOf(difficulty)));
     }
 
     /** As a part of 2^256, greater than 0; from pieces that a signed number holds. */
     private static double proof(ShareCandidate share) {
-        return (share.proofHigh >>> 1) * 0x1p-63 + (share.proofHigh & 1) * 0x1p-64 + ((share.proofLow >>> 1) | 1) * 0x1p-127;
+        return (share.proofHigh >>> 1) * 0x1p-63
+                + (share.proofHigh & 1) * 0x1p-64
+                + ((share.proofLow >>> 1) | 1) * 0x1p-127;
     }
 
     /** The journal has not kept a share of this worker, which may come again. */

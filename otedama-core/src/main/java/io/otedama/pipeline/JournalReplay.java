@@ -106,7 +106,10 @@ public final class JournalReplay {
             if (worker != null
                     && accounting.workers().account(worker.id())
                             == accounting.workers().account(id)) {
-                accounting.bestShares().of(id).forEach(best -> worker.statistics().bestShare(best.difficulty(), best.epochMillis()));
+                accounting
+                        .bestShares()
+                        .of(id)
+                        .forEach(best -> worker.statistics().bestShare(best.difficulty(), best.epochMillis()));
             }
         });
     }

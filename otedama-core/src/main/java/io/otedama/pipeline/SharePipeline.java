@@ -115,6 +115,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         this.clock = clock;
         this.quickest =
                 algorithm.costClass() == ProofOfWork.CostClass.EXPENSIVE ? new ValidateStage.Quickest(algorithm) : null;
+        BestShareRecords bests = new BestShareRecords(algorithm.shareMultiplier());
         SequenceBarrier barrier = ring.newBarrier();
         if (quickest != null) {
             Sequence[] validated = new Sequence[config.validators()];
@@ -128,14 +129,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         List<List<Stage>> groups = List.of(
                 List.of(
                         new DedupeStage(filter, refusals),
-                        new JournalStage(
-                                journal,
-                                filter,
-                                clock,
-                                errors,
-                                metrics,
-                                new BestShareRecords(algorithm.shareMultiplier()),
-                                maxBatch)),
+                        new JournalStage(journal, filter, clock, errors, metrics, bests, maxBatch)),
                 List.of(new AccountStage(accounting, merged, retain, refusals), new ReplyStage(metrics, clock)),
                 List.of(new PublishStage(metrics, clock)));
         for (List<Stage> group : StageGroup.onThreads(config.stageThreads(), groups)) {

@@ -47,10 +47,10 @@ public final class ShareCandidate {
     public final byte[] headerHash = new byte[Hash256.BYTES];
 
     /** Result: the upper 64 bits of the proof of work, unsigned. */
-public long proofHigh = -1;
+    public long proofHigh = -1;
 
-/** Result: the 64 bits below them. */
-public long proofLow;
+    /** Result: the 64 bits below them. */
+    public long proofLow;
 
     /** Result: the hash meets the network target. */
     public boolean isBlock;
@@ -106,7 +106,7 @@ public long proofLow;
         }
         isBlock = other.isBlock;
         proofHigh = other.proofHigh;
-proofLow = other.proofLow;
+        proofLow = other.proofLow;
         if (!solvedAlong.isEmpty() || !other.solvedAlong.isEmpty()) {
             solvedAlong = other.solvedAlong;
         }

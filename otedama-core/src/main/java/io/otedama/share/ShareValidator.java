@@ -114,7 +114,7 @@ public final class ShareValidator {
     private static ShareVerdict compare(ShareCandidate c, byte[] hash, long nowSeconds) {
         Job job = jobOf(c);
         c.proofHigh = (long) LONG_LE.get(hash, 24);
-c.proofLow = (long) LONG_LE.get(hash, 16);
+        c.proofLow = (long) LONG_LE.get(hash, 16);
         c.isSolution = job.easiestTarget().isMetBy(hash, 0);
         c.isBlock = c.isSolution && job.networkTarget().isMetBy(hash, 0);
         if (c.isSolution || !c.solvedAlong.isEmpty()) {

@@ -30,6 +30,7 @@ public final class BestShareRecord extends RecordView {
         return buffer.getInt(offset + 24);
     }
 
-    public Difficulty difficulty() { return Difficulty.of(BigDecimal.valueOf(buffer.getLong(offset + 32), buffer.getInt(offset + 28)));
+    public Difficulty difficulty() {
+        return Difficulty.of(BigDecimal.valueOf(buffer.getLong(offset + 32), buffer.getInt(offset + 28)));
     }
 }

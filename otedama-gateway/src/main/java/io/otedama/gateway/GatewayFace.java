@@ -22,6 +22,7 @@ import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.http.RequestPools;
 import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.http.StaticPages;
+import io.otedama.gateway.route.BalanceRoutes;
 import io.otedama.gateway.route.ControlRoutes;
 import io.otedama.gateway.route.HealthProbe;
 import io.otedama.gateway.route.KeyRoutes;
@@ -136,12 +137,13 @@ final class GatewayFace implements AutoCloseable {
         List<RouteFamily> families = List.of(
                 new PoolRoutes(pool, views, coins),
                 new MinerRoutes(coins, views, new HistoryViews(pool, clock, samples)),
-                new MinerCoinRoutes(pool, coins.own()),
-                new OtherPoolsRoutes(coins.own()),
+                new MinerCoinRoutes(pool, coins),
+                new OtherPoolsRoutes(views, clock),
                 new ControlRoutes(pool),
                 new PayoutRoutes(coins),
+                new BalanceRoutes(pool),
                 new LedgerRoutes(coins),
-                new KeyRoutes(authenticator, clock),
+                new KeyRoutes(authenticator, coins, clock),
                 new MetaRoutes(coins, events, new HealthProbe(pool, clock), parts.metrics(), config.access()));
         Stream<ApiRoute> routes = families.stream().flatMap(family -> family.routes().stream());
         return pool.elsewhere().isEmpty()

@@ -50,7 +50,11 @@ class CredentialRulesTest {
                             KEYS,
                             "{\"name\":\"x\",\"scopes\":[\"admin:write\"],\"expiresAt\":" + soon + "}"))
                     .isEqualTo(201);
-            assertThat(make(rig, rig.adminKey, KEYS, "{\"name\":\"m\",\"scopes\":[\"miner\"],\"subject\":\"alice\"}"))
+            assertThat(make(
+                            rig,
+                            rig.adminKey,
+                            KEYS,
+                            "{\"name\":\"m\",\"scopes\":[\"miner\"],\"subject\":\"" + RigPool.ALICE + "\"}"))
                     .as("who reads everything may let one miner read his own")
                     .isEqualTo(201);
         }

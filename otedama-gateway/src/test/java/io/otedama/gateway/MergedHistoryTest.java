@@ -241,6 +241,7 @@ class MergedHistoryTest {
             String path = route.path()
                     .replace("{hash}", "0".repeat(64))
                     .replace("{account}", OWN)
+                    .replace("{address}", OWN)
                     .replace("{name}", OWN + ".rig");
             HttpResponse<String> answer = get(path + "?coin=NONE");
             assertThat(answer.body())

@@ -106,6 +106,7 @@ class OpenApiTest {
         get("/users/{account}", "/users/" + RigPool.ALICE, 200);
         get("/users/{account}", "/users/nobody", 404);
         get("/api/client/{account}", "/api/client/" + RigPool.ALICE, 200);
+        get("/pool/pool.status");
         get("/health/startup");
         get("/metrics");
     }
@@ -118,6 +119,8 @@ class OpenApiTest {
             get(template, "/api/v1/miners/" + RigPool.ALICE + part, 200);
             get(template, "/api/v1/miners/nobody" + part, 404);
         }
+        get("/api/v1/addresses/{address}", "/api/v1/addresses/" + RigPool.ALICE_RIG, 200);
+        get("/api/v1/addresses/{address}", "/api/v1/addresses/nobody", 200);
         get("/api/v1/workers");
         get("/api/v1/workers", "/api/v1/workers?search=" + "x".repeat(300), 400);
         get("/api/v1/workers/{name}", "/api/v1/workers/" + GatewayRig.encode(RigPool.HOSTILE_RIG), 200);
@@ -134,6 +137,7 @@ class OpenApiTest {
         get(admin + "guard/{subject}", admin + "guard/" + RigControl.KNOWN, 200);
         get(admin + "guard/{subject}", admin + "guard/nobody", 404);
         get(admin + "alarms");
+        get(admin + "balances");
         String difficulty = admin + "workers/{name}/difficulty";
         String rigs = admin + "workers/" + GatewayRig.encode(RigPool.HOSTILE_RIG) + "/difficulty";
         does("PUT", difficulty, rigs, "{\"difficulty\":\"0.5\"}", 200);

@@ -61,13 +61,23 @@ class ReportedPoolTest {
         return route.path()
                 .replace("{hash}", RigPool.shared().mature.toString())
                 .replace("{account}", RigPool.ALICE)
+                .replace("{address}", RigPool.ALICE)
                 .replace("{name}", GatewayRig.encode(RigPool.ALICE_RIG));
     }
 
     /** What changes between two questions to the same gateway. */
     private static void removeMoments(JsonNode node) {
         if (node instanceof ObjectNode object) {
-            object.remove(List.of("hashrate", "health", "facts", "jobAt", "workAgeSeconds", "id", "uptime"));
+            object.remove(List.of(
+                    "hashrate",
+                    "blockSeconds",
+                    "dayEarnings",
+                    "health",
+                    "facts",
+                    "jobAt",
+                    "workAgeSeconds",
+                    "id",
+                    "uptime"));
         }
         for (Iterator<JsonNode> parts = node.elements(); parts.hasNext(); ) {
             removeMoments(parts.next());

@@ -1,7 +1,9 @@
 package io.otedama.gateway;
 
+import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
 import io.otedama.Pool;
+import io.otedama.PoolCoin;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
@@ -115,6 +117,16 @@ final class RigSource implements PoolSource {
     public List<BackupPool> backupPools() {
         return List.of(new BackupPool(
                 "1a2b3c4d", true, List.of("stratum+tcp://pool-b.example:3333"), "pplns", 100, 3, 1_700_000_000_000L));
+    }
+
+    @Override
+    public List<CoinOutlook> outlooks() {
+        return pool.outlooks();
+    }
+
+    @Override
+    public List<PoolCoin> coins() {
+        return pool.coins();
     }
 
     @Override

@@ -20,7 +20,6 @@ import io.otedama.spi.SplitRecord;
 import io.otedama.spi.TargetRecord;
 import io.otedama.spi.WeighingRecord;
 import io.otedama.spi.WorkerRecord;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -130,7 +130,9 @@ public final class GatewayRun implements AutoCloseable {
     }
 
     private PoolCard card() {
-        PoolCard card = PoolCard.of("Otedama").withStratum(only(() -> accepting.getAsBoolean(), doors));
+        PoolCard card = PoolCard.of("Otedama")
+                .withStratum(only(() -> accepting.getAsBoolean(), doors))
+                .withLinks(port == null ? List.of() : port.links());
         return payout == null ? card : card.withPayout(words(payout));
     }
 

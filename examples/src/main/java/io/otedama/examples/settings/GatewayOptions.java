@@ -60,6 +60,9 @@ public final class GatewayOptions {
         if (port == null && root.isOff(HTTP)) {
             root.wrong(HTTP, "is off", "Say where people find the gateway");
         }
+        if (port != null && !port.links().isEmpty()) {
+            root.wrong(HttpReader.LINKS, "are the pool's to name", "Move them into the pool's settings");
+        }
         root.end();
         problems.throwIfAny();
         if (server == null || port == null) {

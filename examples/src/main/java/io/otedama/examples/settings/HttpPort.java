@@ -2,6 +2,7 @@ package io.otedama.examples.settings;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.examples.input.ListenAddress;
+import io.otedama.gateway.view.PoolCard;
 import io.otedama.security.TlsFiles;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls certificate for HTTPS; null: HTTP
  * @param origins of other pages that may read, and of this one behind a proxy
  * @param proxies networks of reverse proxies, whose word on addresses counts
+ * @param links to which the page leads
  */
 public record HttpPort(
         InetSocketAddress listen,
@@ -24,7 +26,8 @@ public record HttpPort(
         String access,
         @Nullable TlsFiles tls,
         List<String> origins,
-        List<String> proxies) {
+        List<String> proxies,
+        List<PoolCard.Link> links) {
     public static final String DEFAULT_LISTEN = "127.0.0.1:8080";
     static final String OFF = "off";
     public static final String DEFAULT_ACCESS = "miners";
@@ -32,11 +35,12 @@ public record HttpPort(
     public HttpPort {
         origins = List.copyOf(origins);
         proxies = List.copyOf(proxies);
+        links = List.copyOf(links);
     }
 
     /** As {@link #DEFAULT_LISTEN}, or on a free port. */
     static HttpPort standard(String access) {
-        return new HttpPort(ListenAddress.parse(DEFAULT_LISTEN), false, access, null, List.of(), List.of());
+        return new HttpPort(ListenAddress.parse(DEFAULT_LISTEN), false, access, null, List.of(), List.of(), List.of());
     }
 
     /**
@@ -50,11 +54,12 @@ public record HttpPort(
         }
         return text.toLowerCase(Locale.ROOT).equals(OFF)
                 ? null
-                : new HttpPort(ListenAddress.parse(text), true, access, null, List.of(), List.of());
+                : new HttpPort(ListenAddress.parse(text), true, access, null, List.of(), List.of(), List.of());
     }
 
     public HttpPort onFreePort() {
-        return new HttpPort(new InetSocketAddress(listen.getAddress(), 0), chosen, access, tls, origins, proxies);
+        return new HttpPort(
+                new InetSocketAddress(listen.getAddress(), 0), chosen, access, tls, origins, proxies, links);
     }
 
     /** True when the address is the trouble, and nothing else. */

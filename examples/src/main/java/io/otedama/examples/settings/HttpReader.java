@@ -5,9 +5,12 @@ import io.otedama.examples.input.Section;
 import io.otedama.gateway.GatewayConfig;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.PublicAccess;
+import io.otedama.gateway.view.PoolCard;
 import io.otedama.security.TlsFiles;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads where people and their tools find the pool, and what everybody may see there. */
@@ -15,6 +18,7 @@ final class HttpReader {
     private static final String TLS = "httpTls";
     private static final String ORIGINS = "httpOrigins";
     private static final String PROXIES = "httpProxies";
+    static final String LINKS = "httpLinks";
     private static final List<String> ACCESS = List.of("miners", "pool", "none");
 
     private HttpReader() {}
@@ -28,7 +32,7 @@ final class HttpReader {
         String access = access(root);
         boolean tls = root.flag(TLS);
         if (root.isOff("http")) {
-            for (String useless : List.of("httpAccess", TLS, ORIGINS, PROXIES)) {
+            for (String useless : List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS)) {
                 if (root.has(useless) && !isReplaced(useless, problems)) {
                     root.wrong(useless, "is of no use when http is off", "Leave one of them out");
                 }
@@ -45,6 +49,7 @@ final class HttpReader {
                 .map(HttpReader::asBrowsersSendIt)
                 .toList();
         List<String> proxies = root.texts(PROXIES);
+        List<PoolCard.Link> links = links(root);
         if (port == null) {
             return null;
         }
@@ -52,7 +57,23 @@ final class HttpReader {
                 PoolSettings::key,
                 () -> new GatewayConfig(
                         port.listen(), null, PublicAccess.MINERS, origins, null, HttpLimits.DEFAULT, proxies));
-        return new HttpPort(port.listen(), port.chosen(), access, tls ? certificate : null, origins, proxies);
+        return new HttpPort(port.listen(), port.chosen(), access, tls ? certificate : null, origins, proxies, links);
+    }
+
+    private static List<PoolCard.Link> links(Section root) {
+        List<PoolCard.Link> links = new ArrayList<>();
+        for (Section link : root.sections(LINKS, "url", "Give name and url of the other page")) {
+            link.require("name", "Say what the link is called, such as Solo");
+            link.require("url", "Give the address of the other page");
+            String name = link.text("name");
+            String url = link.text("url");
+            if (name != null && url != null) {
+                Optional.ofNullable(link.attempt("url", () -> new PoolCard.Link(name, url)))
+                        .ifPresent(links::add);
+            }
+            link.end();
+        }
+        return links;
     }
 
     /** Who switches HTTP off with an option leaves the file as it is. */

@@ -74,6 +74,11 @@ public record ApiRoute(String method, String path, Need need, List<String> keys,
         return query.contains(COIN);
     }
 
+    /** In the form of another pool's program, and so outside this API. */
+    public boolean isForeign() {
+        return !path.startsWith("/api/v1/") && !path.equals("/metrics") && need != Need.OPEN;
+    }
+
     /** Changes nothing. */
     public boolean isRead() {
         return method.equals("GET");

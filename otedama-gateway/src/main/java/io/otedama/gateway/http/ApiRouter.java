@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Puts the routes into a Vert.x router, and problems where there is no route. */
 public final class ApiRouter {
     /** Paths that belong to the gateway, beside {@code /}. */
-    private static final List<String> OWN = List.of("/api/*", "/health/*", "/users/*");
+    private static final List<String> OWN = List.of("/api/*", "/health/*", "/users/*", "/pool/*");
 
     private final List<ApiRoute> routes;
     private final ApiDispatcher dispatcher;
@@ -38,7 +38,7 @@ public final class ApiRouter {
     public void mountOn(Router router) {
         if (!corsOrigins.isEmpty()) {
             CorsHandler cors = cors();
-            router.route("/api/*").handler(context -> {
+            router.routeWithRegex("/(api|users|pool)/.*").handler(context -> {
                 String origin = context.request().getHeader("Origin");
                 if (origin != null && corsOrigins.contains(origin)) {
                     cors.handle(context);

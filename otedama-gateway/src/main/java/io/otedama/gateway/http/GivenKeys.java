@@ -31,6 +31,9 @@ final class GivenKeys {
         Set<String> seen = new HashSet<>();
         for (Map.Entry<String, String> given : query) {
             String key = given.getKey();
+            if (route.isForeign() && !key.equals(ApiRoute.COIN)) {
+                continue; // apps add a query to keep caches away, which those programs pass over
+            }
             if (!route.query().contains(key)) {
                 throw unknownInQuery(key, route);
             }

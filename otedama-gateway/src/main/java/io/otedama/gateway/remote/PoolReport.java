@@ -1,5 +1,6 @@
 package io.otedama.gateway.remote;
 
+import io.otedama.CoinOutlook;
 import io.otedama.MergedCoinStatus;
 import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param figures null before the pool has started
  * @param events how many there have been since the pool started
  * @param newest the last of them, oldest first
+ * @param outlooks null in the report of an older version
  */
 record PoolReport(
         long at,
@@ -40,7 +42,8 @@ record PoolReport(
         List<OfflineCoin> coins,
         List<BackupPool> backups,
         long events,
-        List<PoolEvent> newest) {
+        List<PoolEvent> newest,
+        @Nullable List<CoinOutlook> outlooks) {
     /** The figures of a snapshot that are quickly said. */
     record Figures(
             String network,

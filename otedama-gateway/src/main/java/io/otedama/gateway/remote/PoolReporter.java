@@ -152,7 +152,8 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                 pool.mergedCoins(),
                 pool.backupPools(),
                 count,
-                told);
+                told,
+                pool.outlooks());
     }
 
     /** Leaves a last report, of a pool that ends. */

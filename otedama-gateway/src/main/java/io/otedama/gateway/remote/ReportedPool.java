@@ -1,5 +1,6 @@
 package io.otedama.gateway.remote;
 
+import io.otedama.CoinOutlook;
 import io.otedama.MergedCoinStatus;
 import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
@@ -194,6 +195,11 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     public List<OfflineCoin> mergedCoins() {
         PoolReport report = now;
         return report == null ? List.of() : report.coins();
+    }
+
+    @Override
+    public List<CoinOutlook> outlooks() {
+        return Optional.ofNullable(now).map(PoolReport::outlooks).orElse(List.of());
     }
 
     @Override

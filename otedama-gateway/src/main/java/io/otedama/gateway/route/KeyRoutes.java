@@ -1,5 +1,6 @@
 package io.otedama.gateway.route;
 
+import io.otedama.WorkerSnapshot;
 import io.otedama.gateway.auth.ApiKeys;
 import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.Scope;
@@ -11,16 +12,20 @@ import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RouteFamily;
+import io.otedama.gateway.view.AddressView;
+import io.otedama.gateway.view.CoinList;
+import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.Page;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keys and tokens. A credential gives no more than it has, and for no longer. */
-public record KeyRoutes(Authenticator authenticator, PoolClock clock) implements RouteFamily {
+public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock clock) implements RouteFamily {
     private static final int MAX_SUBJECT_CHARS = 127;
     private static final String KEYS = "/api/v1/admin/keys";
     private static final String TOKENS = "/api/v1/admin/tokens";
@@ -96,12 +101,38 @@ public record KeyRoutes(Authenticator authenticator, PoolClock clock) implements
         return scopes;
     }
 
-    private static @Nullable String subject(ApiRequest request, Set<Scope> scopes) {
+    private @Nullable String subject(ApiRequest request, Set<Scope> scopes) {
         Optional<String> subject = request.optionalBodyText("subject", MAX_SUBJECT_CHARS);
         if (scopes.contains(Scope.MINER) && subject.isEmpty()) {
             throw ApiRequest.bad("the scope miner needs a 'subject': the account it is about");
         }
+        if (scopes.contains(Scope.MINER)) {
+            requireAccount(request.access().known(subject.orElseThrow()));
+        }
         return subject.orElse(null);
+    }
+
+    /** One that is known, or that a login would open: a credential for anything else opens nothing. */
+    private void requireAccount(String subject) {
+        List<CoinViews> all = Stream.concat(
+                        Stream.of(coins.own()), coins.tickers().stream().flatMap(ticker -> coins.find(ticker).stream()))
+                .toList();
+        String owner = coins.own()
+                .picture()
+                .worker(subject)
+                .map(WorkerSnapshot::account)
+                .orElse(subject);
+        AddressView login = coins.own().address(owner);
+        boolean isAccount = all.stream()
+                .anyMatch(coin -> coin.miner(subject).isPresent()
+                        || subject.equals(coin.address(owner).account()));
+        if (!isAccount) {
+            throw ApiRequest.bad(
+                    login.account() == null
+                            ? "'subject' is no account: " + login.problem()
+                            : "'subject' is the account alone, without blanks or a worker's name: write "
+                                    + login.account());
+        }
     }
 
     private Reply deleteKey(ApiRequest request) {

@@ -7,6 +7,7 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Need;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RouteFamily;
+import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.MinerCoinView;
 import io.otedama.gateway.view.MinerTotals;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an account of the pool's own coin has of those that are mined along. */
-public record MinerCoinRoutes(PoolSource pool, CoinViews own) implements RouteFamily {
+public record MinerCoinRoutes(PoolSource pool, CoinList all) implements RouteFamily {
     /** Addresses of one coin that are told. */
     public static final int MAX_ADDRESSES = 100;
 
@@ -30,6 +31,7 @@ public record MinerCoinRoutes(PoolSource pool, CoinViews own) implements RouteFa
 
     private Reply coins(ApiRequest request) {
         String account = request.param("account");
+        CoinViews own = all.own();
         MinerTotals miner = own.picture().miners().get(account);
         if (miner == null && own.miner(account).isEmpty()) {
             throw MinerRoutes.unknown();
@@ -48,11 +50,20 @@ public record MinerCoinRoutes(PoolSource pool, CoinViews own) implements RouteFa
                 .distinct()
                 .limit(MAX_ADDRESSES)
                 .toList();
-        return addresses.isEmpty()
-                ? Stream.of(new MinerCoinView(coin.chain(), coin.ticker(), null, null))
-                : addresses.stream()
-                        .map(address -> new MinerCoinView(
-                                coin.chain(), coin.ticker(), address, balance(request, coin.ticker(), address)));
+        CoinViews views = all.find(coin.ticker()).orElseThrow();
+        return (addresses.isEmpty() ? Stream.of("") : addresses.stream()).map(address -> {
+            MinerView.Balance balance = address.isEmpty() ? null : balance(request, coin.ticker(), address);
+            List<WorkerSnapshot> its = workers.stream()
+                    .filter(worker -> !address.isEmpty()
+                            && MergedName.account(worker.name(), coin.ticker()).equals(address))
+                    .toList();
+            return new MinerCoinView(
+                    coin.chain(),
+                    coin.ticker(),
+                    address.isEmpty() ? null : address,
+                    balance,
+                    views.prospects(MinerTotals.of(address, its), balance));
+        });
     }
 
     /** Anybody can name anybody's address, so naming one opens nothing. */

@@ -11,9 +11,9 @@ import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
 import io.otedama.gateway.view.HistoryViews;
+import io.otedama.gateway.view.MinerDetailView;
 import io.otedama.gateway.view.MinerPages;
 import io.otedama.gateway.view.MinerTotals;
-import io.otedama.gateway.view.MinerView;
 import io.otedama.gateway.view.PaymentViews;
 import io.otedama.gateway.view.PoolPicture;
 import io.otedama.gateway.view.PoolViews;
@@ -54,6 +54,10 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
                 ApiRoute.get("/api/v1/workers", Need.MINERS, request -> Reply.ok(workerPage(request, null)))
                         .taking("sort", "order", "search")
                         .inPages(),
+                ApiRoute.get(
+                        "/api/v1/addresses/{address}",
+                        Need.POOL,
+                        request -> Reply.ok(coin(request).address(request.param("address")))),
                 ApiRoute.get("/api/v1/payments", Need.POOL, this::payments).inPages(),
                 ApiRoute.get("/api/v1/hashrate", Need.POOL, this::hashrate).taking("account", "from", "to"));
         return Stream.concat(
@@ -74,7 +78,7 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
         return Reply.ok(ApiRequest.page(() -> MinerPages.page(picture, sort, search, request.cursor(), limit)));
     }
 
-    private MinerView miner(ApiRequest request) {
+    private MinerDetailView miner(ApiRequest request) {
         return coin(request).miner(request.param("account")).orElseThrow(MinerRoutes::unknown);
     }
 

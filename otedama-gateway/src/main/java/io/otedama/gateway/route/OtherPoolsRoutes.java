@@ -5,28 +5,35 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Need;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RouteFamily;
-import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.MinerTotals;
+import io.otedama.gateway.view.PoolViews;
 import io.otedama.metrics.HashrateSnapshot;
+import io.otedama.spi.PoolClock;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One miner in the words of ckpool and of public-pool: the apps, displays and home automation of miners read those. What this pool does
- * not know is 0 there: the best share, and when somebody logged in.
+ * Pool and miners in the words of ckpool and of public-pool: the apps, displays and home automation of miners read those. When somebody
+ * logged in is not known here, and 0. No block resets a best share.
  */
-public record OtherPoolsRoutes(CoinViews coin) implements RouteFamily {
+public record OtherPoolsRoutes(PoolViews views, PoolClock clock) implements RouteFamily {
     private static final String UNITS = "KMGTPEZY";
     private static final int DIGITS = 3;
 
     @Override
     public List<ApiRoute> routes() {
         return List.of(
+                ApiRoute.get(
+                        "/pool/pool.status",
+                        Need.POOL,
+                        request -> Reply.text(
+                                new CkpoolStatus(views).text(clock.epochMillis()), "text/plain; charset=utf-8")),
                 ApiRoute.get("/users/{account}", Need.ACCOUNT, request -> Reply.ok(ckpool(request.param("account")))),
                 ApiRoute.get(
                         "/api/client/{account}",
@@ -63,7 +70,7 @@ public record OtherPoolsRoutes(CoinViews coin) implements RouteFamily {
             long bestever) {}
 
     private User ckpool(String account) {
-        MinerTotals miner = coin.picture().miners().get(account);
+        MinerTotals miner = views.coin().picture().miners().get(account);
         if (miner == null) {
             throw MinerRoutes.unknown();
         }
@@ -72,6 +79,7 @@ public record OtherPoolsRoutes(CoinViews coin) implements RouteFamily {
                 .sorted(Comparator.comparing(WorkerSnapshot::name))
                 .map(OtherPoolsRoutes::worker)
                 .toList();
+        double best = miner.bestShares().ever();
         return new User(
                 rate(rate.oneMinute()),
                 rate(rate.fiveMinutes()),
@@ -81,8 +89,8 @@ public record OtherPoolsRoutes(CoinViews coin) implements RouteFamily {
                 workers.stream().mapToLong(UserWorker::lastshare).max().orElse(0),
                 (int) miner.workers().stream().filter(WorkerSnapshot::connected).count(),
                 workers.stream().mapToLong(UserWorker::shares).sum(),
-                0,
-                0,
+                best,
+                (long) best,
                 0,
                 workers);
     }
@@ -98,8 +106,8 @@ public record OtherPoolsRoutes(CoinViews coin) implements RouteFamily {
                 rate(rate.oneDay()),
                 TimeUnit.MILLISECONDS.toSeconds(worker.lastShareMillis()),
                 worker.acceptedShares(),
-                0,
-                0);
+                worker.bestShares().ever(),
+                (long) worker.bestShares().ever());
     }
 
     /** {@code 4.87T}: three digits and a unit of a thousand. */
@@ -140,7 +148,7 @@ public record OtherPoolsRoutes(CoinViews coin) implements RouteFamily {
 
     /** Nobody is unknown there: an address without machines has none. */
     private Client publicPool(String account) {
-        MinerTotals miner = coin.picture().miners().get(account);
+        MinerTotals miner = views.coin().picture().miners().get(account);
         List<WorkerSnapshot> all = miner == null ? List.of() : miner.workers();
         List<ClientWorker> connected = all.stream()
                 .filter(WorkerSnapshot::connected)
@@ -148,7 +156,8 @@ public record OtherPoolsRoutes(CoinViews coin) implements RouteFamily {
                 .map(worker -> client(account, worker))
                 .toList();
         long shares = all.stream().mapToLong(WorkerSnapshot::acceptedShares).sum();
-        return new Client(0, connected.size(), new Accounting(shares), connected);
+        return new Client(
+                miner == null ? 0 : miner.bestShares().ever(), connected.size(), new Accounting(shares), connected);
     }
 
     private static ClientWorker client(String account, WorkerSnapshot worker) {
@@ -157,7 +166,7 @@ public record OtherPoolsRoutes(CoinViews coin) implements RouteFamily {
         return new ClientWorker(
                 Integer.toHexString(worker.id()),
                 name.startsWith(account + ".") ? name.substring(account.length() + 1) : "worker",
-                "0.00",
+                String.format(Locale.ROOT, "%.2f", worker.bestShares().ever()),
                 worker.hashrate().fiveMinutes(),
                 seen == 0 ? null : Instant.ofEpochMilli(seen).toString());
     }

@@ -1,9 +1,11 @@
 package io.otedama.gateway.view;
 
+import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
 import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.StoreException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutRun;
@@ -24,6 +26,7 @@ public final class CoinViews {
     private final PictureCache pictures;
     private final EventTimes memory;
     private final RoundBook rounds;
+    private final PoolClock clock;
 
     CoinViews(
             PoolSource pool, @Nullable OfflineCoin merged, PictureCache pictures, EventTimes memory, PoolClock clock) {
@@ -31,6 +34,7 @@ public final class CoinViews {
         this.merged = merged;
         this.pictures = pictures;
         this.memory = memory;
+        this.clock = clock;
         this.rounds = new RoundBook(this::query, clock);
     }
 
@@ -134,7 +138,7 @@ public final class CoinViews {
     }
 
     /** Empty when neither pool nor store knows the account, or it is one of the pool's own. */
-    public Optional<MinerView> miner(String account) {
+    public Optional<MinerDetailView> miner(String account) {
         PoolQuery store = query().orElse(null);
         Optional<StoredAccount> balance =
                 store == null ? Optional.empty() : store.account(account).filter(StoredAccount::miner);
@@ -143,6 +147,30 @@ public final class CoinViews {
             return Optional.empty();
         }
         MinerTotals totals = known == null ? MinerTotals.of(account, List.of()) : known;
-        return Optional.of(totals.view(store == null ? null : MinerView.Balance.of(balance.orElse(null))));
+        MinerView.Balance has = store == null ? null : MinerView.Balance.of(balance.orElse(null));
+        return Optional.of(new MinerDetailView(
+                totals.view(has),
+                prospects(totals, has),
+                MinerDetailView.Silent.of(totals.workers(), clock.epochMillis())));
+    }
+
+    /** What these workers may expect of this coin. */
+    public Prospects prospects(MinerTotals miner, MinerView.@Nullable Balance balance) {
+        return Prospects.of(outlook().orElse(null), miner, balance, clock.epochMillis());
+    }
+
+    /** Empty for a pool that does not tell. */
+    public Optional<CoinOutlook> outlook() {
+        return pool.outlooks().stream()
+                .filter(coin -> merged == null || coin.ticker().equals(merged.ticker()))
+                .findFirst();
+    }
+
+    /** What a login makes of a name for this coin. */
+    public AddressView address(String typed) {
+        String chain = merged == null ? picture().snapshot().network() : merged.chain();
+        boolean addresses =
+                merged != null || outlook().filter(CoinOutlook::hasAddresses).isPresent();
+        return AddressView.of(typed, addresses ? Network.named(chain).orElse(null) : null);
     }
 }

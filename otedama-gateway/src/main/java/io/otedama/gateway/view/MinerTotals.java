@@ -1,6 +1,7 @@
 package io.otedama.gateway.view;
 
 import io.otedama.WorkerSnapshot;
+import io.otedama.metrics.BestShares;
 import io.otedama.metrics.HashrateSnapshot;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The workers of one account together. */
 public record MinerTotals(String account, List<WorkerSnapshot> workers, HashrateSnapshot hashrate) {
-    static MinerTotals of(String account, List<WorkerSnapshot> workers) {
+    public static MinerTotals of(String account, List<WorkerSnapshot> workers) {
         return new MinerTotals(
                 account,
                 List.copyOf(workers),
@@ -25,6 +26,10 @@ public record MinerTotals(String account, List<WorkerSnapshot> workers, Hashrate
             sum += window.applyAsDouble(worker.hashrate());
         }
         return sum;
+    }
+
+    public BestShares bestShares() {
+        return workers.stream().map(WorkerSnapshot::bestShares).reduce(BestShares.NONE, BestShares::and);
     }
 
     int connected() {

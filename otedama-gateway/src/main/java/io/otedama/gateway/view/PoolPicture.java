@@ -106,7 +106,8 @@ public final class PoolPicture {
                 worker.acceptedShares(),
                 worker.rejectedShares(),
                 worker.lastShareMillis(),
-                worker.hashrate());
+                worker.hashrate(),
+                worker.bestShares());
     }
 
     /** All workers in ascending order. */
@@ -158,6 +159,11 @@ public final class PoolPicture {
             miners = index;
         }
         return index;
+    }
+
+    /** All workers as those of one account without a name, with the pool's hash rate. */
+    public MinerTotals all() {
+        return new MinerTotals("", workers, snapshot.hashrate());
     }
 
     /** In the order they were found. */

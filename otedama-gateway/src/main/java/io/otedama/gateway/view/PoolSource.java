@@ -1,9 +1,11 @@
 package io.otedama.gateway.view;
 
+import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
 import io.otedama.MergedCoinStatus;
 import io.otedama.OfflineCoin;
 import io.otedama.Pool;
+import io.otedama.PoolCoin;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
@@ -72,7 +74,17 @@ public interface PoolSource {
         return List.of();
     }
 
-    /** Names of these coins. */
+    /** What miners may expect of each coin, the pool's own first; empty when it does not tell. */
+    default List<CoinOutlook> outlooks() {
+        return List.of();
+    }
+
+    /** For the operator's look at their books and wallets; empty before the pool has started. */
+    default List<PoolCoin> coins() {
+        return List.of();
+    }
+
+    /** Names of the coins that are mined along. */
     default List<OfflineCoin> mergedCoins() {
         return merged().stream()
                 .map(coin -> new OfflineCoin(coin.chain(), coin.ticker()))

@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.Trouble;
 import io.otedama.metrics.HashrateSnapshot;
 import java.util.List;
@@ -44,7 +45,9 @@ public record PoolView(
         int connectedMiners,
         boolean hasWork,
         @Nullable Long workAgeSeconds,
-        List<Trouble> troubles) {
+        List<Trouble> troubles,
+        @JsonUnwrapped Prospects prospects,
+        List<PoolCard.Link> links) {
     /**
      * @param blocks rounds that it is over
      * @param percent above 100 is lucky; null without rounds

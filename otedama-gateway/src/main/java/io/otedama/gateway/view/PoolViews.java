@@ -61,7 +61,9 @@ public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.A
                 (int) miners.stream().filter(miner -> miner.connected() > 0).count(),
                 health.hasWork(),
                 workAgeSeconds(health),
-                health.troubles().stream().map(Trouble::withoutDetail).toList());
+                health.troubles().stream().map(Trouble::withoutDetail).toList(),
+                coin.prospects(picture.all(), null),
+                card.links());
     }
 
     private static @Nullable Long workAgeSeconds(PoolHealth health) {
@@ -98,7 +100,8 @@ public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.A
                 .toPlainString();
     }
 
-    private static long multiplier(String algorithm) {
+    /** Shares of difficulty 1 for each 2^32 hashes, about. */
+    public static long multiplier(String algorithm) {
         try {
             return ProofOfWorks.byName(algorithm).shareMultiplier();
         } catch (ConfigurationException e) {

@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
 import io.otedama.MergedCoinStatus;
 import io.otedama.OfflineCoin;
@@ -90,6 +91,16 @@ record WholePool(Pool pool) implements PoolSource {
                 .skip(1)
                 .map(coin -> OfflineCoin.of(coin.chain()))
                 .toList();
+    }
+
+    @Override
+    public List<CoinOutlook> outlooks() {
+        return pool.outlooks();
+    }
+
+    @Override
+    public List<PoolCoin> coins() {
+        return pool.coins();
     }
 
     @Override

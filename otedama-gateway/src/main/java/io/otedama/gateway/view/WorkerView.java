@@ -15,7 +15,8 @@ public record WorkerView(
         long acceptedShares,
         long rejectedShares,
         @Nullable Long lastShareAt,
-        HashrateSnapshot hashrate) {
+        HashrateSnapshot hashrate,
+        @Nullable Double bestEver) {
     public static WorkerView of(WorkerSnapshot worker) {
         return new WorkerView(
                 worker.name(),
@@ -26,7 +27,8 @@ public record WorkerView(
                 worker.acceptedShares(),
                 worker.rejectedShares(),
                 Times.orNull(worker.lastShareMillis()),
-                worker.hashrate());
+                worker.hashrate(),
+                Prospects.Best.orNull(worker.bestShares().ever()));
     }
 
     private static @Nullable String text(@Nullable Difficulty difficulty) {

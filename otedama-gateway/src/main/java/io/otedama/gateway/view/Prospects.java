@@ -1,0 +1,98 @@
+package io.otedama.gateway.view;
+
+import io.otedama.CoinOutlook;
+import io.otedama.metrics.BestShares;
+import io.otedama.payment.PayoutStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the pool, or one account, may expect of a coin at its hash rate of five minutes. All but the best share is null when the pool
+ * does not tell.
+ *
+ * @param blockSeconds until a block, on average
+ * @param dayEarnings of an average day, base units
+ * @param scheme that shares out blocks; empty when the pool keeps everything
+ * @param maturity confirmations that a block waits for
+ */
+public record Prospects(
+        Best bestShare,
+        @Nullable Double blockSeconds,
+        @Nullable Long dayEarnings,
+        @Nullable String scheme,
+        @Nullable Integer maturity,
+        @Nullable Payout nextPayout) {
+    /** Difficulties, null where there is no share; days are those of UTC. */
+    public record Best(
+            @Nullable Double today,
+            @Nullable Double ever,
+            @Nullable Long everAt) {
+        static Best of(BestShares best, long nowMillis) {
+            return new Best(orNull(best.today(nowMillis)), orNull(best.ever()), Times.orNull(best.everMillis()));
+        }
+
+        static @Nullable Double orNull(double difficulty) {
+            return difficulty > 0 ? difficulty : null;
+        }
+    }
+
+    /** Who pays miners. */
+    public enum Payer {
+        /** Blocks themselves; what does not fit is owed. */
+        COINBASE,
+        WALLET,
+        /** The pool keeps the books, and has no wallet. */
+        OPERATOR,
+        NOBODY
+    }
+
+    /**
+     * All but {@code by} is of the wallet, and null without one.
+     *
+     * @param at null also when it pays on request only
+     * @param missing until the threshold; null also for the pool, and without a balance
+     */
+    public record Payout(
+            Payer by,
+            @Nullable String state,
+            @Nullable Long at,
+            @Nullable Long threshold,
+            @Nullable Long missing) {
+        /**
+         * @param account empty: anybody without a threshold of its own
+         */
+        public static Payout of(CoinOutlook coin, String account, MinerView.@Nullable Balance balance) {
+            PayoutStatus.Next next = coin.nextPayout();
+            if (next == null) {
+                return new Payout(payer(coin), null, null, null, null);
+            }
+            long threshold = next.thresholdOf(account);
+            Long missing = balance == null ? null : Math.max(0, threshold - balance.payable());
+            return new Payout(payer(coin), next.state().name(), Times.orNull(next.atMillis()), threshold, missing);
+        }
+
+        private static Payer payer(CoinOutlook coin) {
+            if (coin.coinbasePays()) {
+                return Payer.COINBASE;
+            }
+            if (coin.nextPayout() != null) {
+                return Payer.WALLET;
+            }
+            return coin.scheme().isEmpty() ? Payer.NOBODY : Payer.OPERATOR;
+        }
+    }
+
+    static Prospects of(
+            @Nullable CoinOutlook coin, MinerTotals miner, MinerView.@Nullable Balance balance, long nowMillis) {
+        Best best = Best.of(miner.bestShares(), nowMillis);
+        double rate = PoolPicture.shown(miner.hashrate());
+        return coin == null
+                ? new Prospects(best, null, null, null, null, null)
+                : new Prospects(
+                        best,
+                        coin.blockSeconds(rate),
+                        coin.dayEarnings(rate),
+                        coin.scheme(),
+                        coin.maturity(),
+                        Payout.of(coin, miner.account(), balance));
+    }
+}
