@@ -116,16 +116,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         this.quickest =
                 algorithm.costClass() == ProofOfWork.CostClass.EXPENSIVE ? new ValidateStage.Quickest(algorithm) : null;
         BestShareRecords bests = new BestShareRecords(algorithm.shareMultiplier());
-        SequenceBarrier barrier = ring.newBarrier();
-        if (quickest != null) {
-            Sequence[] validated = new Sequence[config.validators()];
-            for (int i = 0; i < validated.length; i++) {
-                validated[i] = add(barrier, new ValidateStage(quickest, clock, i, validated.length));
-            }
-            barrier = ring.newBarrier(validated);
-        } else if (patient != null) {
-            patient.gatherBatches();
-        }
+        SequenceBarrier barrier = addValidators(config.validators());
         List<List<Stage>> groups = List.of(
                 List.of(
                         new DedupeStage(filter, refusals),
@@ -137,6 +128,20 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         }
         this.last = threads.last();
         ring.addGatingSequences(last);
+    }
+
+    /** Returns what the stages behind them wait for. */
+    private SequenceBarrier addValidators(int count) {
+        SequenceBarrier entry = ring.newBarrier();
+        if (quickest == null) {
+            Optional.ofNullable(patient).ifPresent(PatientWaitStrategy::gatherBatches);
+            return entry;
+        }
+        Sequence[] validated = new Sequence[count];
+        for (int i = 0; i < count; i++) {
+            validated[i] = add(entry, new ValidateStage(quickest, clock, i, count));
+        }
+        return ring.newBarrier(validated);
     }
 
     private Sequence add(SequenceBarrier barrier, EventHandler<ShareEvent> handler) {

@@ -124,6 +124,15 @@ class ProspectsTest {
         }
     }
 
+    @Test
+    void aKeyIsNotRevokedAsAToken() {
+        String id = GatewayRig.json(rig.admin("GET", "/api/v1/admin/keys", null))
+                .at("/items/0/id")
+                .asText();
+        assertThat(rig.admin("DELETE", "/api/v1/admin/tokens/" + id, null).body())
+                .contains("use DELETE /api/v1/admin/keys/" + id);
+    }
+
     private static String make(String list, String subject) {
         String more = list.equals("keys") ? "\"name\":\"m\"" : "\"seconds\":60";
         HttpResponse<String> answer = rig.admin(

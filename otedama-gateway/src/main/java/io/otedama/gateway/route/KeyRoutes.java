@@ -178,6 +178,9 @@ public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock c
         if (id.length() > 64) {
             throw ApiRequest.bad("that is no token's id");
         }
+        if (authenticator.keys().list().stream().anyMatch(key -> key.id().equals(id))) {
+            throw ApiRequest.bad("that is the id of a key: use DELETE " + KEYS + "/" + id);
+        }
         return Reply.nothing().about(withIt(id, authenticator.tokens().revoke(id)));
     }
 }
