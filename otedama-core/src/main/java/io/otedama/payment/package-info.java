@@ -15,7 +15,7 @@
  *
  * <p>The intent holds the whole signed transaction. So whatever dies when, the next round finds it in the books and can only
  * send the very same bytes, which the chain takes once. {@code Finality} says when a payment is over: the wallet counts the blocks, and
- * the pool's nodes know the branch.
+ * the pool's nodes know the branch. {@code LostPayments} opens it again when a reorganisation undoes it later.
  *
  * <p>{@code HandPayments} books what an operator paid without a wallet, for a pool that does not run.
  */
