@@ -471,6 +471,11 @@
         <artifactId>secp256k1-kmp-jni-jvm-linux</artifactId>
         <version>${secp256k1.version}</version>
       </dependency>
+      <dependency>
+        <groupId>fr.acinq.secp256k1</groupId>
+        <artifactId>secp256k1-kmp-jni-jvm-mingw</artifactId>
+        <version>${secp256k1.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -720,6 +725,16 @@
         <test>RouteMeasurement</test>
         <test.jvm.quick>-Xmx3g</test.jvm.quick>
         <it.test>NoIntegrationTest</it.test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <!-- only the demo on Windows and on Linux for ARM, both emulated: ./mvnw -Psystems-test verify -pl examples -am -->
+    <profile>
+      <id>systems-test</id>
+      <properties>
+        <test>NoUnitTest</test>
+        <it.test>SystemsCheck</it.test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>

@@ -1,0 +1,19 @@
+package io.otedama.stratum.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The build brings the native libraries of other systems along. That they work there shows the profile {@code systems-test}. */
+class NativeLibrariesTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "META-INF/native/libnetty_transport_native_epoll_aarch_64.so",
+                "fr/acinq/secp256k1/jni/native/mingw-x86_64/secp256k1-jni.dll"
+            })
+    void isOnTheClassPath(String library) {
+        assertThat(ClassLoader.getSystemResource(library)).isNotNull();
+    }
+}
