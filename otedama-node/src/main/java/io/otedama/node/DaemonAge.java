@@ -30,7 +30,7 @@ public final class DaemonAge {
     /** eCash needs a new daemon each half year: an older file cannot know of the next. */
     private static final int KNOWN_MONTHS = 6;
 
-    /** No later day is believed. The build sets it, so that no test depends on the calendar. */
+    /** No later day is believed of the system's clock. The build sets it, so that no test depends on the calendar. */
     private static final LocalDate LAST_DAY = LocalDate.parse(System.getProperty("otedama.lastDay", "9999-12-31"));
 
     /** What can be the matter, the worst first. */
@@ -69,8 +69,10 @@ public final class DaemonAge {
 
     private final Network network;
     private final @Nullable DaemonVersion version;
+    private final int askedAtHeight;
 
-    private DaemonAge(Network network, @Nullable DaemonVersion version) {
+    private DaemonAge(Network network, @Nullable DaemonVersion version, int askedAtHeight) {
+        this.askedAtHeight = askedAtHeight;
         this.network = network;
         this.version = version;
     }
@@ -82,7 +84,12 @@ public final class DaemonAge {
      */
     public static DaemonAge of(CoinRpc rpc, Network network) {
         boolean matters = network.rules().oldestDaemon() != null && !network.test();
-        return new DaemonAge(network, matters ? rpc.version().orElse(null) : null);
+        boolean byHeight =
+                matters && rules(network).needs().coming().stream().anyMatch(upgrade -> upgrade.day() == null);
+        return new DaemonAge(
+                network,
+                matters ? rpc.version().orElse(null) : null,
+                byHeight ? rpc.chainState().height() : 0);
     }
 
     /**
@@ -91,9 +98,7 @@ public final class DaemonAge {
      * @throws io.otedama.error.NodeException when it does not answer
      */
     public static @Nullable Doubt doubt(CoinRpc rpc, Network network) {
-        DaemonAge age = of(rpc, network);
-        boolean byHeight = age.rules().needs().coming().stream().anyMatch(upgrade -> upgrade.day() == null);
-        return age.at(byHeight ? rpc.chainState().height() : 0, PoolClock.system());
+        return of(rpc, network).at(0, PoolClock.system());
     }
 
     /**
@@ -107,7 +112,7 @@ public final class DaemonAge {
     }
 
     /** Of the newest file that the process knows of this chain. */
-    private ChainRules rules() {
+    private static ChainRules rules(Network network) {
         return Network.named(network.name())
                 .filter(newest -> newest.id().equals(network.id())
                         && newest.rules().needs().checked() != null)
@@ -118,10 +123,10 @@ public final class DaemonAge {
     /**
      * Null when nothing speaks against it, or it is a program of which the file knows nothing. Asks nobody.
      *
-     * @param height of its newest block
+     * @param height of the newest block that is known of its chain, 0 for none
      */
     public @Nullable Doubt at(int height, PoolClock clock) {
-        ChainRules rules = rules();
+        ChainRules rules = rules(network);
         DaemonVersion own = version;
         DaemonVersion oldest = rules.oldestDaemon();
         if (own == null || oldest == null || !own.program().equals(oldest.program())) {
@@ -131,7 +136,7 @@ public final class DaemonAge {
             return tooOld(oldest);
         }
         LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(clock.epochMillis()), ZoneOffset.UTC);
-        LocalDate today = day.isAfter(LAST_DAY) ? LAST_DAY : day;
+        LocalDate today = clock.equals(PoolClock.system()) && day.isAfter(LAST_DAY) ? LAST_DAY : day;
         return rules.needs().coming().stream()
                 .filter(upgrade -> own.isOlderThan(upgrade.version()))
                 .min(Comparator.comparingLong(upgrade -> daysUntil(upgrade, height, today)))
@@ -144,7 +149,8 @@ public final class DaemonAge {
         if (upgrade.day() != null) {
             return ChronoUnit.DAYS.between(today, upgrade.day());
         }
-        long seconds = (upgrade.height() - 1L - height) * network.rules().blockSeconds();
+        long seconds = (upgrade.height() - 1L - Math.max(height, askedAtHeight))
+                * network.rules().blockSeconds();
         return -Math.floorDiv(-seconds, Duration.ofDays(1).toSeconds());
     }
 

@@ -146,6 +146,18 @@ class DaemonAgeTest {
         }
     }
 
+    @Test
+    void aWalletThatHasNotPaidYetKnowsTheHeightOfItsDaemon() {
+        Network chain = chain(6, "coming: 20 Dated Core:2.0");
+        try (FakeNode fake = new FakeNode(chain);
+                JsonRpcClient client = new JsonRpcClient(fake.endpoint(), RpcLimits.DEFAULT)) {
+            fake.chain().version("/Dated Core:1.0/");
+            fake.chain().mine(20);
+            assertThat(DaemonAge.of(new CoinRpc(client), chain).at(0, clock).kind())
+                    .isEqualTo(DaemonAge.Kind.TOO_OLD);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "ecash, Bitcoin ABC:0.33.10(EB32.0), 0.34.0",
