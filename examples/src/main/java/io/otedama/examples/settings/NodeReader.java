@@ -1,20 +1,28 @@
 package io.otedama.examples.settings;
 
+import io.otedama.chain.Network;
+import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.examples.input.EnvironmentText;
+import io.otedama.examples.input.Problems;
 import io.otedama.examples.input.Section;
 import io.otedama.node.CoreNode;
 import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads {@code nodes} and {@code zmq}. A node is a URL with user and password, or a section with {@code url} and either
@@ -24,6 +32,11 @@ public final class NodeReader {
     private static final String NODES = "nodes";
     private static final String URL = "url";
     private static final String COOKIE = "cookie";
+
+    /** Tells a chain's file from somebody's notes of the same name. */
+    private static final Pattern DATED = Pattern.compile("(?m)^\\h*checked:");
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeReader.class);
 
     private NodeReader() {}
 
@@ -139,5 +152,25 @@ public final class NodeReader {
         nodes.forEach(builder::endpoint);
         zmq.forEach(builder::zmqBlocks);
         return builder;
+    }
+
+    /** Reads each {@code NAME.txt} of a known chain beside the settings; one that is older than the built-in file changes nothing. */
+    static void newerChains(Path settings, Problems problems) {
+        for (Network network : Network.known()) {
+            Path file = settings.resolveSibling(network.name() + ".txt");
+            if (Files.isRegularFile(file) && isDated(file)) {
+                problems.attempt(
+                        fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(file));
+            }
+        }
+    }
+
+    private static boolean isDated(Path file) {
+        try {
+            return DATED.matcher(SavedText.decode(Files.readAllBytes(file))).find();
+        } catch (IOException e) {
+            LOG.warn("{} cannot be read, and is left aside: {}", file, e.toString());
+            return false;
+        }
     }
 }

@@ -141,7 +141,7 @@ public final class PoolOptions extends SharedOptions {
             problems.add("cookie", "stands alone", "Say with --node whose cookie it is");
         }
         if (config != null) {
-            NewerChains.readBeside(config, problems);
+            NodeReader.newerChains(config, problems);
         }
         EnvironmentSettings variables = variables();
         PoolSettings settings =
