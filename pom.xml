@@ -682,6 +682,17 @@
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
       </properties>
     </profile>
+    <!-- only the real daemons, of all coins; writes their table in docs/chains.md: ./mvnw -Pdaemons-test verify -pl examples -am -->
+    <profile>
+      <id>daemons-test</id>
+      <properties>
+        <test>NoUnitTest</test>
+        <it.test>RealDaemonsIT</it.test>
+        <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.coins=all</test.jvm.quick>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
     <!-- only how long a restart takes: ./mvnw -Prestart-test verify -pl otedama-storage -am -->
     <profile>
       <id>restart-test</id>

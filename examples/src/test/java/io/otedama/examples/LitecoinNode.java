@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One {@code litecoind -regtest} on loopback with its own directory and ports, which survive restarts. Driven by one test
+ * One {@code litecoind -regtest}, or a relative of it, on loopback with its own directory and ports, which survive restarts. Driven by one test
  * thread.
  */
 final class LitecoinNode implements AutoCloseable {
@@ -87,7 +87,6 @@ final class LitecoinNode implements AutoCloseable {
                 "-rpcpassword=" + PASSWORD,
                 "-discover=0",
                 "-dnsseed=0",
-                "-upnp=0",
                 "-listenonion=0",
                 "-keypool=10", // a new wallet of 1,000 keys takes two seconds of processor time
                 // else it goes through its whole index after each block, to find mistakes of its own
@@ -201,6 +200,6 @@ final class LitecoinNode implements AutoCloseable {
 
     @Override
     public String toString() {
-        return "litecoind " + directory.getFileName() + " (rpc " + rpcPort + ")";
+        return executable.getFileName() + " " + directory.getFileName() + " (rpc " + rpcPort + ")";
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Real coin daemons, each connected to each, on a chain of their own. A template needs a peer, so use at least two nodes,
@@ -42,10 +43,12 @@ final class LitecoinRegtest implements AutoCloseable {
     /** Starts that many daemons and waits until all are connected. Skips or fails the test when there is no daemon. */
     static LitecoinRegtest start(Path directory, int count, String... options) {
         Path executable = RealNode.requireOrSkip();
+        List<String> all =
+                Stream.concat(Stream.of("-upnp=0"), Stream.of(options)).toList();
         LitecoinRegtest chain = new LitecoinRegtest();
         try {
             for (int i = 0; i < count; i++) {
-                LitecoinNode node = new LitecoinNode(executable, directory.resolve("node" + i), List.of(options));
+                LitecoinNode node = new LitecoinNode(executable, directory.resolve("node" + i), all);
                 chain.nodes.add(node);
                 node.launch();
             }

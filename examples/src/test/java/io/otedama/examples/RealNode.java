@@ -1,6 +1,8 @@
 package io.otedama.examples;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -9,11 +11,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Finds the coin daemon that tests run against. */
+/** Finds the coin daemons that tests run against. */
 final class RealNode {
     /** Names a litecoind that is not on the {@code PATH}. */
     static final String VARIABLE = "OTEDAMA_LITECOIND";
+
+    /** Names a folder that has a folder {@code COIN-VERSION} for each daemon. */
+    static final String FOLDER = "OTEDAMA_DAEMONS";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RealNode.class);
+    private static final Pattern VERSION = Pattern.compile("version v?\\d");
 
     private static final String ABSENT =
             "no litecoind found: install litecoind (Debian: apt-get install litecoind) or set " + VARIABLE
@@ -36,6 +46,60 @@ final class RealNode {
         }
         Assumptions.assumeTrue(found.isPresent(), ABSENT);
         return found.orElseThrow();
+    }
+
+    /**
+     * The daemon of any coin. When there is none that runs on this machine it says so, and never fails: few machines have them all.
+     *
+     * @param home where a daemon may write
+     */
+    static Optional<Path> find(String coin, Map<String, String> environment, Path home) {
+        Optional<Path> found = Stream.concat(
+                        Stream.of(environment.getOrDefault(FOLDER, ""))
+                                .filter(folder -> !folder.isBlank())
+                                .flatMap(folder -> list(new File(folder)))
+                                .filter(folder -> folder.getName().startsWith(coin + "-"))
+                                .flatMap(RealNode::list)
+                                .filter(file -> file.getName().endsWith("d"))
+                                .map(File::toPath),
+                        coin.equals("litecoin") ? locate(environment).stream() : Stream.empty())
+                .filter(daemon -> runs(daemon, home))
+                .findFirst();
+        if (found.isEmpty()) {
+            LOG.warn(
+                    "skipped what needs {}: no folder {}-VERSION in {} has a daemon that runs here",
+                    coin,
+                    coin,
+                    FOLDER);
+        }
+        return found;
+    }
+
+    /** Skips the calling test; never returns. */
+    static <T> T skipWithout(String coin) {
+        return Assumptions.abort(FOLDER + " has no daemon of " + coin + " that runs here");
+    }
+
+    private static Stream<File> list(File folder) {
+        return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of).sorted();
+    }
+
+    /** By its words: old daemons end with 1 when they have told their version, as does one that lacks a newer glibc. */
+    private static boolean runs(Path daemon, Path home) {
+        ProcessBuilder ask =
+                new ProcessBuilder(daemon.toString(), "-version", "-datadir=" + home).redirectErrorStream(true);
+        ask.environment().put("HOME", home.toString());
+        String said;
+        try {
+            said = new String(ask.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            said = e.toString();
+        }
+        boolean runs = VERSION.matcher(said).find();
+        if (!runs) {
+            LOG.warn("{} does not run: {}", daemon, said.strip());
+        }
+        return runs;
     }
 
     /** A named daemon that cannot be run is a mistake of whoever named it, not a reason to skip. */

@@ -40,6 +40,24 @@ class RealNodeTest {
     }
 
     @Test
+    void aDaemonOfTheFolderThatIsMissingOrCannotRunFailsNoBuild() throws Exception {
+        Map<String, String> environment = Map.of(RealNode.FOLDER, directory.toString(), "CI", "true");
+        assertThat(RealNode.find("dash", environment, directory)).isEmpty();
+        assertThat(RealNode.find("litecoin", environment, directory)).isEmpty();
+
+        Path daemon = Files.createDirectory(directory.resolve("dash-23.1.2")).resolve("dashd");
+        Files.writeString(daemon, "#!/bin/sh\necho \"version GLIBC_2.99 not found\"; exit 1\n");
+        assertThat(RealNode.find("dash", environment, directory))
+                .as("no program")
+                .isEmpty();
+        assertThat(daemon.toFile().setExecutable(true)).isTrue();
+        assertThat(RealNode.find("dash", environment, directory)).isEmpty();
+
+        Files.writeString(daemon, "#!/bin/sh\necho Dash Core version v23.1.2\n");
+        assertThat(RealNode.find("dash", environment, directory)).contains(daemon);
+    }
+
+    @Test
     void theDaemonIsFoundOnThePathOrByItsVariable() throws Exception {
         Path daemon = Files.createFile(directory.resolve("litecoind"));
         assertThat(daemon.toFile().setExecutable(true)).isTrue();
