@@ -61,9 +61,18 @@ public record PoolHealth(
 
     /** The component that says what miners work on. */
     public Optional<ComponentHealth> work() {
-        return components.stream()
-                .filter(c -> c.component().equals(WorkWatch.WORK))
-                .findFirst();
+        return component(WorkWatch.WORK);
+    }
+
+    /** Whether the journal takes no records: the books may not answer then. */
+    public boolean isJournalDown() {
+        return component("journal")
+                .filter(journal -> journal.status() == Status.DOWN)
+                .isPresent();
+    }
+
+    private Optional<ComponentHealth> component(String name) {
+        return components.stream().filter(c -> c.component().equals(name)).findFirst();
     }
 
     /** UP when everything is well, DOWN when the pool does not live, else DEGRADED. */

@@ -98,10 +98,17 @@ public final class BrowserTab implements AutoCloseable {
         }
     }
 
+    /** In order: the helpers of a browser that is killed go on writing into its profile. */
     @Override
     public void close() {
-        line.abort();
-        browser.close();
+        try (browser) {
+            browser.terminate();
+            browser.awaitExit();
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        } finally {
+            line.abort();
+        }
     }
 
     private record Listener(BlockingQueue<String> answers, StringBuilder parts) implements WebSocket.Listener {

@@ -1,6 +1,7 @@
 package io.otedama.gateway.notify;
 
 import io.otedama.Pool;
+import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.ComponentHealth;
@@ -84,7 +85,13 @@ public final class Notifier implements AutoCloseable {
         repeat(watcher, () -> box.add(targets, said.look(System.currentTimeMillis())));
         repeat(thread, () -> {
             box.saveChanges(); // also while the journal cannot be read
-            readJournal(box);
+            try {
+                readJournal(box);
+            } catch (PoolException e) {
+                if (!pool.health().isJournalDown()) { // else that is the trouble
+                    throw e;
+                }
+            }
         });
         pool.addHealth(() -> watcher.isShutdown() ? null : health(box));
     }
@@ -112,16 +119,17 @@ public final class Notifier implements AutoCloseable {
         }
         long reached = parts.stream().filter(part -> part.status() == Status.UP).count();
         String failure = failures.values().stream().findFirst().orElseGet(box::failure);
-        ComponentHealth health = failure == null
-                ? ComponentHealth.of(
+        if (failure != null) {
+            parts.add(ComponentHealth.degraded("outbox", failure)
+                    .because(
+                            "news cannot be read or kept",
+                            "See whether the data directory has room, and may be read and written."));
+        }
+        return ComponentHealth.of(
                         NAME,
                         reached == parts.size() ? Status.UP : Status.DEGRADED,
-                        "reach " + reached + " of " + parts.size() + " receivers")
-                : ComponentHealth.degraded(NAME, failure)
-                        .because(
-                                "news cannot be read or kept",
-                                "See whether the data directory has room, and may be read and written.");
-        return health.withParts(parts);
+                        "reach " + reached + " of " + queues.size() + " receivers")
+                .withParts(parts);
     }
 
     private void readJournal(Outbox box) {

@@ -8,7 +8,6 @@ import io.otedama.gateway.view.EventView;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
-import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.ReportStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -119,8 +118,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
 
     /** The one before when the books do not answer, as those of a pool that has stopped; null before the start. */
     private @Nullable PoolSnapshot snapshot() {
-        if (pool.health().components().stream()
-                .anyMatch(part -> part.component().equals("journal") && part.status() == Status.DOWN)) {
+        if (pool.health().isJournalDown()) {
             return last; // the books wait for the disk, and gateways have to hear of that
         }
         try {

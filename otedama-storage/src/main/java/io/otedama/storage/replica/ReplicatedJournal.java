@@ -185,7 +185,12 @@ public final class ReplicatedJournal implements ShareJournal {
 
     @Override
     public ComponentHealth health() {
-        return ended.isDone() ? ComponentHealth.down("journal", noLonger()) : local.health();
+        return ended.isDone()
+                ? ComponentHealth.down("journal", noLonger())
+                        .because(
+                                "this machine no longer leads",
+                                "See with 'replica status' that another one leads, and in the log why this one has stopped.")
+                : local.health();
     }
 
     /** The journal of the machine stays open: its member goes on. */
