@@ -1,6 +1,7 @@
 // The REST side. A refusal is a Problem with words for people; nothing else is thrown.
 
 const TIMEOUT_MS = 10_000;
+const BUSY_TRIES = 5;
 const KEY = "token";
 export const NO_STORE = "This pool runs without a store: it keeps no history of this.";
 
@@ -55,8 +56,28 @@ export function query(path, parameters) {
   return text ? path + "?" + text : path;
 }
 
+/** Waits its turn when the address has asked too often, as many tabs do together. */
 export async function get(path, signal) {
-  const headers = { Accept: "application/json" };
+  for (let tries = 1; ; tries += 1) {
+    try {
+      return await request(path, signal);
+    } catch (problem) {
+      if (problem.status !== 429 || tries === BUSY_TRIES) {
+        throw problem;
+      }
+      await new Promise((go) => setTimeout(go, tries * 1000 * (1 + Math.random())));
+    }
+  }
+}
+
+/** An order of the operator's. */
+export function post(path, body = {}) {
+  return request(path, undefined, { method: "POST", body: JSON.stringify(body) });
+}
+
+async function request(path, signal, order) {
+  signal?.throwIfAborted();
+  const headers = { Accept: "application/json", ...(order && { "Content-Type": "application/json" }) };
   const credential = token();
   if (credential) {
     headers.Authorization = "Bearer " + credential;
@@ -66,7 +87,7 @@ export async function get(path, signal) {
   const end = () => stop.abort();
   signal?.addEventListener("abort", end);
   try {
-    const response = await fetch(address(path), { headers, signal: stop.signal, cache: "no-cache", credentials: "same-origin" });
+    const response = await fetch(address(path), { ...order, headers, signal: stop.signal, cache: "no-cache", credentials: "same-origin" });
     if (response.ok) {
       return await response.json();
     }

@@ -1,15 +1,16 @@
 // Puts the page together: header, address bar, live connection, messages.
 import { get, Problem, setToken, token } from "./api.js";
-import { h, fill, setText } from "./dom.js";
+import { h, fill, outLink, redraw, setText } from "./dom.js";
 import { eventsPage } from "./events.js";
 import { plain, refreshTimes } from "./format.js";
 import { LiveFeed } from "./live.js";
 import { minerPage } from "./miner.js";
+import { operatorPage } from "./operator.js";
 import { overviewPage } from "./overview.js";
 import { blocksPage, paymentsPage, workersPage } from "./pages.js";
 import { followTroubles } from "./troubles.js";
 
-const PAGES = { "": overviewPage, blocks: blocksPage, workers: workersPage, payments: paymentsPage, events: eventsPage, miner: minerPage };
+const PAGES = { "": overviewPage, blocks: blocksPage, workers: workersPage, payments: paymentsPage, events: eventsPage, operator: operatorPage, miner: minerPage };
 const LIVE_WORDS = { connecting: "Connecting", live: "Live", reconnecting: "Reconnecting", polling: "Polling" };
 const THEMES = ["auto", "dark", "light"];
 const TIMES_MS = 10_000;
@@ -93,6 +94,7 @@ function showPool(value) {
   setText(byId("pool-name"), plain(pool.name || "Mining pool"));
   troubles.show(pool);
   setText(byId("foot-text"), "Otedama " + plain(pool.version ?? ""));
+  redraw(byId("links"), pool.links ?? [], () => (pool.links ?? []).map((link) => outLink(link.url, plain(link.name))));
   poolListeners.forEach((listener) => listener(pool));
   if (first && page) {
     // built before the pool could answer: without its unit, and full of failures
@@ -122,6 +124,7 @@ class Context {
   #ends = [];
   failed = failed;
   reached = reached;
+  openToken = openToken;
 
   get signal() {
     return this.#stop.signal;
@@ -221,7 +224,7 @@ function openToken() {
 function useToken(value) {
   setToken(value);
   byId("token-dialog").close();
-  byId("token-open").dataset.set = String(Boolean(value));
+  showToken();
   [...notices.keys()].forEach(dismiss);
   live.reconnect();
   start();
@@ -230,7 +233,12 @@ function useToken(value) {
 /** What is refused once is not shown again every few seconds. */
 function forgetToken() {
   setToken(null);
-  byId("token-open").dataset.set = "false";
+  showToken();
+}
+
+function showToken() {
+  byId("token-open").dataset.set = String(Boolean(token()));
+  byId("nav-operator").hidden = !token();
 }
 
 async function start() {
@@ -260,7 +268,7 @@ byId("skip").addEventListener("click", (event) => {
 });
 addEventListener("hashchange", () => route(true));
 setTheme(theme());
-byId("token-open").dataset.set = String(Boolean(token()));
+showToken();
 setInterval(refreshTimes, TIMES_MS);
 live.reconnect();
 start();

@@ -2,6 +2,8 @@
 
 const ATTRIBUTES = /^(aria-[a-z]+|class|colspan|data-[a-z-]+|datetime|dir|disabled|for|href|id|inputmode|maxlength|name|open|placeholder|role|scope|selected|spellcheck|autocomplete|tabindex|title|type|value)$/;
 
+const drawn = new WeakMap();
+
 /** An element; a function as a property listens to that event, null and false leave the attribute out. */
 export function h(tag, props, ...children) {
   const element = document.createElement(tag);
@@ -17,6 +19,15 @@ export function h(tag, props, ...children) {
   }
   append(element, children);
   return element;
+}
+
+/** The only way out of the page: to a web page that the operator has named. */
+export function outLink(url, text) {
+  const link = h("a", { class: "out" }, text);
+  if (/^https?:/i.test(url)) {
+    link.href = url;
+  }
+  return link;
 }
 
 function setAttribute(element, name, value) {
@@ -40,6 +51,7 @@ function append(element, children) {
 
 /** Puts new children in the place of the old ones. */
 export function fill(element, ...children) {
+  drawn.delete(element);
   element.replaceChildren();
   append(element, children);
   return element;
@@ -56,6 +68,15 @@ let ids = 0;
 export function uniqueId(prefix) {
   ids += 1;
   return prefix + "-" + ids;
+}
+
+/** Draws only what differs from last time, so that focus and opened details stay. */
+export function redraw(element, state, children) {
+  const text = JSON.stringify(state);
+  if (drawn.get(element) !== text) {
+    fill(element, children());
+    drawn.set(element, text);
+  }
 }
 
 export function debounce(milliseconds, action) {

@@ -4,7 +4,9 @@ import { h } from "./dom.js";
 const PREFIXES = ["", "k", "M", "G", "T", "P", "E", "Z", "Y"];
 const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const TIME = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "medium" });
+const CLOCK = new Intl.DateTimeFormat("en", { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
 const RELATIVE = new Intl.RelativeTimeFormat("en", { numeric: "always", style: "short" });
+const YEAR_S = 365.25 * 86_400;
 const COIN = 100_000_000n;
 export const NONE = "–";
 
@@ -49,6 +51,28 @@ export function coins(value, unit) {
   const units = BigInt(Math.abs(value));
   const fraction = (units % COIN).toString().padStart(8, "0");
   return (value < 0 ? "−" : "") + (units / COIN).toLocaleString("en") + "." + fraction + (unit ? "\u00a0" + unit : "");
+}
+
+/** The same without zeros at the end, for sentences. */
+export function amount(value, unit) {
+  return coins(value).replace(/\.?0+$/, "") + (unit ? "\u00a0" + plain(unit) : "");
+}
+
+/** An average wait, which for a small machine is ages. */
+export function wait(seconds) {
+  if (!isNumber(seconds)) {
+    return NONE;
+  }
+  const years = seconds / YEAR_S;
+  if (years >= 1e6) {
+    return "over a million years";
+  }
+  return years >= 2 ? whole(Number(years.toPrecision(2))) + " years" : duration(Math.max(1, seconds) * 1000);
+}
+
+/** A moment ahead by the reader's clock, and how long it is until then. */
+export function ahead(at) {
+  return at - Date.now() < 5_000 ? "now" : [(at - Date.now() < 86_400_000 ? CLOCK : TIME).format(at), ", ", time(at)];
 }
 
 export function relative(at, now = Date.now()) {
@@ -130,7 +154,7 @@ export function encode(text) {
 }
 
 const WORDS = {
-  FOUND: "Submitted", IN_CHAIN: "Maturing", MATURE: "Mature", ORPHANED: "Orphaned",
+  FOUND: "Just found", IN_CHAIN: "Confirming", MATURE: "Mature", ORPHANED: "Orphaned",
   INTENDED: "Prepared", BROADCAST: "Sent", CONFIRMED: "Confirmed", CONFLICTED: "Conflicted", CANCELLED: "Cancelled",
   UP: "Up", DEGRADED: "Degraded", DOWN: "Down", READY: "Takes miners", AWAY: "Not now",
 };

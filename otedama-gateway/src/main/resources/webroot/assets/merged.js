@@ -2,7 +2,8 @@
 import { get } from "./api.js";
 import { fill, h } from "./dom.js";
 import { badge, coins, name, plain, relative, whole } from "./format.js";
-import { section } from "./parts.js";
+import { fact, section } from "./parts.js";
+import { nextPayout } from "./payout.js";
 import { DataTable } from "./table.js";
 
 const AGAIN_MS = 15_000;
@@ -20,10 +21,18 @@ export function minerCoins(context, path) {
     columns: [
       { key: "coin", label: "Coin", cell: (one) => plain(one.ticker) },
       { key: "account", label: "Address there", wide: true, cell: (one) => name(one.account ?? "None yet: put " + one.ticker + "=ADDRESS into the password") },
-      amount("immature", "Immature"), amount("payable", "Payable"), amount("paying", "Being paid"), amount("paid", "Paid"),
+      amount("payable", "Ready to be paid"), amount("immature", "Confirming"), amount("paying", "On its way"), amount("paid", "Paid"),
+      { key: "day", label: "An average day", number: true, cell: (one) => coins(one.account ? one.dayEarnings : null) },
     ],
   });
-  return panel(context, path + "/merged", table.node, (items) => table.show(items));
+  const payouts = h("dl", { class: "facts" });
+  return panel(context, path + "/merged", [table.node, payouts], (items) => {
+    table.show(items);
+    fill(payouts, items.filter((one) => one.account && one.nextPayout).map((one) => {
+      const { when, why } = nextPayout(one, one.ticker);
+      return fact("Next payout of " + plain(one.ticker), h("strong", null, when), " · ", why);
+    }));
+  });
 }
 
 /** Hidden when there are no such coins. */

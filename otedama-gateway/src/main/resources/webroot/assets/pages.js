@@ -64,14 +64,15 @@ export function workerColumns(context, links) {
       explain: async (worker) => (await get("workers/" + encode(worker.name), context.signal)).difficultyExplanation },
     { key: "accepted", label: "Accepted", number: true, sort: "accepted", first: "desc", cell: (worker) => whole(worker.acceptedShares) },
     { key: "rejected", label: "Rejected", number: true, sort: "rejected", first: "desc", cell: (worker) => rejected(worker) },
+    { key: "best", label: "Best share", number: true, cell: (worker) => si(worker.bestEver) },
     { key: "last", label: "Last share", sort: "lastShare", first: "desc", cell: (worker) => worker.lastShareAt ? time(worker.lastShareAt) : NONE },
   ];
 }
 
 /** On its account's page a worker goes by what follows the account. */
-function ownName(worker) {
-  const own = worker.name.startsWith(worker.account + ".") ? worker.name.slice(worker.account.length) : worker.name;
-  const element = name(own.length > 1 ? own : worker.name);
+export function ownName(worker) {
+  const own = worker.name.startsWith(worker.account + ".") ? worker.name.slice(worker.account.length + 1) : worker.name;
+  const element = name(own.length > 0 ? own : worker.name);
   element.title = plain(worker.name);
   return element;
 }

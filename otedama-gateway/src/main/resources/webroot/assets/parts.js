@@ -12,7 +12,7 @@ export function section(title, ...children) {
 }
 
 /** A figure with its name; `set(text, note)` changes it. */
-export function tile(key, label) {
+function tile(key, label) {
   const value = h("dd", { class: "tile-value", "data-tile": key }, NONE);
   const note = h("dd", { class: "tile-note", "data-note": key }, "\u00a0");
   const node = h("div", { class: "tile" }, h("dt", null, label), value, note);
@@ -27,6 +27,16 @@ export function tile(key, label) {
       setText(note, more || "\u00a0");
     },
   };
+}
+
+/** Tiles by key, from `{key: label}`; `node` has all of them. */
+export function tiles(label, kind, labels) {
+  const all = Object.fromEntries(Object.entries(labels).map(([key, text]) => [key, tile(key, text)]));
+  return { ...all, node: h("dl", { class: "tiles " + kind, "aria-label": label }, Object.values(all).map((one) => one.node)) };
+}
+
+export function fact(label, ...value) {
+  return h("div", null, h("dt", null, label), h("dd", null, value));
 }
 
 export function copyButton(text, what) {

@@ -1,30 +1,25 @@
 // What is wrong, on top of every page: cause, remedy and since when. The pool's health is asked, since it answers when nothing else does.
 import { get, token } from "./api.js";
-import { fill, h } from "./dom.js";
+import { h, redraw } from "./dom.js";
 import { plain, time } from "./format.js";
 
 const AGAIN_MS = 10_000;
 const HEALTH = "../../health/live";
-/** With a pool that has not started, `hasWork` says nothing new. */
 const STATES = { NEW: "not mining here", STARTING: "starting", DRAINING: "stopping", STOPPED: "stopped", FAILED: "failed" };
 
-export function stateWord({ state, hasWork }) {
+function stateWord({ state, hasWork }) {
   return STATES[state] ?? (hasWork === false ? "no work" : "running");
 }
 
 /** Keeps `node` current; `told(state)` hears the word for the pool's state, or null when the pool does not answer. */
 export function followTroubles(node, told) {
-  let shown = "";
   let heardAt = 0;
   let details = new Map();
   const key = (one) => one.component + "\n" + one.cause;
   const show = (health) => {
     const troubles = (health.troubles ?? []).map((one) => ({ ...one, detail: token() ? details.get(key(one)) : "" }));
     told(stateWord(health));
-    if (JSON.stringify(troubles) !== shown) {
-      shown = JSON.stringify(troubles);
-      fill(node, troubles.map(trouble));
-    }
+    redraw(node, troubles, () => troubles.map(trouble));
   };
   const ask = async () => {
     try {
@@ -50,6 +45,6 @@ export function followTroubles(node, told) {
 
 function trouble(one) {
   return h("div", { class: "trouble", "data-status": plain(one.status) },
-    h("p", null, h("strong", null, plain(one.cause), "."), " ", plain(one.remedy)),
-    h("p", { class: "trouble-more" }, plain(one.component), one.sinceAt ? [" · began ", time(one.sinceAt)] : null, one.detail ? " · " + plain(one.detail) : null));
+    h("p", null, h("strong", null, one.status === "DOWN" ? "Down: " : "Warning: ", plain(one.cause), "."), " ", plain(one.remedy)),
+    h("p", { class: "trouble-more" }, plain(one.detail || one.component), one.sinceAt ? [" · began ", time(one.sinceAt)] : null));
 }

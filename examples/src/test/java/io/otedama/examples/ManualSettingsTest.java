@@ -1,17 +1,20 @@
 package io.otedama.examples;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.otedama.examples.input.EnvironmentText;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.input.Section;
 import io.otedama.examples.input.YamlFile;
+import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.settings.SettingsReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,8 +43,38 @@ class ManualSettingsTest {
                         + (shown.contains("nodes:") ? "" : "nodes: http://user:password@127.0.0.1:8332\n")
                         + (shown.contains("address:") ? "" : "address: " + ADDRESS + "\n"));
 
+        assertThatCode(() -> read(file)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void soloBesideSharedAreTwoPoolsWhosePagesLeadToEachOther() {
+        PoolSettings shared = beside("shared.yaml");
+        PoolSettings solo = beside("solo.yaml");
+        assertThat(solo.data()).isNotEqualTo(shared.data());
+        assertThat(solo.places().values())
+                .doesNotContainAnyElementsOf(shared.places().values());
+        assertThat(shared.http().links().get(0).url())
+                .endsWith(":" + solo.http().listen().getPort());
+        assertThat(solo.http().links().get(0).url())
+                .endsWith(":" + shared.http().listen().getPort());
+    }
+
+    @Test
+    void aLinkLeadsToAWebPage() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("pool.yaml"), "httpLinks:\n  - name: Solo\n    url: javascript:alert(1)\n");
+        assertThatCode(() -> read(file))
+                .hasMessageContaining("httpLinks[0].url")
+                .hasMessageContaining("is not the address of a web page");
+    }
+
+    private static PoolSettings beside(String name) {
+        return read(SourceTree.ofRepository().root().resolve(Path.of("examples", "solo-beside-shared", name)));
+    }
+
+    private static PoolSettings read(Path file) {
         Problems problems = new Problems(key -> key);
         Section root = new Section("", YamlFile.read(file), problems, new EnvironmentText(name -> "secret"));
-        assertThatCode(() -> new SettingsReader(root, problems).read()).doesNotThrowAnyException();
+        return new SettingsReader(root, problems).read();
     }
 }

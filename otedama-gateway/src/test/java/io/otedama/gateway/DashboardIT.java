@@ -126,7 +126,7 @@ class DashboardIT extends BrowserSession {
                     .put("sinceAt", System.currentTimeMillis() - 2 * ScriptedPool.DAY);
             gateway.push(
                     "pool", "pool", gateway.pool.pool().put("hasWork", false).put("troubles", List.of(trouble)));
-            page.see("#troubles", text -> text.matches("no node answers. Start it.\\s+node · began 2 days ago"));
+            page.see("#troubles", text -> text.matches("Down: no node answers. Start it.\\s+node · began 2 days ago"));
             page.see("#pool-sub", text -> text.endsWith("no work"));
             gateway.push("pool", "pool", gateway.pool.pool());
             page.see("#troubles", String::isEmpty);
@@ -301,7 +301,8 @@ class DashboardIT extends BrowserSession {
             page.see("[data-tile=paid]", text -> text.equals("1,234.56789012"));
             page.seeRows(10);
             page.see("td[data-label='Address there']", "DDoge");
-            assertThat(page.column("Payable")).containsExactly("2.50000000", "–");
+            page.see("main", "Next payout of DOGE\n7.5\u00a0DOGE to go · Paid from 10\u00a0DOGE on");
+            assertThat(page.column("Ready to be paid")).containsExactly("2.50000000", "–");
             assertThat(page.column("Address there").get(1)).contains("PEPE=ADDRESS");
             page.find("td[data-label=Difficulty] .why").click();
             page.see(".explain", "about 12 shares a minute");
@@ -313,7 +314,7 @@ class DashboardIT extends BrowserSession {
                     gateway.pool.miner(ScriptedPool.address(2)).put("balance", new JsonObject().put("payable", 1)));
             page.see("[data-tile=payable]", text -> text.equals("0.00000001"));
             page.open(gateway.url() + "#/miner/nobody");
-            page.see("main", "knows no such miner");
+            page.see("main", "mistyped");
         }
     }
 

@@ -63,6 +63,21 @@ final class DashboardPage {
                                 Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
     }
 
+    /** As the browser's setting does; 100 is its default. A photograph resets it. */
+    void textSize(int percent) {
+        browser.executeCdpCommand("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 16 * percent / 100)));
+    }
+
+    void assertOnTheFirstScreen(String... selectors) {
+        for (String selector : selectors) {
+            assertThat(script(
+                            "return scrollY + document.querySelector(arguments[0]).getBoundingClientRect().bottom <= innerHeight",
+                            selector))
+                    .as("%s is seen without scrolling", selector)
+                    .isEqualTo(true);
+        }
+    }
+
     WebElement find(String selector) {
         await(selector)
                 .atMost(PATIENCE)
@@ -115,7 +130,7 @@ final class DashboardPage {
         field.sendKeys(text);
     }
 
-    void press(Keys... keys) {
+    void press(CharSequence... keys) {
         new Actions(browser).sendKeys(keys).perform();
     }
 

@@ -34,7 +34,7 @@ final class GatewayRig implements AutoCloseable {
     /** The operator's first key. */
     volatile String adminKey = "";
 
-    private GatewayRig(RigPool pool, UnaryOperator<GatewayBuilder> settings) {
+    GatewayRig(RigPool pool, UnaryOperator<GatewayBuilder> settings) {
         this.pool = pool;
         this.source = new RigSource(pool.pool);
         this.gateway = settings.apply(Gateway.builder()

@@ -3,6 +3,7 @@ package io.otedama.gateway;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.Pool;
+import io.otedama.PoolBuilder;
 import io.otedama.chain.Hash256;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
@@ -22,6 +23,7 @@ import io.otedama.testkit.InMemoryQueryStore;
 import io.otedama.testkit.PlainPool;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /**
  * A whole pool without sockets in which everything has happened once: two miners, a mature block, one that is not in the chain, a
@@ -53,6 +55,10 @@ final class RigPool {
      * @param withHistory with a store, a wallet, and everything that has happened; else a pool that has just begun
      */
     RigPool(boolean withHistory) {
+        this(withHistory, UnaryOperator.identity());
+    }
+
+    RigPool(boolean withHistory, UnaryOperator<PoolBuilder> settings) {
         var builder = PlainPool.builder(node, frontEnd)
                 .payoutAddress(POOL_ADDRESS)
                 .journal(new InMemoryJournal())
@@ -66,7 +72,7 @@ final class RigPool {
                                     .withThreshold(10_000)
                                     .withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1)));
         }
-        pool = builder.build();
+        pool = settings.apply(builder).build();
         pool.start();
         if (withHistory) {
             live();
@@ -96,6 +102,14 @@ final class RigPool {
                 .join();
         await().atMost(60, TimeUnit.SECONDS)
                 .until(() -> !store.payments(PoolQuery.NEWEST, 10).isEmpty());
+    }
+
+    /** Returns when the block's finder is owed it. */
+    void mineMature(String worker) {
+        mature = mine(connect(worker), 1);
+        node.pushBlock(2, 1);
+        node.place(mature, BlockPosition.inChain(2));
+        await().until(this::isMature);
     }
 
     private boolean isMature() {

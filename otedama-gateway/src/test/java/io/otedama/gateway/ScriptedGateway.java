@@ -1,5 +1,6 @@
 package io.otedama.gateway;
 
+import io.otedama.gateway.http.StaticPages;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -45,7 +46,11 @@ final class ScriptedGateway implements AutoCloseable {
             "css",
             "text/css; charset=utf-8",
             "svg",
-            "image/svg+xml");
+            "image/svg+xml",
+            "png",
+            "image/png",
+            "webmanifest",
+            "application/manifest+json");
 
     final ScriptedPool pool;
     /** What clients of the live connection said. */
@@ -193,7 +198,7 @@ final class ScriptedGateway implements AutoCloseable {
                 response.setStatusCode(404).end();
             } else {
                 response.putHeader("Content-Type", TYPES.get(path.substring(path.lastIndexOf('.') + 1)))
-                        .end(Buffer.buffer(in.readAllBytes()));
+                        .end(Buffer.buffer(path.equals("assets/app.js") ? StaticPages.script() : in.readAllBytes()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -295,6 +300,9 @@ final class ScriptedGateway implements AutoCloseable {
                                     "Set so that this worker sends about 12 shares a minute. Its name is " + name
                                             + "."))
                     .orElse(null);
+        }
+        if (parts[0].equals("addresses")) {
+            return new JsonObject().put("problem", "it is no address");
         }
         if (parts[0].equals("admin") && name.equals("bans")) {
             return new JsonObject()

@@ -44,7 +44,13 @@ final class ScriptedPool {
                         .put("chain", "dogecoin")
                         .put("ticker", "DOGE")
                         .put("account", "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr")
-                        .put("balance", balance))
+                        .put("balance", balance)
+                        .put(
+                                "nextPayout",
+                                new JsonObject()
+                                        .put("by", "WALLET")
+                                        .put("threshold", 1_000_000_000L)
+                                        .put("missing", 750_000_000L)))
                 .add(new JsonObject()
                         .put("chain", "pepecoin")
                         .put("ticker", "PEPE")

@@ -30,7 +30,9 @@ class WebrootTest {
     private static Map<String, String> read() {
         Map<String, String> files = new TreeMap<>();
         try (Stream<Path> found = Files.walk(WEBROOT)) {
-            for (Path file : found.filter(Files::isRegularFile).toList()) {
+            for (Path file : found.filter(Files::isRegularFile)
+                    .filter(file -> !file.toString().endsWith(".png"))
+                    .toList()) {
                 files.put(WEBROOT.relativize(file).toString().replace('\\', '/'), Files.readString(file));
             }
         } catch (IOException e) {
@@ -112,7 +114,7 @@ class WebrootTest {
                         .results()
                         .map(found -> found.group(1)))
                 .contains("assets/uplot.min.js", "assets/uplot.min.css")
-                .allSatisfy(file -> assertThat(FILES.containsKey(file) || file.startsWith("assets/uplot."))
+                .allSatisfy(file -> assertThat(Files.exists(WEBROOT.resolve(file)) || file.startsWith("assets/uplot."))
                         .as(file)
                         .isTrue());
         Pattern imported = Pattern.compile("from \"\\./([^\"]+)\"");

@@ -8,7 +8,9 @@ import io.vertx.ext.web.RoutingContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -84,7 +86,7 @@ public final class StaticPages {
         if (!NAME.matcher(name).matches() || type == null || files.size() >= MAX_FILES) {
             return Optional.empty();
         }
-        byte[] bytes = read(resource);
+        byte[] bytes = name.equals("app.js") ? script() : read(resource);
         if (bytes == null) {
             return Optional.empty();
         }
@@ -95,6 +97,16 @@ public final class StaticPages {
         } catch (IOException e) {
             throw new IllegalStateException("memory takes bytes", e);
         }
+    }
+
+    /** All scripts of the page as one. */
+    public static byte[] script() {
+        return JoinedModules.of(
+                        "app",
+                        module -> new String(
+                                Objects.requireNonNull(read(ROOT + "assets/" + module + ".js"), module),
+                                StandardCharsets.UTF_8))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private static byte @Nullable [] read(String resource) {

@@ -124,8 +124,8 @@ public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock c
                 .orElse(subject);
         AddressView login = coins.own().address(owner);
         boolean isAccount = all.stream()
-                .anyMatch(coin -> coin.miner(subject).isPresent()
-                        || subject.equals(coin.address(owner).account()));
+                .anyMatch(coin -> subject.equals(coin.address(owner).account())
+                        || coin.miner(subject).isPresent());
         if (!isAccount) {
             throw ApiRequest.bad(
                     login.account() == null

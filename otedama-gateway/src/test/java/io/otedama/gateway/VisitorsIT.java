@@ -1,0 +1,181 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.WorkerSnapshot;
+import io.otedama.error.WalletException;
+import io.otedama.gateway.http.HttpLimits;
+import io.otedama.gateway.view.PoolCard;
+import io.otedama.metrics.HashrateSnapshot;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.InMemoryQueryStore;
+import io.otedama.testkit.VirtualClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** A miner with a phone and an operator with a laptop, before a real pool and its real gateway. */
+class VisitorsIT extends BrowserSession {
+    private static final long COIN = 100_000_000;
+    private static final PoolCard CARD = PoolCard.of("Shared")
+            .withPayout("PROP, fee 0 %")
+            .withStratum(List.of("port 3333", "pool.example:4443 (TLS)"))
+            .withLinks(List.of(new PoolCard.Link("Solo", "http://127.0.0.1:8081/")));
+
+    private RigPool pool;
+    private GatewayRig rig;
+
+    private void serve(RigPool running) {
+        pool = running;
+        rig = new GatewayRig(pool, builder -> builder.card(CARD));
+    }
+
+    @AfterEach
+    void stop() {
+        page.textSize(100);
+        rig.close();
+        pool.pool.close();
+    }
+
+    private void open(String place) {
+        page.open(rig.uri("/").toString() + "#/" + place);
+    }
+
+    /** Alice is owed a block, which the wallet may pay twice a day. */
+    private static RigPool owing(FakeWallet wallet, PaymentPolicy policy) {
+        wallet.fund(100 * COIN);
+        RigPool pool = new RigPool(
+                false,
+                builder -> builder.store(new InMemoryQueryStore())
+                        .payments(wallet, policy.withSchedule(Duration.ofHours(12), Duration.ofMillis(200))));
+        pool.mineMature(RigPool.ALICE_RIG);
+        return pool;
+    }
+
+    @Test
+    void aMinerFindsItsMoneyOnAPhoneWithAKeyboardAlone() {
+        serve(owing(
+                new FakeWallet(),
+                PaymentPolicy.defaults().withThreshold(100 * COIN).withThresholds(Map.of(RigPool.ALICE, 60 * COIN))));
+        long hoursAgo = System.currentTimeMillis() - Duration.ofMinutes(150).toMillis();
+        rig.source.more = List.of(new WorkerSnapshot(
+                99,
+                RigPool.ALICE + ".garage",
+                RigPool.ALICE,
+                false,
+                null,
+                null,
+                1,
+                0,
+                hoursAgo,
+                new HashrateSnapshot(0, 0, 0, 0)));
+        page.phone(false);
+        open("");
+        page.see(".connect", "stratum+tcp://127.0.0.1:3333");
+        page.see(".connect", "stratum+ssl://pool.example:4443");
+        page.photograph("visitor-overview-phone");
+        page.assertOnTheFirstScreen("#lookup", ".connect > :nth-child(2)");
+        assertThat(page.find("#links a").getAttribute("href")).isEqualTo("http://127.0.0.1:8081/");
+        assertThat(page.script(
+                        "return performance.getEntriesByType('resource').filter(r => r.name.endsWith('.js')).length"))
+                .as("scripts")
+                .isEqualTo(3L);
+
+        page.tabTo("#lookup");
+        page.press(RigPool.ALICE_RIG, Keys.ENTER);
+        page.see(
+                ".payout",
+                text -> text.replace('\u00a0', ' ')
+                        .matches("(?s).*10 BTC to go.*from 60 BTC on; you have 50 BTC.*next: (\\d\\d:00, in |now).*"));
+        page.see(".silent", "garage is offline, last share 2 hr. ago");
+        page.see("[data-tile=ever]", text -> text.matches("\\d.*"));
+        page.photograph("visitor-miner-phone");
+        page.assertOnTheFirstScreen(".silent", ".payout", ".balances");
+        assertThat(page.objections()).isEmpty();
+        page.phone(true);
+        assertThat(page.objectionsToColours()).isEmpty();
+
+        page.textSize(200);
+        page.assertFitsThePhone();
+        page.script("location.hash = '#/'");
+        page.see("main", "parts are well");
+        page.assertFitsThePhone();
+        assertThat(page.script("return getComputedStyle(document.body).fontSize"))
+                .isEqualTo("30px");
+        assertThat(page.find("#lookup").getAttribute("value")).as("remembered").isEqualTo(RigPool.ALICE_RIG);
+    }
+
+    @Test
+    void aNewAddressIsWelcomedAndAMistypedOneIsToldSo() {
+        serve(new RigPool(false, builder -> builder.payout(PayoutTerms.of("solo"))));
+        page.phone(false);
+        open("miner/" + RigPool.BOB.replace("w508", "w509"));
+        page.see("main", text -> text.contains("mistyped") && text.contains("checksum"));
+        String carol = FakeAddresses.of(7);
+        page.type("#lookup", carol);
+        page.press(Keys.ENTER);
+        page.see("main", text -> text.contains("No share from this address yet") && text.contains(carol + ".rig1"));
+        assertThat(page.count(".notice")).isZero();
+        page.photograph("visitor-welcome-phone");
+        pool.connect(carol + ".rig1");
+        page.see(".payout", "With the block that you find");
+    }
+
+    @Test
+    void theOperatorSeesALockedWalletAndApprovesAPayment() {
+        FakeWallet wallet = new FakeWallet();
+        serve(owing(wallet, PaymentPolicy.defaults().withApproval(PaymentPolicy.Approval.HELD)));
+        pool.pool.addHealth(() -> ComponentHealth.up("replica", "")
+                .with(ComponentHealth.up("a", "").with("role", "leads"))
+                .with(ComponentHealth.up("b", "").with("role", "follows").with("lagEntries", 3)));
+        pool.pool.payouts().orElseThrow().runNow().join();
+        open("operator");
+        page.find("main .primary").click();
+        page.type("#token-input", rig.adminKey);
+        page.press(Keys.ENTER);
+        page.see(
+                "main",
+                text -> text.matches(
+                        "(?s).*Owed now\\s+50.0+\\s.*In the wallet\\s+100.0+\\s.*when the operator approves it.*"));
+        page.see(".group", text -> text.matches("(?s).*a\\s+Up\\s+leads\\s+b\\s+Up\\s+follows · 3 entries behind.*"));
+
+        wallet.before = call -> {
+            throw new WalletException(WalletException.Reason.LOCKED, "the wallet is encrypted");
+        };
+        page.find("[data-order=approve]").click();
+        browser.switchTo().alert().accept();
+        page.see(
+                "#troubles",
+                text -> text.contains("the wallet is locked. Give the pool the right passphrase")
+                        && text.contains("began"));
+        page.see("main", "Next payment: delayed");
+        assertThat(page.objections()).isEmpty();
+        page.photograph("visitor-operator");
+        wallet.before = call -> {};
+        page.see("#troubles", text -> !text.contains("wallet"));
+        await().until(() -> wallet.transactions().size() == 1);
+    }
+
+    @Test
+    void aTabWhoseAddressHasAskedTooOftenFillsAllTheSame() {
+        VirtualClock clock = new VirtualClock(1_700_000_000);
+        pool = new RigPool(false);
+        rig = new GatewayRig(pool, builder -> builder.clock(clock).limits(HttpLimits.DEFAULT.withRate(100, 20)));
+        await().pollInterval(Duration.ofMillis(1))
+                .until(() -> rig.get("/api/v1/backups").statusCode() == 429);
+        open("workers");
+        await().until(() ->
+                page.complaints().stream().anyMatch(text -> text.contains("api/v1/pool") && text.contains("429")));
+        clock.advance(Duration.ofSeconds(1));
+        page.see("main", "No worker yet.");
+        assertThat(page.count(".notice")).isZero();
+    }
+}
