@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /** Every coin that a pool earns: its own first, then those that are mined along, in the order of its settings. Any thread. */
@@ -65,7 +64,7 @@ final class PoolCoins implements AutoCloseable {
         for (MergedCoin coin : settings.merged) {
             MergedBooks books = new MergedBooks(settings.journal, coin.chain().name(), coin.ticker());
             pool.pipeline().merged().add(books);
-            BiConsumer<TrackedBlock, Status> news = (block, status) -> tell(coin, block, status);
+            CoinBooks.News news = (millis, block, status) -> tell(coin, millis, block, status);
             MergedGate gate = new MergedGate(pool.pipeline(), books);
             LedgerStore its = snapshots == null ? null : new CoinSnapshots(snapshots, books.chain());
             BooksOfThen then = new BooksOfThen(books.journal(), its, durable);
@@ -77,30 +76,22 @@ final class PoolCoins implements AutoCloseable {
         all.add(new PoolCoin(books, clock));
     }
 
-    private void tell(TrackedBlock block, Status status) {
+    private void tell(long epochMillis, TrackedBlock block, Status status) {
         events.publish(
                 status == Status.FOUND
                         ? new PoolEvent.BlockFound(
-                                clock.epochMillis(),
+                                epochMillis,
                                 block.height(),
                                 block.hash(),
                                 finders.of(block).map(Worker::name).orElse(""),
                                 block.coinbaseValue())
                         : new PoolEvent.BlockStatusChanged(
-                                clock.epochMillis(),
-                                block.height(),
-                                block.hash(),
-                                PoolEvent.Status.valueOf(status.name())));
+                                epochMillis, block.height(), block.hash(), PoolEvent.Status.valueOf(status.name())));
     }
 
-    private void tell(MergedCoin coin, TrackedBlock block, Status status) {
+    private void tell(MergedCoin coin, long epochMillis, TrackedBlock block, Status status) {
         events.publish(new PoolEvent.MergedBlock(
-                clock.epochMillis(),
-                coin.chain().name(),
-                block.height(),
-                block.hash(),
-                status.name(),
-                block.coinbaseValue()));
+                epochMillis, coin.chain().name(), block.height(), block.hash(), status.name(), block.coinbaseValue()));
     }
 
     List<PoolCoin> all() {

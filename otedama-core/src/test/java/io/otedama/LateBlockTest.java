@@ -7,9 +7,8 @@ import io.otedama.LedgerAudit.LateBlock.Fault;
 import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockClaim.Finding;
 import io.otedama.chain.Hash256;
+import io.otedama.event.PoolEvent;
 import io.otedama.spi.BlockRecord.Status;
-import io.otedama.spi.JournalCursor;
-import io.otedama.spi.RecordType;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -123,17 +122,27 @@ class LateBlockTest extends TwoMachines {
     @Test
     void aPoolAloneTakesItUpByTheTermsOfThen() throws Exception {
         BlockClaim late = roundOfAliceAndBob("prop");
-        long before = System.currentTimeMillis();
         start("a", "prop:fee=5000");
         until(() -> !pool.snapshot().blocks().isEmpty());
         mature(late.block().hash());
         assertThat(owed(books(), ALICE, BOB, "pool:fee")).containsExactly(BLOCK / 4 * 3, BLOCK / 4, 0L);
-        try (JournalCursor records = journal.readFrom(1)) {
-            while (records.next() && records.record().type() != RecordType.BLOCK) {
-                assertThat(records.record().sequence()).isPositive();
-            }
-            assertThat(records.record().epochMillis()).as("when it was found").isLessThanOrEqualTo(before);
-        }
+    }
+
+    @Test
+    void booksAndListenersGetTheTimeOfFinding() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", "prop");
+        events.clear();
+        tell(late);
+        long found = late.finding().epochMillis();
+        assertThat(pool.snapshot().blocks())
+                .hasSize(1)
+                .allMatch(block -> block.status() != Status.FOUND || block.foundMillis() == found);
+        until(() -> events.stream().anyMatch(PoolEvent.BlockFound.class::isInstance));
+        assertThat(events)
+                .filteredOn(PoolEvent.BlockFound.class::isInstance)
+                .extracting(PoolEvent::epochMillis)
+                .containsExactly(found);
     }
 
     /** Bob's name never reached the journal, and Carol has his number now. */

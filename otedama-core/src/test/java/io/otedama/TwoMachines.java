@@ -12,6 +12,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
+import io.otedama.event.PoolEvent;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payout.PayoutTerms;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +65,7 @@ abstract class TwoMachines {
     final FaultyJournal journal = new FaultyJournal();
     final Map<Long, LedgerSnapshot> snapshots = new ConcurrentHashMap<>();
     final Set<Hash256> mergedChain = ConcurrentHashMap.newKeySet();
+    final List<PoolEvent> events = new CopyOnWriteArrayList<>();
     boolean isMerged;
     FakeFrontEnd frontEnd;
     FakeNode node;
@@ -93,6 +96,7 @@ abstract class TwoMachines {
                 .dataDirectory(machines.resolve(machine))
                 .ledgerStore(new InMemoryLedgerStore(snapshots))
                 .errorHandler((where, error, fatal) -> {})
+                .listener(events::add)
                 .journal(journal);
         if (isMerged) {
             FakeMergedNode child = new FakeMergedNode(1, BITS);

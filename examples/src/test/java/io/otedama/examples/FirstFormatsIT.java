@@ -3,12 +3,18 @@ package io.otedama.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.testkit.CommandRun;
 import io.otedama.examples.testkit.CommandThread;
 import io.otedama.examples.testkit.FreePort;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.TargetRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
@@ -75,21 +81,49 @@ class FirstFormatsIT extends ReleasedDirectories {
         assertThat(balances(data, "--coin", "NMC")).hasSizeGreaterThan(4).isEqualTo(before);
         int http = FreePort.find();
         String command =
-                "demo --merged --miners 1 --listen 127.0.0.1:0 --payout pplns:window=2,fee=50 --http 127.0.0.1:" + http
+                "demo --merged --miners 0 --listen 127.0.0.1:0 --payout pplns:window=2,fee=50 --http 127.0.0.1:" + http
                         + " --data";
         try (CommandThread demo =
                 CommandThread.start(Stream.concat(Stream.of(command.split(" ")), Stream.of(data.toString()))
                         .toArray(String[]::new))) {
-            demo.awaitErr("block found, on its way");
+            assertThat(demo.awaitPort()).isPositive();
             await().ignoreExceptions()
                     .untilAsserted(() -> assertThat(ask(http, expected(ARCHIVE).get(3), "GET", "keys", "")
                                     .body())
                             .contains("first admin key"));
-            await().until(() ->
-                    !balances(data).equals(balances(expected(ARCHIVE).get(1))));
         }
-        assertThatTheBooksGoOn(ARCHIVE, data);
+        CommandRun verify = ledger("verify", data);
+        assertThat(verify.exitCode()).as(verify.err()).isZero();
+        assertThat(verify.out())
+                .hasSize(2)
+                .doesNotContain(expected(ARCHIVE).get(0))
+                .allMatch(line -> line.contains(" store="));
+        assertThatNobodyLost(balances(expected(ARCHIVE).get(1)), balances(data));
         assertThatNobodyLost(before, balances(data, "--coin", "NMC"));
+    }
+
+    /** As that version would have told it to a leader with other terms. */
+    @Test
+    void aBlockThatWasSharedByTheWrongMomentIsNamed() throws IOException {
+        Path data = unpack(GROUP).resolve("b");
+        Hash256 late = Hash256.ofDisplay("000054e772b530de8ab7e45fa8d881c30b9aab3eda72978203643e9e72a49290");
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+            ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
+            journal.append(new BootRecord()
+                    .encode(bytes, 1, Long.MAX_VALUE, Network.BITCOIN_REGTEST.id(), "Otedama")
+                    .withRules(3));
+            journal.append(new ConfigRecord().encodeKeeping(bytes, 1, "prop", "", 5_000, 0, ""));
+            journal.append(new BlockRecord().encode(bytes, 1, Status.FOUND, 3, late, 33_308, 1, 0, 5_000_014_000L, 0));
+            journal.flush();
+        }
+        CommandRun verify = ledger("verify", data);
+
+        assertThat(verify.exitCode()).as(verify.err()).isZero();
+        assertThat(verify.out()).hasSize(2).endsWith("late: block=" + late + " height=3 record=23 fault=wrong-moment");
+        assertThat(JSON.readTree(ledger("verify", data, "--json").out().get(0))
+                        .at("/late/0/block")
+                        .asText())
+                .isEqualTo(late.toString());
     }
 
     /** The machine that is left goes on alone, as the manual says. The round of its last block: six shares of Alice, two of Bob. */

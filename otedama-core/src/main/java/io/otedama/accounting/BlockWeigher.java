@@ -38,7 +38,7 @@ record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable account
         rules.begin(BookRules.WEIGH_WHEN_FOUND);
         UnsettledBlock block = weigh(hash, finder, moment);
         block.weighing.schemes().stream().filter(SchemePart::isEmpty).forEach(part -> rounds.remove(part.lastShare()));
-        return new LateWeighing(block, new EndedRounds(moment, knownBlocks, rounds));
+        return new LateWeighing(block, new EndedRounds(moment, knownBlocks, !rules.recall(), rounds));
     }
 
     /** First share that a block would count now; 0 when there is none, or no scheme goes by shares. */

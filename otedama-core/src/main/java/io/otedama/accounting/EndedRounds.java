@@ -12,13 +12,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param moment last record of them
  * @param knownBlocks blocks that the books knew then: rounds with the same number have the same begin
+ * @param isOlder whether {@linkplain BookRules older rules} held then, which did not recall how far mature blocks have paid
  * @param books each as {@link EarlierScheme#write} gives it, by {@link SchemePart#lastShare}
  */
-record EndedRounds(long moment, int knownBlocks, Map<Long, byte[]> books) {
+record EndedRounds(long moment, int knownBlocks, boolean isOlder, Map<Long, byte[]> books) {
     static void write(StateWriter out, @Nullable EndedRounds rounds) {
         out.putBoolean(rounds != null);
         if (rounds != null) {
-            out.putLong(rounds.moment).putInt(rounds.knownBlocks).putInt(rounds.books.size());
+            out.putLong(rounds.moment)
+                    .putInt(rounds.knownBlocks)
+                    .putBoolean(rounds.isOlder)
+                    .putInt(rounds.books.size());
             rounds.books.forEach((lastShare, book) -> out.putLong(lastShare).putBytes(book));
         }
     }
@@ -27,7 +31,7 @@ record EndedRounds(long moment, int knownBlocks, Map<Long, byte[]> books) {
         if (!in.getBoolean()) {
             return null;
         }
-        EndedRounds rounds = new EndedRounds(in.getLong(), in.getInt(), new TreeMap<>());
+        EndedRounds rounds = new EndedRounds(in.getLong(), in.getInt(), in.getBoolean(), new TreeMap<>());
         for (int i = in.getInt(); i > 0; i--) {
             rounds.books.put(in.getLong(), in.getBytes());
         }

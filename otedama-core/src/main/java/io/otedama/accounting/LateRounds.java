@@ -55,7 +55,8 @@ final class LateRounds {
     void cut(UnsettledBlock late, EndedRounds rounds, @Nullable UnsettledBlock next) {
         long firstShare = next == null ? weigher.firstShare() : next.firstShare;
         boolean isUnpaid = paidUntil <= rounds.moment() || (next != null && next.consumed);
-        if (!isUnpaid || firstShare > rounds.moment()) {
+        boolean hasBegunSince = rounds.isOlder() && late.firstShare != 0 && firstShare > rounds.moment();
+        if (!isUnpaid || hasBegunSince) {
             late.consumed = true;
             if (paid != null && paid.knownBlocks() == rounds.knownBlocks() && paid.moment() <= rounds.moment()) {
                 late.leaveOut(paid, weigher);

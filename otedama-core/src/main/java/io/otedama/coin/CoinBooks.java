@@ -34,7 +34,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +60,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private final BooksOfThen history;
     private final BlockFinders finders;
     private final LateBlocks late;
-    private final BiConsumer<TrackedBlock, Status> news;
+    private final News news;
     private final PoolClock clock;
     private final BlockTracker tracker;
     private final @Nullable PayoutRun payouts;
@@ -76,9 +75,13 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private volatile UnpayableAccounts unpayable = UnpayableAccounts.NONE;
     private volatile UnfollowedPayments unfollowed = UnfollowedPayments.NONE;
 
+    /** Hears of each block that is found, with the time of finding, and of what the chain says of it. */
+    public interface News {
+        void tell(long epochMillis, TrackedBlock block, Status status);
+    }
+
     /**
      * @param books which the gate leads to; read here until the pipeline runs
-     * @param news told of each block that is found and of what the chain says of it
      */
     public CoinBooks(
             MinedCoin coin,
@@ -86,7 +89,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
             BooksGate gate,
             BooksOfThen history,
             BlockFinders finders,
-            BiConsumer<TrackedBlock, Status> news,
+            News news,
             PoolClock clock,
             ErrorHandler errors) {
         this.coin = coin;
@@ -194,7 +197,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private CompletableFuture<?> onFound(TrackedBlock block, long foundMillis) {
         CompletableFuture<Long> recorded = publish(foundMillis, block, Status.FOUND, 0);
         tracker.watch(block, Status.FOUND);
-        news.accept(block, Status.FOUND);
+        news.tell(foundMillis, block, Status.FOUND);
         return recorded;
     }
 
@@ -209,14 +212,14 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     @Override
     public void onStatus(TrackedBlock block, Status status, int confirmations) {
         var unused = publish(clock.epochMillis(), block, status, confirmations);
-        news.accept(block, status);
+        news.tell(clock.epochMillis(), block, status);
     }
 
     /** The books keep it as mature: nobody loses what he was credited. */
     @Override
     public void onLost(TrackedBlock block) {
         blocks.put(block.hash(), Status.ORPHANED);
-        news.accept(block, Status.ORPHANED);
+        news.tell(clock.epochMillis(), block, Status.ORPHANED);
     }
 
     private CompletableFuture<Long> publish(long epochMillis, TrackedBlock block, Status status, int confirmations) {

@@ -1,0 +1,102 @@
+package io.otedama.examples.custom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
+import io.otedama.internal.LittleEndian;
+import io.otedama.ledger.Bucket;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.WorkerRecord;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The engine takes the round of a late block out of the next one's, also where weights go by the finder and name no first share. */
+class LateBonusTest {
+    private static final Hash256 LATE = Hash256.ofDisplay("11".repeat(Hash256.BYTES));
+    private static final Hash256 NEXT = Hash256.ofDisplay("22".repeat(Hash256.BYTES));
+    private static final List<String> MINERS = List.of("alice", "bob", "carol");
+
+    private final ByteBuffer bytes = LittleEndian.bytes(1_024);
+    private InMemoryJournal journal;
+
+    private enum Told {
+        AT_ONCE,
+        IN_THE_NEXT_ROUND,
+        BEHIND_THE_NEXT_BLOCK
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"finder-bonus", "prop", "pplns", "solo"})
+    void toldLateIsAsToldAtOnce(String nextScheme) {
+        List<Long> atOnce = balances(nextScheme, Told.AT_ONCE);
+        assertThat(balances(nextScheme, Told.IN_THE_NEXT_ROUND)).isEqualTo(atOnce);
+        assertThat(balances(nextScheme, Told.BEHIND_THE_NEXT_BLOCK)).isEqualTo(atOnce);
+    }
+
+    private List<Long> balances(String nextScheme, Told told) {
+        journal = new InMemoryJournal();
+        journal.retain(1);
+        journal.append(
+                new BootRecord().encode(bytes, 1, 1, Hash256.ZERO, "pool").withNewestRules());
+        journal.append(new ConfigRecord().encodeKeeping(bytes, 1, "finder-bonus", "", 0, 0, ""));
+        MINERS.forEach(name -> journal.append(new WorkerRecord().encode(bytes, 1, MINERS.indexOf(name), name, name)));
+        shares(0, 0, 0, 1);
+        List<RecordView> weighing;
+        try (Accounting then = books()) {
+            weighing = then.weighLate(LATE, then.accounts().find("alice")).records(1);
+        }
+        tell(told == Told.AT_ONCE, List.of());
+        journal.append(new ConfigRecord().encodeKeeping(bytes, 1, nextScheme, "", 0, 0, ""));
+        shares(2, 1);
+        tell(told == Told.IN_THE_NEXT_ROUND, weighing);
+        block(NEXT, 2, Status.IN_CHAIN);
+        tell(told == Told.BEHIND_THE_NEXT_BLOCK, weighing);
+        try (Accounting books = books()) {
+            return IntStream.range(0, books.accounts().size())
+                    .mapToObj(account -> books.ledger().balance(account, Bucket.IMMATURE))
+                    .toList();
+        }
+    }
+
+    private void tell(boolean isNow, List<RecordView> weighing) {
+        if (isNow) {
+            weighing.forEach(journal::append);
+            block(LATE, 0, Status.IN_CHAIN);
+        }
+    }
+
+    private void shares(int... workers) {
+        ShareTarget target = ShareTarget.of(Difficulty.of(64), 1);
+        for (int worker : workers) {
+            journal.append(
+                    new ShareRecord().encode(bytes, 1, 1, worker, 0, new byte[Hash256.BYTES], target, 0x1d00ffff));
+        }
+    }
+
+    private void block(Hash256 hash, int finder, Status status) {
+        journal.append(new BlockRecord().encode(bytes, 1, status, 7, hash, 1, finder, 1, 5_000_000_000L, 0));
+    }
+
+    private Accounting books() {
+        Accounting books = new Accounting(journal);
+        try (JournalCursor records = journal.readFrom(1)) {
+            while (records.next()) {
+                books.apply(records.record());
+            }
+        }
+        return books;
+    }
+}
