@@ -108,6 +108,7 @@ class ReplicaGroupTest {
         write(pool, 1);
         await().until(() -> b.durableSequence() == 111);
         assertNotesArrive(other, pool);
+        assertTheLeaderHearsWhoCouldNotLead(first, other);
         assertThat(new Membership(config("c", 3)).members())
                 .extracting(MemberState::member, MemberState::role)
                 .containsExactly(
@@ -118,6 +119,7 @@ class ReplicaGroupTest {
         giveTheObserverItsVote();
         new Membership(config("b", 2)).remove("c");
         await().until(() -> witness.health().detail().contains("was removed"));
+        assertThat(witness.ended().join()).isInstanceOf(MemberRemovedException.class);
         assertThatThrownBy(() -> Witness.start(config("c", 3))).hasMessageContaining("let this machine join");
         Witness again = Witness.join(config("c", 3));
         open.add(0, again);
@@ -135,6 +137,15 @@ class ReplicaGroupTest {
         assertThat(group.members())
                 .extracting(MemberState::member)
                 .contains(members.get(1).as(Kind.MACHINE));
+    }
+
+    private static void assertTheLeaderHearsWhoCouldNotLead(Replica leader, Replica follower) {
+        follower.cannotLead("its node is away");
+        await().until(() -> leader.health().detail().equals("its node is away"));
+        assertThat(follower.health().cause())
+                .isNotEmpty()
+                .isEqualTo(leader.health().cause());
+        follower.cannotLead("");
     }
 
     private static void assertNotesArrive(Replica follower, ReplicatedJournal pool) {

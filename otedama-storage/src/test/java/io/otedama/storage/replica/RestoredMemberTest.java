@@ -65,7 +65,7 @@ class RestoredMemberTest {
     @Test
     void membersCatchUpThoughTheLeaderHasDroppedWhatTheyLack() throws Exception {
         write(10);
-        dropOldEntries();
+        dropOldEntries("a");
         stop("w");
         await().until(() -> part("w").status() == Status.DOWN);
         assertThat(part("w").facts()).containsEntry("role", "away").containsEntry("kind", "witness");
@@ -94,7 +94,8 @@ class RestoredMemberTest {
 
     @Test
     void aMemberThatCannotGoOnSaysWhatHelps() throws Exception {
-        write(1);
+        write(10);
+        dropOldEntries("w");
         awaitAll("b");
         for (String name : List.of("a", "b", "w")) {
             stop(name);
@@ -102,6 +103,15 @@ class RestoredMemberTest {
         restore("b", Path.of("journal"));
         assertThatThrownBy(() -> start("b")).hasMessageContainingAll("lacks records", "Start another machine first");
 
+        stop("b");
+        restore("b", Path.of(""));
+        start("b");
+        start("w");
+        await().until(() -> machines.get("b").health().detail().contains("a witness has no journal"));
+        assertThat(machines.get("b").health().remedy()).startsWith("Start the machine that led last");
+        assertThat(machines.get("b").role()).isEqualTo(Role.WAITS);
+
+        stop("w");
         stop("b");
         restore("b", Path.of(""));
         restore("w", Path.of(""));
@@ -133,8 +143,8 @@ class RestoredMemberTest {
                 .get("applied");
     }
 
-    /** The leader does that by itself after a thousand entries. */
-    private void dropOldEntries() throws IOException {
+    /** A member does that by itself after a thousand entries. */
+    private void dropOldEntries(String name) throws IOException {
         ReplicaConfig config = group.config("a");
         long lacking = Long.parseLong(applied("a")) - 5;
         try (RaftClient client = RaftClient.newBuilder()
@@ -144,9 +154,9 @@ class RestoredMemberTest {
                 .build()) {
             await().until(() -> {
                 write(1);
-                var unused =
-                        client.getSnapshotManagementApi(RaftPeerId.valueOf("a")).create(true, 60_000);
-                return group.firstInLog("a") > lacking;
+                var unused = client.getSnapshotManagementApi(RaftPeerId.valueOf(name))
+                        .create(true, 60_000);
+                return group.firstInLog(name) > lacking;
             });
         }
     }
