@@ -93,6 +93,8 @@ class ReplicaTroubleIT {
                 .isZero();
         try (CommandThread b = run(settings)) {
             assertThat(b.awaitLine("replica: b follows")).isEmpty();
+            b.terminate(); // while its page opens
+            assertThat(b.awaitExit()).as(b.err()).isZero();
         }
     }
 

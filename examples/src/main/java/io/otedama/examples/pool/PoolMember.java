@@ -116,11 +116,12 @@ public final class PoolMember implements AutoCloseable {
     public @Nullable PoolAssembly awaitLeadership(Runnable startCheck) {
         output.contract("replica: " + name + " follows");
         ReplicatedJournal leading;
-        try (ThreadBreak breakOff = new ThreadBreak();
-                FollowerWork meanwhile = new FollowerWork(settings, data, journal, replica, startCheck)) {
-            var unused = stop.requested().thenRun(breakOff);
+        try (FollowerWork meanwhile = new FollowerWork(settings, data, journal, replica, startCheck)) {
             meanwhile.start(output);
-            leading = replica.awaitLeadership();
+            try (ThreadBreak breakOff = new ThreadBreak()) { // only the wait: page and store open and close in order
+                var unused = stop.requested().thenRun(breakOff);
+                leading = replica.awaitLeadership();
+            }
         } catch (InterruptedException e) {
             return null;
         } catch (MemberRemovedException e) {

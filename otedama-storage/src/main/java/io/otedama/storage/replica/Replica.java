@@ -2,7 +2,6 @@ package io.otedama.storage.replica;
 
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
-import io.otedama.internal.Threads;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.storage.journal.FileJournal;
@@ -150,7 +149,7 @@ public final class Replica implements AutoCloseable {
                 }
                 return begun;
             } catch (JournalException e) {
-                var unused = Threads.sleep(PAUSE_MS); // another one leads by now, or will
+                Thread.sleep(PAUSE_MS); // another one leads by now, or will
             }
         }
     }
