@@ -2,6 +2,7 @@ package io.otedama.examples;
 
 import io.otedama.error.PoolException;
 import io.otedama.examples.settings.FederationSettings;
+import io.otedama.internal.Threads;
 import io.otedama.p2p.Federation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,9 +39,8 @@ final class MembersWatch implements AutoCloseable {
             return;
         }
         Path watched = file;
-        Thread thread = new Thread(() -> watch(watched, federation, first.members()), "otedama-federation-members");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.of("otedama-federation-members", () -> watch(watched, federation, first.members()))
+                .start();
     }
 
     private void watch(Path watched, Federation federation, List<String> members) {

@@ -5,8 +5,8 @@ import io.otedama.PoolBuilder;
 import io.otedama.chain.ChainRules;
 import io.otedama.chain.Network;
 import io.otedama.examples.demo.DemoCoin;
-import io.otedama.examples.input.RecordCopy;
 import io.otedama.examples.testkit.FreePort;
+import io.otedama.internal.RecordCopy;
 import io.otedama.node.CoreMergedNode;
 import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
@@ -98,8 +98,8 @@ final class MergedChildren implements AutoCloseable {
 
     private static Network withScrypt(Network network, int chainId) {
         Map<String, Object> changes = Map.of("algorithms", List.of("scrypt"), "chainId", OptionalInt.of(chainId));
-        ChainRules rules = RecordCopy.of(network.rules(), changes);
-        return RecordCopy.of(network, Map.of("algorithm", "scrypt", "rules", rules));
+        ChainRules rules = RecordCopy.with(network.rules(), changes);
+        return RecordCopy.with(network, Map.of("algorithm", "scrypt", "rules", rules));
     }
 
     /** Of the daemon, user and password included. */

@@ -11,11 +11,15 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.otedama.testkit.HouseRules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,10 +123,19 @@ class ModuleArchitectureTest {
                 .check(CLASSES);
     }
 
+    /** People copy from it. The plug-in samples are modules of their own, so their sources are read. */
     @Test
-    void hostsSeeNoInternals() {
+    void samplesSeeNoInternals() throws IOException {
+        for (String sample : List.of("custom-payout", "wasm-algorithm")) {
+            try (Stream<Path> files = Files.walk(Path.of(sample, "src", "main"))) {
+                assertThat(files.filter(file -> file.toString().endsWith(".java")))
+                        .isNotEmpty()
+                        .allSatisfy(file -> assertThat(file).content().doesNotContain("io.otedama.internal"));
+            }
+        }
         noClasses()
-                .that(DescribedPredicate.describe("are of a host", type -> isOf(EXAMPLES, type)))
+                .that()
+                .haveNameMatching(".*\\.EmbeddedPool(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.otedama.internal..")

@@ -52,6 +52,17 @@ public final class WholeFile {
         }
     }
 
+    /** For what changes often and may be lost: a kill leaves no half of it, a power loss may. Found blocks would wait for a forced write. */
+    public static void writeUnforced(Path file, String text) throws IOException {
+        Path part = file.resolveSibling(file.getFileName() + PART);
+        try {
+            Files.writeString(part, text);
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
     /** As {@link #write(Path, byte[])}, for its owner only. The new content outlives a power loss. */
     public static void writeSecret(Path file, byte[] content) throws IOException {
         write(file, all(content), ownerOnly(file));

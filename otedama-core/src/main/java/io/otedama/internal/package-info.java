@@ -1,4 +1,4 @@
-/** Small tools that our own modules share: not API, and hosts do not see them. Knows exceptions alone. */
+/** Small tools that our own modules and the runnable pool share. They are no API: other applications do not see them. Knows exceptions alone. */
 @NullMarked
 package io.otedama.internal;
 

@@ -3,8 +3,8 @@ package io.otedama.examples.demo;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
-import io.otedama.examples.pool.WholeFile;
 import io.otedama.examples.settings.DataDirectory;
+import io.otedama.internal.WholeFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -47,7 +47,8 @@ public record ChainTerms(int bits, int maturity) {
                 return maturity == null ? known : new ChainTerms(known.bits, maturity);
             }
             ChainTerms fresh = new ChainTerms(newBits.getAsInt(), wanted);
-            WholeFile.write(file, BITS + "=" + Hex.encode8(fresh.bits) + "\n" + MATURITY + "=" + fresh.maturity + "\n");
+            WholeFile.writeUnforced(
+                    file, BITS + "=" + Hex.encode8(fresh.bits) + "\n" + MATURITY + "=" + fresh.maturity + "\n");
             return fresh;
         } catch (IOException e) {
             throw new ConfigurationException(

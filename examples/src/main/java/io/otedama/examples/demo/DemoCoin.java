@@ -2,10 +2,10 @@ package io.otedama.examples.demo;
 
 import io.otedama.MergedCoinStatus;
 import io.otedama.chain.Network;
-import io.otedama.examples.input.RecordCopy;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.MergedSettings;
 import io.otedama.examples.settings.PayingWallet;
+import io.otedama.internal.RecordCopy;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestChainBuilder;
 import io.otedama.node.regtest.RegtestServer;
@@ -42,7 +42,7 @@ public record DemoCoin(Network network, RegtestServer server) implements AutoClo
 
     /** Real chains let nobody wait for a demo. */
     public static Network withMaturity(Network coin, int maturity) {
-        return RecordCopy.of(coin, Map.of("rules", coin.rules().withMaturity(maturity)));
+        return RecordCopy.with(coin, Map.of("rules", coin.rules().withMaturity(maturity)));
     }
 
     String ticker() {

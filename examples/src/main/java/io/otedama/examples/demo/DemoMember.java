@@ -2,6 +2,7 @@ package io.otedama.examples.demo;
 
 import io.otedama.error.PoolException;
 import io.otedama.examples.replica.GroupKey;
+import io.otedama.internal.Threads;
 import io.otedama.security.SecretFile;
 import java.io.BufferedReader;
 import java.io.File;
@@ -110,8 +111,7 @@ public final class DemoMember {
                     .redirectError(ProcessBuilder.Redirect.appendTo(log))
                     .start();
             process = started;
-            Thread lines = new Thread(() -> read(started), "otedama-member-" + name);
-            lines.setDaemon(true);
+            Thread lines = Threads.of("otedama-member-" + name, () -> read(started));
             lines.start();
             reader = lines;
             return started.pid();

@@ -2,12 +2,12 @@ package io.otedama.examples.demo;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Target;
-import io.otedama.examples.input.RecordCopy;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.HttpPort;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.settings.PoolSettings.ShareDifficulty;
 import io.otedama.examples.settings.Sv2Port;
+import io.otedama.internal.RecordCopy;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.session.VardiffConfig;
@@ -43,16 +43,16 @@ record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, b
         own.put("listen", beside(pool.listen(), place));
         Sv2Port sv2 = pool.sv2();
         if (sv2 != null) {
-            own.put("sv2", RecordCopy.of(sv2, Map.of("listen", beside(sv2.listen(), place))));
+            own.put("sv2", RecordCopy.with(sv2, Map.of("listen", beside(sv2.listen(), place))));
         }
         HttpPort http = pool.http();
         if (http != null) {
-            own.put("http", RecordCopy.of(http, Map.of("listen", beside(http.listen(), place))));
+            own.put("http", RecordCopy.with(http, Map.of("listen", beside(http.listen(), place))));
         }
         if (pool.data() != null) {
             own.put("data", DataDirectory.demoPool(pool.data(), place));
         }
-        return new DemoSettings(RecordCopy.of(pool, own), miners, maturity, merged, 0, place);
+        return new DemoSettings(RecordCopy.with(pool, own), miners, maturity, merged, 0, place);
     }
 
     private static InetSocketAddress beside(InetSocketAddress first, int place) {
@@ -75,7 +75,7 @@ record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, b
         if (pool.payout() != null) {
             own.put("wallet", chain.wallet());
         }
-        return RecordCopy.of(pool, own);
+        return RecordCopy.with(pool, own);
     }
 
     private ShareDifficulty difficulty(int bits) {

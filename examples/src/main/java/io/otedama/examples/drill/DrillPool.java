@@ -10,9 +10,9 @@ import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.demo.DemoChain;
 import io.otedama.examples.demo.DemoMember;
 import io.otedama.examples.input.ListenAddress;
-import io.otedama.examples.input.RecordCopy;
 import io.otedama.examples.pool.BlockNotes;
 import io.otedama.examples.settings.DataDirectory;
+import io.otedama.internal.RecordCopy;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.spi.BlockRecord;
@@ -54,7 +54,7 @@ final class DrillPool implements AutoCloseable {
     private static final String SHARE_DIFFICULTY = "0.000000001";
 
     /** As test chains are, but rewards are worth a payment to the end. */
-    private static final Network NETWORK = RecordCopy.of(
+    private static final Network NETWORK = RecordCopy.with(
             Network.BITCOIN_REGTEST, Map.of("subsidyHalvingInterval", Network.BITCOIN.subsidyHalvingInterval()));
 
     private final CommandOutput output;

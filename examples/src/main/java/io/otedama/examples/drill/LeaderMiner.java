@@ -3,6 +3,7 @@ package io.otedama.examples.drill;
 import io.otedama.chain.Hash256;
 import io.otedama.examples.demo.DemoChain;
 import io.otedama.examples.drill.DrillPool.Leader;
+import io.otedama.internal.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -20,13 +21,13 @@ final class LeaderMiner implements AutoCloseable {
     private final Leader leader;
     private final int shift;
     private final AckMiner miner = new AckMiner(REST);
-    private final Thread thread = new Thread(this::mine, "otedama-drill-miner");
+    private final Thread thread = Threads.of("otedama-drill-miner", this::mine);
     private volatile boolean ends;
 
     LeaderMiner(Leader leader, int shift) {
         this.shift = shift;
         this.leader = leader;
-        thread.setDaemon(true);
+
         thread.start();
     }
 

@@ -1,5 +1,6 @@
 package io.otedama.examples.drill;
 
+import io.otedama.internal.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -31,9 +32,7 @@ final class MemberLine implements AutoCloseable {
     }
 
     private static void start(Runnable work) {
-        Thread thread = new Thread(work, "otedama-line");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.of("otedama-line", work).start();
     }
 
     private void accept() {

@@ -3,6 +3,7 @@ package io.otedama.examples.input;
 import static java.util.Map.entry;
 
 import io.otedama.chain.Difficulty;
+import io.otedama.internal.RecordCopy;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.security.AddressRange;
@@ -75,7 +76,7 @@ record RecordReader(Section section, Problems problems, Map<String, String> name
             }
         }
         section.end();
-        T made = problems.attempt(this::written, () -> RecordCopy.of(unset, values));
+        T made = problems.attempt(this::written, () -> RecordCopy.with(unset, values));
         return made == null ? unset : made;
     }
 

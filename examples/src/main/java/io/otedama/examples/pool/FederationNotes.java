@@ -2,6 +2,8 @@ package io.otedama.examples.pool;
 
 import io.otedama.examples.console.Json;
 import io.otedama.examples.input.ListenAddress;
+import io.otedama.internal.Threads;
+import io.otedama.internal.WholeFile;
 import io.otedama.p2p.Federation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,13 +36,13 @@ public final class FederationNotes implements AutoCloseable {
     private final Federation federation;
     private final Path file;
     private final CountDownLatch end = new CountDownLatch(1);
-    private final Thread thread = new Thread(this::run, "otedama-federation-notes");
+    private final Thread thread = Threads.of("otedama-federation-notes", this::run);
     private String written = "";
 
     public FederationNotes(Federation federation, Path file) {
         this.federation = federation;
         this.file = file;
-        thread.setDaemon(true);
+
         write(true);
     }
 
@@ -93,7 +95,7 @@ public final class FederationNotes implements AutoCloseable {
             return;
         }
         try {
-            WholeFile.write(file, now + "\n");
+            WholeFile.writeUnforced(file, now + "\n");
         } catch (IOException e) {
             LOG.warn("{} not written, so `federation show` tells old news: {}", file, e.toString());
         }
@@ -104,10 +106,6 @@ public final class FederationNotes implements AutoCloseable {
     @Override
     public void close() {
         end.countDown();
-        try {
-            thread.join(CLOSE_WAIT_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread, CLOSE_WAIT_MS);
     }
 }

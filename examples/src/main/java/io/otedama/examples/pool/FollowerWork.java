@@ -6,6 +6,7 @@ import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.store.CoinStore;
+import io.otedama.internal.Threads;
 import io.otedama.snapshot.FollowedSnapshots;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ShareJournal;
@@ -62,9 +63,7 @@ final class FollowerWork implements AutoCloseable {
         }
         http.open(new FollowerPage(member::health, this::follows), output);
         http.announce(output);
-        Thread thread = new Thread(this::getReady, "otedama-follower");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.of("otedama-follower", this::getReady).start();
     }
 
     /** Never interrupted: that would close the files of a journal that is in use. */

@@ -10,6 +10,7 @@ import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.settings.PoolSettings.ShareDifficulty;
 import io.otedama.examples.store.CoinStore;
 import io.otedama.gateway.notify.Notifier;
+import io.otedama.internal.Threads;
 import io.otedama.node.CoreNode;
 import io.otedama.node.CoreNodeBuilder;
 import io.otedama.security.AddressRange;
@@ -94,16 +95,13 @@ public record PoolAssembly(
          * it; whoever asks it next hears what went wrong.
          */
         void askAhead() {
-            Thread asking = new Thread(
-                    () -> {
-                        try {
-                            source.network();
-                        } catch (RuntimeException e) {
-                            LOG.debug("no node has told its chain yet: {}", e.toString());
-                        }
-                    },
-                    "otedama-ask-ahead");
-            asking.setDaemon(true);
+            Thread asking = Threads.of("otedama-ask-ahead", () -> {
+                try {
+                    source.network();
+                } catch (RuntimeException e) {
+                    LOG.debug("no node has told its chain yet: {}", e.toString());
+                }
+            });
             asking.start();
         }
     }

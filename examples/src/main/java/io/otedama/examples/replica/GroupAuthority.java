@@ -1,6 +1,7 @@
 package io.otedama.examples.replica;
 
 import io.otedama.error.PoolException;
+import io.otedama.internal.Sha256;
 import io.otedama.security.SecretFile;
 import io.otedama.security.TlsFiles;
 import java.io.IOException;
@@ -57,15 +58,11 @@ public final class GroupAuthority {
     private final BigInteger secret;
 
     GroupAuthority(byte[] seed) {
-        try {
-            MessageDigest hash = MessageDigest.getInstance("SHA-256");
-            hash.update("otedama group authority".getBytes(StandardCharsets.US_ASCII));
-            BigInteger number = new BigInteger(1, hash.digest(seed));
-            BigInteger order = SECNamedCurves.getByName(CURVE).getN();
-            secret = number.mod(order.subtract(BigInteger.ONE)).add(BigInteger.ONE);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+        MessageDigest hash = Sha256.digest();
+        hash.update("otedama group authority".getBytes(StandardCharsets.US_ASCII));
+        BigInteger number = new BigInteger(1, hash.digest(seed));
+        BigInteger order = SECNamedCurves.getByName(CURVE).getN();
+        secret = number.mod(order.subtract(BigInteger.ONE)).add(BigInteger.ONE);
     }
 
     /** Where the certificate of the group is, by which a member knows the others. */

@@ -2,7 +2,7 @@ package io.otedama.examples.settings;
 
 import io.otedama.examples.input.ListenAddress;
 import io.otedama.examples.input.Problems;
-import io.otedama.examples.input.RecordCopy;
+import io.otedama.internal.RecordCopy;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -31,7 +31,7 @@ final class ListenAddresses {
         settings.places().forEach(places::take);
         HttpPort http = settings.http();
         if (http != null && !http.chosen() && places.holder(http.listen()).isPresent()) {
-            return RecordCopy.of(settings, Map.of("http", http.onFreePort()));
+            return RecordCopy.with(settings, Map.of("http", http.onFreePort()));
         }
         if (http != null) {
             places.take("http", http.listen());

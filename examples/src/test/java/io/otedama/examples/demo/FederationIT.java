@@ -7,11 +7,11 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.StopSignal;
-import io.otedama.examples.input.RecordCopy;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.testkit.CommandRun;
 import io.otedama.examples.testkit.StepMiner;
+import io.otedama.internal.RecordCopy;
 import io.otedama.p2p.MemberState;
 import io.otedama.pow.Sha256dProofOfWork;
 import java.net.InetSocketAddress;
@@ -37,7 +37,7 @@ class FederationIT {
     private final List<DemoPool> pools = new ArrayList<>();
 
     private DemoSettings settings() {
-        PoolSettings pool = RecordCopy.of(
+        PoolSettings pool = RecordCopy.with(
                 PoolSettings.defaults(),
                 Map.of(
                         "listen",

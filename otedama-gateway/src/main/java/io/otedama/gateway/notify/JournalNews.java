@@ -7,6 +7,7 @@ import io.otedama.chain.Amount;
 import io.otedama.chain.Network;
 import io.otedama.gateway.notify.News.Kind;
 import io.otedama.internal.BackgroundPause;
+import io.otedama.internal.RecentMap;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
@@ -38,12 +39,7 @@ final class JournalNews implements AutoCloseable {
     private final PaymentIntentRecord intent = new PaymentIntentRecord();
     private final PaymentStatusRecord status = new PaymentStatusRecord();
     private final MergedRecord merged = new MergedRecord();
-    private final Map<String, Object> told = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Object> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final Map<String, Object> told = RecentMap.byAge(REMEMBERED);
     private final Set<String> sentPayments;
     private long sequence;
 

@@ -7,6 +7,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.internal.RecentMap;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletSend;
@@ -35,12 +36,7 @@ final class SendHistory {
     private final Network network;
 
     /** By block, where the daemon does not tell them with its transactions: else each look would ask for thousands. */
-    private final Map<Hash256, Integer> heights = new LinkedHashMap<>(PAGE, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Hash256, Integer> eldest) {
-            return size() > 2 * PAGE;
-        }
-    };
+    private final Map<Hash256, Integer> heights = RecentMap.byUse(2 * PAGE);
 
     SendHistory(WalletRpc rpc, Network network) {
         this.rpc = rpc;

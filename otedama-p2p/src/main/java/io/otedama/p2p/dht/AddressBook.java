@@ -4,13 +4,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hex;
+import io.otedama.internal.WholeFile;
 import io.otedama.p2p.wire.SignedRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -68,14 +68,8 @@ public final class AddressBook {
     /** Replaces the file, whole or not at all. */
     public void save(List<SignedRecord> records) {
         String text = records.stream().limit(MAX_RECORDS).map(AddressBook::line).collect(Collectors.joining());
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {
-            try {
-                Files.writeString(fresh, text); // not forced to the disk: found blocks would wait for that
-                Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            } finally {
-                Files.deleteIfExists(fresh);
-            }
+            WholeFile.writeUnforced(file, text);
         } catch (IOException e) {
             LOG.warn(
                     "{} cannot be written: {}. After a restart this pool asks its members again", file, e.getMessage());

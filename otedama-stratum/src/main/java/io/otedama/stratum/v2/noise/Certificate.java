@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2.noise;
 
+import io.otedama.internal.Sha256;
 import io.otedama.stratum.v2.noise.HandshakeException.Reason;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2.noise;
 
+import io.otedama.internal.Sha256;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -34,7 +35,7 @@ final class EllSwift {
             element(new BigInteger("0a2d2ba93507f1df233770c2a797962cc61f6d15da14ecd47d8d27ae1cd5f852", 16));
 
     private static final byte[] TAG_HASH =
-            Sha256.newDigest().digest("bip324_ellswift_xonly_ecdh".getBytes(StandardCharsets.US_ASCII));
+            Sha256.digest().digest("bip324_ellswift_xonly_ecdh".getBytes(StandardCharsets.US_ASCII));
 
     private EllSwift() {}
 
@@ -131,7 +132,7 @@ final class EllSwift {
     static byte[] sharedSecret(
             byte[] secret, byte[] theirX, byte[] initiators, byte[] responders, SecureRandom random) {
         byte[] x = Curve.sharedX(secret, theirX, random);
-        MessageDigest digest = Sha256.newDigest();
+        MessageDigest digest = Sha256.digest();
         digest.update(TAG_HASH);
         digest.update(TAG_HASH);
         digest.update(initiators);

@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2.noise;
 
+import io.otedama.internal.Sha256;
 import io.otedama.stratum.v2.frame.FrameException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

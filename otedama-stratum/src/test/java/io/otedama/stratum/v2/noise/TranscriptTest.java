@@ -3,6 +3,7 @@ package io.otedama.stratum.v2.noise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hex;
+import io.otedama.internal.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.security.SecureRandom;
 import java.util.Arrays;
