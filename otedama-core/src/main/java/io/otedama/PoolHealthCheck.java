@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 final class PoolHealthCheck implements AutoCloseable {
 
     private static final String PIPELINE = "pipeline";
-    private static final long LOOK_MS = 1_000;
+
+    /** Between two looks that nobody has asked for; each makes some kilobytes of garbage. */
+    private static final long LOOK_MS = 15_000;
+
     private static final long CLOSE_MS = 1_000;
 
     private final PoolSettings settings;
@@ -78,7 +81,7 @@ final class PoolHealthCheck implements AutoCloseable {
         miners = ingress;
     }
 
-    /** Looks once a second from now on, so that the begin of a trouble is known even when nobody asks. */
+    /** Looks from time to time, so that the begin of a trouble is roughly known even when nobody asks. */
     void start(ErrorHandler errors) {
         var unused = thread.scheduleWithFixedDelay(
                 () -> {

@@ -25,7 +25,9 @@ public final class TroubleTimes {
         return components.stream()
                 .map(health -> {
                     String name = above + "/" + health.component();
-                    ComponentHealth whole = health.withParts(stamp(name, health.parts(), nowMillis, lasting));
+                    ComponentHealth whole = health.parts().isEmpty()
+                            ? health
+                            : health.withParts(stamp(name, health.parts(), nowMillis, lasting));
                     if (health.status() == Status.UP) {
                         return whole;
                     }
