@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +25,9 @@ final class LeaderReport implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderReport.class);
     private static final long LOOK_MS = 1_000;
     private static final long CLOSE_MS = 10_000;
+
+    /** A refusal looks like a lost connection, so a record is asked for several times. */
+    private static final int MOST_REFUSALS = 5;
 
     private final ReplicaConfig config;
     private final MemberFormats formats;
@@ -42,6 +44,7 @@ final class LeaderReport implements AutoCloseable {
     /** The last record here before this leader could add any; 0 once it is known that the leader has it, too. */
     private long uncompared;
 
+    private int refusals;
     private @Nullable MemberClient client;
     private final Set<String> told = new HashSet<>();
 
@@ -85,6 +88,7 @@ final class LeaderReport implements AutoCloseable {
                 term = division.getInfo().getCurrentTerm();
                 hasStated = false;
                 told.clear();
+                refusals = 0;
                 disconnect();
                 if (uncompared == 0 && journal != null) {
                     uncompared = journal.durableSequence();
@@ -113,12 +117,8 @@ final class LeaderReport implements AutoCloseable {
             return;
         }
         notes.get().stream().filter(note -> !told.contains(note)).forEach(note -> tellNote(open, leader, note));
-        try {
-            compare(open, leader);
-            group.hearLeader(open.exchange(leader, group.report()));
-        } catch (StateMachineException e) {
-            LOG.debug("{} is of a version that takes no reports", leader, e);
-        }
+        compare(open, leader);
+        group.hearLeader(open.exchange(leader, group.report())); // last: an earlier version refuses it
     }
 
     /** The leader has answered a statement, so it has applied all that was agreed on before. */
@@ -132,10 +132,11 @@ final class LeaderReport implements AutoCloseable {
                 group.end(GroupTrouble.OTHER_JOURNAL.with(leader + " leads without record " + uncompared + " of "
                         + config.self() + ", as after a restore from an older copy"));
             }
-        } catch (StateMachineException e) {
-            LOG.debug("{} is a witness, or has dropped record {}", leader, uncompared, e);
+            uncompared = 0;
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("{} does not give record {}: it may be a witness, or have dropped it", leader, uncompared, e);
+            uncompared = ++refusals < MOST_REFUSALS ? uncompared : 0;
         }
-        uncompared = 0;
     }
 
     private void disconnect() {
