@@ -32,7 +32,7 @@ public final class SecretFile {
      * @return the content; the caller overwrites it when it is no longer needed
      * @throws java.nio.file.NoSuchFileException when there is none
      * @throws IOException when it cannot be read
-     * @throws PoolException when others can open it, it is longer, or its file system knows no permissions; with what to do
+     * @throws PoolException when others can open it, as far as POSIX permissions tell, or it is longer; with what to do
      */
     public static byte[] read(Path file, String what, int maxBytes) throws IOException {
         refuseIfOthersCanOpen(file, what);
@@ -79,13 +79,11 @@ public final class SecretFile {
     }
 
     private static void refuseIfOthersCanOpen(Path file, String what) throws IOException {
-        Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
-        try {
-            permissions.addAll(Files.getPosixFilePermissions(file));
-        } catch (UnsupportedOperationException e) {
-            throw new PoolException(
-                    "the file system of " + file + " has no POSIX permissions, so a secret cannot be kept there", e);
+        if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return; // on Windows a file has the rights of its directory, which are the operator's business
         }
+        Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
+        permissions.addAll(Files.getPosixFilePermissions(file));
         permissions.removeAll(OWNERS);
         if (!permissions.isEmpty()) {
             throw new PoolException("the " + what + " " + file + " is open to others than its owner; run: chmod 600 "

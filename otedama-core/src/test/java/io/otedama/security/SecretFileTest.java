@@ -8,8 +8,12 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -60,5 +64,14 @@ class SecretFileTest {
             writer.write(secret(3_000));
         }
         assertThat(read.get(1, TimeUnit.MINUTES)).isEqualTo(secret(3_000));
+    }
+
+    /** As on Windows. */
+    @Test
+    void aSecretIsReadWhereFilesHaveNoPosixPermissions(@TempDir Path beside) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(beside.resolve("other.zip"), Map.of("create", "true"))) {
+            Path file = Files.writeString(zip.getPath("key"), "secret");
+            assertThat(SecretFile.read(file, "key file", 6)).asString().isEqualTo("secret");
+        }
     }
 }

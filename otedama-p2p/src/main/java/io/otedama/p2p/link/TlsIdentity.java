@@ -117,9 +117,6 @@ public final class TlsIdentity implements Signer {
     }
 
     private static byte[] read(Path file) throws IOException {
-        if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            return Files.readAllBytes(file);
-        }
         try {
             return SecretFile.read(file, "key file", MAX_FILE_BYTES);
         } catch (PoolException e) {

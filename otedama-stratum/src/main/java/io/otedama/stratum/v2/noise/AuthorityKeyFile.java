@@ -94,7 +94,7 @@ public final class AuthorityKeyFile {
         } catch (IOException | UnsupportedOperationException e) {
             throw new PoolException(
                     "the authority key file " + file + " cannot be made: " + e
-                            + "; its directory must exist, be writable and know POSIX permissions and hard links",
+                            + "; its directory must exist, be writable and know hard links",
                     e);
         }
     }
