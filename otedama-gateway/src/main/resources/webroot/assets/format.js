@@ -58,6 +58,11 @@ export function amount(value, unit) {
   return coins(value).replace(/\.?0+$/, "") + (unit ? "\u00a0" + plain(unit) : "");
 }
 
+/** An estimate of coins: three digits say all that is known. */
+export function about(value) {
+  return isNumber(value) ? "≈\u00a0" + amount(Math.round(Number(value.toPrecision(3)))) : NONE;
+}
+
 /** An average wait, which for a small machine is ages. */
 export function wait(seconds) {
   if (!isNumber(seconds)) {

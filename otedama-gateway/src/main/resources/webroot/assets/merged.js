@@ -1,7 +1,7 @@
 // Coins that are mined along with the pool's own.
 import { get } from "./api.js";
 import { fill, h } from "./dom.js";
-import { badge, coins, name, plain, relative, whole } from "./format.js";
+import { about, badge, coins, name, plain, relative, whole } from "./format.js";
 import { fact, section } from "./parts.js";
 import { nextPayout } from "./payout.js";
 import { DataTable } from "./table.js";
@@ -22,7 +22,7 @@ export function minerCoins(context, path) {
       { key: "coin", label: "Coin", cell: (one) => plain(one.ticker) },
       { key: "account", label: "Address there", wide: true, cell: (one) => name(one.account ?? "None yet: put " + one.ticker + "=ADDRESS into the password") },
       amount("payable", "Ready to be paid"), amount("immature", "Confirming"), amount("paying", "On its way"), amount("paid", "Paid"),
-      { key: "day", label: "An average day", number: true, cell: (one) => coins(one.account ? one.dayEarnings : null) },
+      { key: "day", label: "An average day", number: true, cell: (one) => about(one.account ? one.dayEarnings : null) },
     ],
   });
   const payouts = h("dl", { class: "facts" });

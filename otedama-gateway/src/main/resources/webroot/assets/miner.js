@@ -3,7 +3,7 @@ import { get } from "./api.js";
 import { HashrateChart } from "./chart.js";
 import { connect, findMe } from "./connect.js";
 import { fill, h, redraw, setText } from "./dom.js";
-import { amount, badge, coins, encode, hashrate, minerHref, plain, percent, relative, si, time, wait, whole } from "./format.js";
+import { about, amount, badge, coins, encode, hashrate, minerHref, plain, percent, relative, si, time, wait, whole } from "./format.js";
 import { minerCoins } from "./merged.js";
 import { ownName, paymentColumns, workerColumns } from "./pages.js";
 import { copyButton, loading, section, tiles } from "./parts.js";
@@ -171,7 +171,7 @@ class MinerFigures {
     all.today.set(si(best.today), "since midnight, UTC");
     all.ever.set(si(best.ever), best.everAt ? relative(best.everAt) : "no share yet");
     all.accepted.set(whole(miner.acceptedShares), whole(miner.rejectedShares) + " rejected" + (miner.lastShareAt ? ", last " + relative(miner.lastShareAt) : ""));
-    all.day.set(coins(miner.dayEarnings), (this.#unit ?? "") + (miner.scheme === "solo" ? " in the long run: a block pays all at once" : " at this hashrate, after the fee"));
+    all.day.set(about(miner.dayEarnings), (this.#unit ?? "") + (miner.scheme === "solo" ? " in the long run: a block pays all at once" : " at this hashrate, after the fee"));
     all.wait.set(wait(miner.blockSeconds), "on average, for your machines alone");
     all.machines.set(whole(miner.connected), "connected, of " + whole(miner.workers));
   }

@@ -98,5 +98,5 @@ class Figures {
 }
 
 function luckNote(luck) {
-  return luck?.blocks > 0 ? "100 % is average; last " + (luck.blocks === 1 ? "block" : whole(luck.blocks) + " blocks") : "no block yet";
+  return luck?.blocks > 0 ? "100 % is average; last " + (luck.blocks === 1 ? "block" : whole(luck.blocks) + " blocks") : "not known yet";
 }

@@ -15,7 +15,7 @@ export function nextPayout({ nextPayout: next, balance, scheme, maturity }, unit
     case "WALLET":
       return next.missing > 0
         ? { when: amount(next.missing, unit) + " to go", why: ["Paid " + from + "; you have " + amount(balance.payable, unit) + ". The pool pays next: ", nextRun(next)] }
-        : { when: nextRun(next), why: "Paid " + from + (balance ? "; you have " + amount(balance.payable, unit) : "") + "." };
+        : { when: nextRun(next), why: "Paid " + from + (balance ? "; you have " + amount(balance.payable, unit) + "." : ", if you have that much: the pool does not tell your balance.") };
     case "COINBASE":
       return {
         when: scheme === "solo" ? "with the block that you find" : "with the pool's next block",

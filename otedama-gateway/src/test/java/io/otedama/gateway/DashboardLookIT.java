@@ -75,6 +75,10 @@ class DashboardLookIT extends BrowserSession {
                     .isEqualTo("3.40e+14 Y");
             assertThat(page.formatted("[-1e3, -59e3, -61e3, -7300e3, -90000e3].map(ago => f.relative(1e9 + ago, 1e9))"))
                     .isEqualTo(List.of("just now", "59 sec. ago", "1 min. ago", "2 hr. ago", "1 day ago"));
+            assertThat(
+                            page.formatted(
+                                    "[f.amount(1e9), f.amount(400000), f.amount(0), f.about(123456), f.wait(3e11), f.wait(null)]"))
+                    .isEqualTo(List.of("10", "0.004", "0", "≈\u00a00.00123", "9,500 years", "–"));
             assertThat(page.formatted("f.encode('a/b?c#\\ud800')")).isEqualTo("a%2Fb%3Fc%23%EF%BF%BD");
         }
     }

@@ -233,6 +233,19 @@ class MergedHistoryTest {
     }
 
     @Test
+    void aMinerIsToldWhenTheMergedCoinIsPaid() throws Exception {
+        JsonNode coin = items("/api/v1/miners/" + OWN + "/merged").get(0);
+        assertThat(coin.at("/nextPayout/by").asText()).isEqualTo("WALLET");
+        assertThat(coin.at("/nextPayout/missing").asLong())
+                .isEqualTo(Math.max(
+                        0,
+                        coin.at("/nextPayout/threshold").asLong()
+                                - coin.at("/balance/payable").asLong()));
+        assertThat(coin.at("/bestShare/ever").asDouble()).isPositive();
+        assertThat(coin.get("dayEarnings").isIntegralNumber()).isTrue();
+    }
+
+    @Test
     void aCoinIsNeverPassedOver() throws Exception {
         for (ApiRoute route : gateway.routes()) {
             if (!route.method().equals("GET") || route.need().isAdmin() || route.need() == Need.OPEN) {

@@ -58,14 +58,14 @@ final class CkpoolStatus {
 
     /**
      * @param diff the round's work in percent of what a block takes
-     * @param accepted sum of difficulties in this round
+     * @param accepted sum of difficulties in this round; without a store, of all rounds
      * @param rejected the same of all refused shares, each by its worker's last difficulty
      */
     record Shares(
             double diff,
             long accepted,
             long rejected,
-            long bestshare,
+            Number bestshare,
             @JsonProperty("SPS1m") double oneMinute,
             @JsonProperty("SPS5m") double fiveMinutes,
             @JsonProperty("SPS15m") double fifteenMinutes,
@@ -118,11 +118,19 @@ final class CkpoolStatus {
                 Math.round(percent * 100) / 100.0,
                 (long) (work / hashesOfOne),
                 (long) rejected,
-                (long) picture.all().bestShares().ever(),
+                best(picture.all().bestShares().ever()),
                 perSecond(HashrateSnapshot::oneMinute),
                 minutes,
                 minutes,
                 perSecond(HashrateSnapshot::oneHour));
+    }
+
+    /** A whole number, but for the smallest machines, whose best would be 0. */
+    private static Number best(double difficulty) {
+        if (difficulty < 1) {
+            return difficulty;
+        }
+        return (long) difficulty;
     }
 
     /** Shares, from each worker's hash rate and its last difficulty. */
