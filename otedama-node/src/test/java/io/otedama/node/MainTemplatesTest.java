@@ -22,6 +22,7 @@ import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeTemplate;
 import io.otedama.node.rpc.RpcLimits;
+import io.otedama.node.rpc.RpcRights;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JobVariant;
@@ -230,6 +231,20 @@ class MainTemplatesTest {
                                 data.resolve("blocks").toFile().listFiles()))
                         .map(File::length)
                         .anyMatch(length -> length == blockBytes));
+    }
+
+    @Test
+    void aProxyIsTriedWithABlockOfTheChainsOwnSize() throws IOException {
+        daemonOf("bitcoin-cash");
+        daemon.fault(
+                "submitblock",
+                request -> request.at("/params/0").asText().length() > 20_000_000
+                        ? new FakeNode.Reply(413, "")
+                        : FakeNode.reply(request, 200, "rejected", null));
+        try (JsonRpcClient client = new JsonRpcClient(daemon.endpoint(), RpcLimits.DEFAULT)) {
+            assertThat(new RpcRights(client).takesFullBlocks()).as("of Bitcoin").isTrue();
+            assertThat(new RpcRights(client).takesFullBlocks(network)).isFalse();
+        }
     }
 
     /** Returns their bytes. */
