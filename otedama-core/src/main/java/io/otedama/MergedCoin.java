@@ -28,13 +28,21 @@ public record MergedCoin(
 
     /** A coin that nobody pays out yet. */
     public static MergedCoin of(Network chain, MergedNode node, String address) {
-        return new MergedCoin(chain, node, address, null, defaultPayments());
+        return new MergedCoin(chain, node, address, null, defaultPayments(chain));
     }
 
-    /** As {@link PaymentPolicy#defaults}, but a fee may be ten coins: networks like Dogecoin's ask for more of their coins. */
+    /** As {@link PaymentPolicy#defaults()}, but a fee may be ten coins: networks like Dogecoin's ask for more of their coins. */
     public static PaymentPolicy defaultPayments() {
-        PaymentPolicy usual = PaymentPolicy.defaults();
-        return usual.withFee(usual.feeRate(), usual.feePayer(), MAX_FEE);
+        return withRoomForFees(PaymentPolicy.defaults());
+    }
+
+    /** As {@link PaymentPolicy#defaults(Network)}, but a fee may be ten coins at least. */
+    public static PaymentPolicy defaultPayments(Network chain) {
+        return withRoomForFees(PaymentPolicy.defaults(chain));
+    }
+
+    private static PaymentPolicy withRoomForFees(PaymentPolicy usual) {
+        return usual.withFee(usual.feeRate(), usual.feePayer(), Math.max(usual.maxFee(), MAX_FEE));
     }
 
     /** Pays what is payable from this wallet, which the pool closes. */

@@ -85,12 +85,29 @@ public final class OfflinePayouts implements AutoCloseable {
             Function<Network, ? extends Wallet> wallet,
             PaymentPolicy policy,
             LongConsumer progress) {
+        onRequest(policy); // before the journal is read
+        return openByChain(journal, snapshots, coin, wallet, chain -> policy, progress);
+    }
+
+    private static PaymentPolicy onRequest(PaymentPolicy policy) {
         PaymentPolicy onRequest = policy.withSchedule(PaymentPolicy.ON_REQUEST, policy.checkInterval());
         if (!onRequest.problems().isEmpty()) {
             throw new ConfigurationException(onRequest.problems());
         }
+        return onRequest;
+    }
+
+    /** The same by a policy that depends on the chain, which only the books tell. */
+    public static OfflinePayouts openByChain(
+            ShareJournal journal,
+            @Nullable LedgerStore snapshots,
+            @Nullable Network coin,
+            Function<Network, ? extends Wallet> wallet,
+            Function<Network, PaymentPolicy> policy,
+            LongConsumer progress) {
         ErrorHandler errors = new LoggedErrors();
         OfflineBooks books = OfflineBooks.open(journal, snapshots, coin, progress, errors);
+        PaymentPolicy onRequest = onRequest(policy.apply(books.chain()));
         Wallet opened = wallet.apply(books.chain());
         books.pipeline().start();
         PayoutRun run = new PayoutRun(books.gate(), opened, onRequest, books.chain(), PoolClock.system(), errors);

@@ -195,6 +195,7 @@ public final class PoolBuilder extends PoolSettings {
         wallet = payer;
         walletOpener = null;
         payments = policy;
+        paymentsOn = null;
         return this;
     }
 
@@ -203,6 +204,14 @@ public final class PoolBuilder extends PoolSettings {
         wallet = null;
         walletOpener = payer;
         payments = policy;
+        paymentsOn = null;
+        return this;
+    }
+
+    /** As {@link #paymentsFrom}, by a policy that depends on the chain, such as {@code PaymentPolicy::defaults}. */
+    public PoolBuilder paymentsByChain(Function<Network, Wallet> payer, Function<Network, PaymentPolicy> policy) {
+        paymentsFrom(payer, PaymentPolicy.defaults());
+        paymentsOn = policy;
         return this;
     }
 

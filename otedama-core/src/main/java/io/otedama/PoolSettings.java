@@ -101,6 +101,10 @@ class PoolSettings implements Cloneable {
 
     PaymentPolicy payments = PaymentPolicy.defaults();
 
+    /** Gives {@link #payments} for the node's chain. */
+    @Nullable
+    Function<Network, PaymentPolicy> paymentsOn;
+
     String name = "otedama";
 
     List<FrontEnd> frontEnds = new ArrayList<>();
@@ -142,6 +146,9 @@ class PoolSettings implements Cloneable {
     final void openWallet(Network chain) {
         if (wallet == null && walletOpener != null) {
             wallet = walletOpener.apply(chain);
+        }
+        if (paymentsOn != null) {
+            payments = paymentsOn.apply(chain);
         }
     }
 

@@ -44,6 +44,8 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
             "subsidy",
             "halving",
             "extraHalving",
+            "maxFee",
+            "dust",
             "versionMask",
             "chainId",
             "forbiddenParentBits",
@@ -103,7 +105,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
                 cashaddr,
                 number("maturity", 1, MAX_NUMBER, Network.COINBASE_MATURITY),
                 number("blockSeconds", 1, MAX_NUMBER, 600),
-                subsidy(),
+                coins("subsidy", 0),
                 versionMask(chainId < 0 ? WIDEST_MASK : 0),
                 chainId < 0 ? OptionalInt.empty() : OptionalInt.of(chainId),
                 landmark,
@@ -120,7 +122,13 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
                         "Write the name of an algorithm: x11",
                         ChainRules.USUAL_NAMES),
                 number("extraHalving", 1, MAX_NUMBER, 0),
-                needs());
+                needs(),
+                fees());
+    }
+
+    private ChainRules.Fees fees() {
+        ChainRules.Fees usual = ChainRules.Fees.USUAL;
+        return new ChainRules.Fees(coins("maxFee", usual.maxFee()), coins("dust", usual.dust()));
     }
 
     private CoinbaseDemands demands() {
@@ -241,18 +249,23 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
         return hash == null ? null : new ChainRules.Landmark(height, hash);
     }
 
-    private long subsidy() {
-        String coins = value("subsidy");
+    /** Base units. */
+    private long coins(String key, long usual) {
+        String coins = value(key);
         try {
-            return coins.isEmpty()
-                    ? 0
+            long units = coins.isEmpty()
+                    ? usual
                     : new BigDecimal(coins)
                             .multiply(BigDecimal.valueOf(Amount.UNITS_PER_COIN))
                             .longValueExact();
+            if (units >= Math.min(usual, 1)) {
+                return units;
+            }
         } catch (ArithmeticException | NumberFormatException e) {
-            problems.accept("subsidy is '" + coins + "'", "Write whole coins, or up to 8 decimals");
-            return 0;
+            // said below
         }
+        problems.accept(key + " is '" + coins + "'", "Write whole coins, or up to 8 decimals, above 0");
+        return usual;
     }
 
     private int versionMask(int usual) {

@@ -162,8 +162,9 @@ final class ChainFile {
         if (checked != null && known.id().equals(read.id())) {
             return before == null || !checked.isBefore(before) ? read : known;
         }
-        ChainRules dated =
-                RecordCopy.with(read.rules(), Map.of("needs", known.rules().needs()));
+        ChainRules dated = RecordCopy.with(
+                read.rules(),
+                Map.of("needs", known.rules().needs(), "fees", known.rules().fees()));
         return known.equals(RecordCopy.with(read, Map.of("rules", dated))) ? known : null;
     }
 

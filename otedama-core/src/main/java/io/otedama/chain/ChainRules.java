@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param blockNames the algorithm whose hash of a header is the name of its block
  * @param extraHalving height from which the subsidy is half of what its rule gives; 0: there is none
  * @param needs what else is known of its daemons
+ * @param fees what payments cost there
  */
 public record ChainRules(
         String ticker,
@@ -53,7 +54,8 @@ public record ChainRules(
         int decimals,
         String blockNames,
         int extraHalving,
-        DaemonNeeds needs) {
+        DaemonNeeds needs,
+        Fees fees) {
 
     /** Of nearly all chains, whatever their proof of work is. */
     static final String USUAL_NAMES = "sha256d";
@@ -66,6 +68,17 @@ public record ChainRules(
         public Landmark {
             Objects.requireNonNull(hash, "hash");
         }
+    }
+
+    /**
+     * Defaults for payments, base units.
+     *
+     * @param maxFee what one transaction may cost
+     * @param dust nodes pass on no smaller output for the usual fee
+     */
+    public record Fees(long maxFee, long dust) {
+        /** A tenth of a coin, and Litecoin's limit for a pay-to-public-key-hash output, which is above Bitcoin's. */
+        public static final Fees USUAL = new Fees(10_000_000, 5_460);
     }
 
     public ChainRules {
@@ -114,7 +127,8 @@ public record ChainRules(
                 decimals,
                 blockNames,
                 0,
-                DaemonNeeds.NONE);
+                DaemonNeeds.NONE,
+                Fees.USUAL);
     }
 
     /** Of a chain that asks for nothing more. */
@@ -183,7 +197,8 @@ public record ChainRules(
                 decimals,
                 blockNames,
                 extraHalving,
-                sameBlock0 ? needs : DaemonNeeds.NONE);
+                sameBlock0 ? needs : DaemonNeeds.NONE,
+                fees);
     }
 
     /** The same, with another number of confirmations after which a coinbase may be spent. */

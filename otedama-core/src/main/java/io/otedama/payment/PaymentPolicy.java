@@ -1,6 +1,7 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Address;
+import io.otedama.chain.ChainRules.Fees;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
 import io.otedama.error.ConfigProblem;
@@ -64,9 +65,9 @@ public record PaymentPolicy(
             Duration.ofSeconds(5),
             FeeRate.estimated(6, 10_000),
             FeePayer.WALLET,
-            10_000_000,
+            Fees.USUAL.maxFee(),
             6,
-            5_460,
+            Fees.USUAL.dust(),
             TransactionPlan.MAX_OUTPUTS,
             Approval.AUTOMATIC);
 
@@ -75,11 +76,17 @@ public record PaymentPolicy(
     }
 
     /**
-     * Every hour, from a million units on, the pool bears the fee; final with 6 confirmations. The dust limit is the greatest
-     * of the supported networks (Litecoin's, for a pay-to-public-key-hash output).
+     * Every hour, from a million units on, the pool bears the fee; final with 6 confirmations. The highest fee and the dust
+     * limit are {@link Fees#USUAL}.
      */
     public static PaymentPolicy defaults() {
         return DEFAULT;
+    }
+
+    /** As {@link #defaults()}, with the highest fee and the dust limit of that chain. */
+    public static PaymentPolicy defaults(Network chain) {
+        Fees fees = chain.rules().fees();
+        return DEFAULT.withFee(DEFAULT.feeRate, DEFAULT.feePayer, fees.maxFee()).withDust(fees.dust());
     }
 
     /** What an account must be owed before it is paid, base units, if it is spelled as in {@link #thresholds}. */

@@ -34,10 +34,7 @@ public final class DemoChain implements AutoCloseable {
 
     private static final String LITECOIN_ADDRESS = "rltc1qw508d6qejxtdg4y5r3zarvary0c5xw7k693xs3";
 
-    /** The demo pays soon and often: a person watches. */
-    public static final PaymentPolicy PAYMENTS = PaymentPolicy.defaults()
-            .withSchedule(Duration.ofSeconds(2), Duration.ofSeconds(1))
-            .withConfirmations(1);
+    public static final PaymentPolicy PAYMENTS = soon(PaymentPolicy.defaults());
 
     private final String address;
     private final int goal;
@@ -197,5 +194,10 @@ public final class DemoChain implements AutoCloseable {
         } finally {
             chain.close();
         }
+    }
+
+    /** The demo pays soon and often: a person watches. */
+    public static PaymentPolicy soon(PaymentPolicy usual) {
+        return usual.withSchedule(Duration.ofSeconds(2), Duration.ofSeconds(1)).withConfirmations(1);
     }
 }

@@ -1,6 +1,5 @@
 package io.otedama.examples.payout;
 
-import io.otedama.MergedCoin;
 import io.otedama.OfflinePayouts;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
@@ -72,10 +71,14 @@ abstract class PayingCommand extends StoppedPoolCommand {
         String secret = expand("passphrase", passphrase, problems);
         problems.throwIfAny();
         Network merged = coin.chain(journal, snapshots);
-        PaymentPolicy usual = merged == null ? PaymentPolicy.defaults() : MergedCoin.defaultPayments();
-        PaymentPolicy policy = options.policy(endpoint == null ? DemoChain.PAYMENTS : usual);
-        Function<Network, CoreWallet> opener = network -> open(endpoint, network, policy, secret);
-        try (OfflinePayouts payouts = OfflinePayouts.open(journal, snapshots, merged, opener, policy, progress)) {
+        PaymentPolicy given = options.policy(); // its mistakes are told before the journal is read
+        Function<Network, PaymentPolicy> policy = chain -> {
+            PaymentPolicy usual = options.policy(chain, merged != null);
+            return endpoint == null ? DemoChain.soon(usual) : usual;
+        };
+        Function<Network, CoreWallet> opener = network -> open(endpoint, network, given, secret);
+        try (OfflinePayouts payouts =
+                OfflinePayouts.openByChain(journal, snapshots, merged, opener, policy, progress)) {
             if (payouts.paysInCoinbases() && DataDirectory.hasOpenBlocks(data())) {
                 output.note("otedama-pool: " + DataDirectory.blocks(data())
                         + " holds a block that the journal may not know, and its"
@@ -104,9 +107,9 @@ abstract class PayingCommand extends StoppedPoolCommand {
 
     private CoreWallet open(
             @Nullable NodeEndpoint endpoint, Network network, PaymentPolicy policy, @Nullable String secret) {
-        PayoutOptions.check(policy, network);
+
         if (endpoint != null) {
-            return new PayingWallet(endpoint, policy, secret == null ? null : secret::toCharArray)
+            return new PayingWallet(endpoint, policy, true, secret == null ? null : secret::toCharArray)
                     .open(data(), network);
         }
         StoppedDemo opened = StoppedDemo.open(data(), network);

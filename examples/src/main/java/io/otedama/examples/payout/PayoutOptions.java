@@ -1,5 +1,6 @@
 package io.otedama.examples.payout;
 
+import io.otedama.MergedCoin;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.examples.input.Problems;
@@ -43,24 +44,31 @@ final class PayoutOptions {
     private Fee fee = Fee.POOL;
 
     /**
-     * @param base what is not said is as there
+     * Before the chain is known.
+     *
      * @throws io.otedama.error.ConfigurationException with every mistake
      */
-    PaymentPolicy policy(PaymentPolicy base) {
+    PaymentPolicy policy() {
+        return over(PaymentPolicy.defaults());
+    }
+
+    /**
+     * What is not said is as a running pool has it for that coin.
+     *
+     * @throws io.otedama.error.ConfigurationException with every mistake, also when a single miner is none of that chain
+     */
+    PaymentPolicy policy(Network chain, boolean merged) {
+        PaymentPolicy policy = over(merged ? MergedCoin.defaultPayments(chain) : PaymentPolicy.defaults(chain));
+        throwIfAny(policy.thresholdProblems(chain));
+        return policy;
+    }
+
+    private PaymentPolicy over(PaymentPolicy base) {
         PaymentPolicy policy =
                 base.withFee(base.feeRate(), fee.payer, base.maxFee()).withThresholds(thresholds);
         policy = threshold == null ? policy : policy.withThreshold(threshold);
         throwIfAny(policy.problems());
         return policy;
-    }
-
-    /**
-     * Once the chain is known.
-     *
-     * @throws io.otedama.error.ConfigurationException when a single miner is none of that chain
-     */
-    static void check(PaymentPolicy policy, Network chain) {
-        throwIfAny(policy.thresholdProblems(chain));
     }
 
     private static void throwIfAny(List<ConfigProblem> found) {

@@ -36,8 +36,9 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
 
     @Override
     protected int ask(JournalReader journal, OfflineLedger ledger) {
-        PaymentPolicy policy = options.policy(PaymentPolicy.defaults());
-        network(ledger).ifPresent(chain -> PayoutOptions.check(policy, chain));
+        PaymentPolicy policy = network(ledger)
+                .map(chain -> options.policy(chain, !coin().isOwn()))
+                .orElseGet(options::policy);
         long recently = System.currentTimeMillis() - PaymentPlanner.REFUSED_REST.toMillis();
         PayoutPlan plan = network(ledger)
                 .map(network -> new PaymentPlanner(policy, network).plan(ledger.owed(), ledger.refusedPayees(recently)))

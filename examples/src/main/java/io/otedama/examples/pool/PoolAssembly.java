@@ -249,7 +249,7 @@ public record PoolAssembly(
         }
         PayingWallet wallet = settings.wallet();
         if (wallet != null) {
-            builder.paymentsFrom(network -> wallet.open(settings.data(), network), wallet.policy());
+            builder.paymentsByChain(network -> wallet.open(settings.data(), network), wallet::policyOn);
         }
         settings.merged().forEach(coin -> builder.merge(coin.open(settings.data())));
         if (journal != null) {

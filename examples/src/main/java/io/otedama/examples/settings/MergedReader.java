@@ -7,6 +7,7 @@ import io.otedama.error.AddressException;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.input.Section;
 import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.payment.PaymentPolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -67,7 +68,8 @@ record MergedReader(Section root, Problems problems) {
         Network chain = chain(section);
         List<NodeEndpoint> nodes = NodeReader.nodes(section);
         String address = section.text("address");
-        PayingWallet wallet = WalletReader.read(section, MergedCoin.defaultPayments(), problems);
+        PaymentPolicy usual = chain == null ? MergedCoin.defaultPayments() : MergedCoin.defaultPayments(chain);
+        PayingWallet wallet = WalletReader.read(section, usual, true, problems);
         section.require("address", "Give the address that this coin's rewards go to");
         if (chain == null || address == null) {
             return null;

@@ -1,5 +1,6 @@
 package io.otedama.examples.settings;
 
+import io.otedama.chain.ChainRules;
 import io.otedama.chain.Network;
 import io.otedama.examples.input.EnvironmentText;
 import io.otedama.examples.input.Problems;
@@ -15,17 +16,27 @@ import org.jspecify.annotations.Nullable;
  * Out of which wallet miners are paid. Shows no secret.
  *
  * @param endpoint the daemon, with the wallet's path
+ * @param policy as it is written; {@link #policyOn} holds
+ * @param hasMaxFee false: the chain says what a transaction may cost
  * @param passphrase of an encrypted wallet, a new array each time; null: it is not encrypted
  */
 public record PayingWallet(
         NodeEndpoint endpoint,
         PaymentPolicy policy,
+        boolean hasMaxFee,
         @Nullable Supplier<char[]> passphrase) {
     private static final String URL_FORM = "Write it as http://user:password@127.0.0.1:8332/wallet/NAME";
 
     /** A wallet that is not encrypted. */
     public PayingWallet(NodeEndpoint endpoint, PaymentPolicy policy) {
-        this(endpoint, policy, null);
+        this(endpoint, policy, true, null);
+    }
+
+    /** With what the chain's file says of fees and dust. */
+    public PaymentPolicy policyOn(Network chain) {
+        ChainRules.Fees fees = chain.rules().fees();
+        long maxFee = hasMaxFee ? policy.maxFee() : fees.maxFee();
+        return policy.withFee(policy.feeRate(), policy.feePayer(), maxFee).withDust(fees.dust());
     }
 
     /**

@@ -46,7 +46,7 @@ public record SettingsReader(
         read.put("templateProvider", templateProvider());
         read.put("address", address());
         read.put("payout", payout());
-        read.put("wallet", WalletReader.read(root, PaymentPolicy.defaults(), problems));
+        read.put("wallet", WalletReader.read(root, PaymentPolicy.defaults(), false, problems));
         read.put("merged", new MergedReader(root, problems).read());
         read.put("coinbaseTag", coinbaseTag());
         readPlaces(read);

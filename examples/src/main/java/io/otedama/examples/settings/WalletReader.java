@@ -38,8 +38,9 @@ final class WalletReader {
 
     /**
      * @param defaults how that coin is paid unless the section says otherwise
+     * @param ofChain whether they are those of its chain already, which the daemons tell otherwise
      */
-    static @Nullable PayingWallet read(Section section, PaymentPolicy defaults, Problems problems) {
+    static @Nullable PayingWallet read(Section section, PaymentPolicy defaults, boolean ofChain, Problems problems) {
         Section payments = section.section(PAYMENTS);
         PaymentPolicy policy = payments.record(defaults, WORDS);
         policy.problems().forEach(p -> section.wrong(p.key(), p.problem(), p.remedy()));
@@ -54,10 +55,11 @@ final class WalletReader {
             return null;
         }
         checkMiners(section, policy, problems);
+        boolean hasMaxFee = ofChain || payments.has("maxFee");
         NodeEndpoint endpoint = PayingWallet.endpoint(section.key(WALLET), url, problems);
         return endpoint == null
                 ? null
-                : new PayingWallet(endpoint, policy, passphrase == null ? null : passphrase::toCharArray);
+                : new PayingWallet(endpoint, policy, hasMaxFee, passphrase == null ? null : passphrase::toCharArray);
     }
 
     /** Miners must be of the chain that rewards are paid on. Some chains share a form of address: the one counts that fits best. */

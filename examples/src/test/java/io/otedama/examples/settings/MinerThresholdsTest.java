@@ -114,4 +114,32 @@ class MinerThresholdsTest {
             assertThat(wrong.err()).contains("--thresholds: address " + DOGE + " is of dogecoin");
         }
     }
+
+    @Test
+    void theChainSaysWhatATransactionMayCostUnlessTheFileDoes() throws IOException {
+        Network dogecoin = Network.named("dogecoin").orElseThrow();
+        PayingWallet usual = Objects.requireNonNull(read(GOOD).wallet());
+        assertThat(usual.policyOn(dogecoin).maxFee()).isEqualTo(1_000_000_000);
+        assertThat(usual.policyOn(dogecoin).dust()).isEqualTo(1_000_000);
+        assertThat(Network.known())
+                .filteredOn(chain -> !chain.name().startsWith("dogecoin"))
+                .allSatisfy(chain -> assertThat(usual.policyOn(chain).maxFee()).isEqualTo(10_000_000));
+
+        PayingWallet written = Objects.requireNonNull(
+                read(GOOD + "payments: { maxFee: 10000000 }").wallet());
+        assertThat(written.policyOn(dogecoin).maxFee()).isEqualTo(10_000_000);
+    }
+
+    @Test
+    void aPlanListsNoPaymentThatTheChainCallsDust() throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(directory), JournalConfig.defaults())) {
+            journal.append(new BootRecord()
+                    .encode(bytes, 0, 1, Network.named("dogecoin").orElseThrow().genesis(), "rig"));
+            journal.append(new CorrectionRecord().encode(bytes, 0, 999_999, "chain", DOGE, "test"));
+            journal.flush();
+        }
+        JsonNode plan = new DataCommands(directory).payout("plan", "--threshold", "1");
+        assertThat(plan.path("accounts").get(0).path("reason").asText()).isEqualTo("dust");
+    }
 }
