@@ -152,7 +152,8 @@ final class LateBlocks implements AutoCloseable {
                     "is not shared: the books of its time cannot be recomputed. What its coinbase is not known to"
                             + " have paid goes to pool:rounding",
                     "a block that was found earlier is credited to nobody",
-                    "Once it is mature, move its reward from pool:rounding to the miners with 'ledger correct'.");
+                    "Once it is mature, move its reward from pool:rounding to the miners with 'ledger correct'."
+                            + " This notice ends with the next start.");
         } else if (isTimeless) {
             LOG.warn(
                     "{}",

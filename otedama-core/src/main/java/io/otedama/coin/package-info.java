@@ -5,6 +5,7 @@
  *   BooksGate -> CoinBooks -> BlockTracker     what the chain says of found blocks -> BlockRecord -> books
  *                          -> PayoutRun        what miners are owed -> wallet
  *                          -> DirectSplits     what a coinbase pays itself
+ *                          -> LateBlocks       blocks that the journal missed, weighed by BooksOfThen
  *   at a start: PayoutTermsRecording, TermsChange, AddressSpellings, UnpayableAccounts, UnfollowedPayments
  * </pre>
  */
