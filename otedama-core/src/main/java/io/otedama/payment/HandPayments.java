@@ -32,19 +32,13 @@ public final class HandPayments {
     static final Duration MEMORY = Duration.ofDays(100);
 
     private final PaymentLedger ledger;
-    private final PaymentStatusWriter marks;
-    private final Network network;
-    private final PoolClock clock;
 
     /**
      * @param books of the coin that was paid
      * @param network its chain
      */
     public HandPayments(BooksGate books, Network network, PoolClock clock) {
-        this.ledger = new PaymentLedger(books, PaymentLedger.WAIT_MS);
-        this.network = network;
-        this.marks = new PaymentStatusWriter(ledger, network, clock);
-        this.clock = clock;
+        this.ledger = new PaymentLedger(books, network, clock, PaymentLedger.WAIT_MS);
     }
 
     /**
@@ -60,7 +54,7 @@ public final class HandPayments {
         }
         Map<String, Integer> accounts = accounts(paid.keySet());
         if (!complete(txid).containsAll(accounts.values())) {
-            marks.mark(begin(txid, accounts, paid), Status.CONFIRMED, 0, txid);
+            ledger.mark(begin(txid, accounts, paid), Status.CONFIRMED, 0, txid);
         }
     }
 
@@ -69,8 +63,8 @@ public final class HandPayments {
         Map<String, Integer> all = new HashMap<>();
         ledger.miners().forEach((account, name) -> all.put(name, account));
         Map<String, Integer> accounts = new LinkedHashMap<>();
-        names.forEach(name ->
-                accounts.put(name, all.getOrDefault(name, all.getOrDefault(WorkerNames.canonical(name, network), -1))));
+        names.forEach(name -> accounts.put(
+                name, all.getOrDefault(name, all.getOrDefault(WorkerNames.canonical(name, ledger.network()), -1))));
         return accounts;
     }
 
@@ -82,8 +76,8 @@ public final class HandPayments {
     private Set<Integer> complete(Hash256 txid) {
         Set<Integer> accounts = new HashSet<>();
         for (Payment payment : ledger.open()) {
-            if (payment.isByHand() && Intents.has(payment, txid)) {
-                marks.mark(payment.id(), Status.CONFIRMED, 0, txid);
+            if (payment.isByHand() && PaymentTransactions.has(payment, txid)) {
+                ledger.mark(payment.id(), Status.CONFIRMED, 0, txid);
                 payment.outputs().forEach(output -> accounts.add(output.account()));
             }
         }
@@ -92,11 +86,11 @@ public final class HandPayments {
 
     private long begin(Hash256 txid, Map<String, Integer> accounts, Map<String, Long> paid) {
         List<Output> outputs = outputs(accounts, paid);
-        long now = clock.epochMillis();
+        long now = ledger.clock().epochMillis();
         requireOthers(txid, accounts, ledger.transactionsSince(now - MEMORY.toMillis()));
         long id = ledger.lastPaymentId() + 1;
         ledger.keep(
-                Intents.record(now, id, txid, new byte[0], 0, List.of(), outputs),
+                PaymentLedger.intent(now, id, txid, new byte[0], 0, List.of(), outputs),
                 "transaction " + txid + " as a payment");
         return id;
     }

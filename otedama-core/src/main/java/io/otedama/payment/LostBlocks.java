@@ -4,7 +4,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.State;
-import io.otedama.spi.Wallet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,10 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds blocks that miners were credited for and that left the chain after they were mature: the wallet never gets their coins. */
 final class LostBlocks {
-    private final Wallet wallet;
+    private final PaymentContext context;
     private final PaymentLedger ledger;
-    private final @Nullable ChainView chain;
-    private final PaymentStatusWriter marks;
     private final Set<Hash256> accepted = new HashSet<>();
 
     /** Lost blocks for which the journal was read. */
@@ -24,14 +21,9 @@ final class LostBlocks {
     /** The newest mature block when all were in the chain: while it is, they are. */
     private @Nullable Hash256 newest;
 
-    /**
-     * @param chain null: the wallet's daemon is asked
-     */
-    LostBlocks(Wallet wallet, PaymentLedger ledger, @Nullable ChainView chain, PaymentStatusWriter marks) {
-        this.marks = marks;
-        this.wallet = wallet;
-        this.ledger = ledger;
-        this.chain = chain;
+    LostBlocks(PaymentContext context) {
+        this.context = context;
+        this.ledger = context.ledger();
     }
 
     /** Those that nobody has decided about, the lowest first. */
@@ -66,7 +58,7 @@ final class LostBlocks {
                 .filter(ledger.transactionsSince(0).whole()::contains)
                 .toList()) {
             if (ledger.lacksDecision(block)) {
-                marks.ignored(block, "as decided before");
+                ledger.ignored(block, "as decided before");
             }
             accepted.add(block);
         }
@@ -75,12 +67,15 @@ final class LostBlocks {
 
     /** Its miners are paid all the same. */
     void accept(Hash256 block, String reason) {
-        marks.ignored(block, reason);
+        ledger.ignored(block, reason);
         accepted.add(block);
     }
 
     private boolean isLost(Hash256 block) {
-        return chain == null ? wallet.isOrphaned(block) : chain.find(block).state() == State.STALE;
+        ChainView chain = context.chain();
+        return chain == null
+                ? context.wallet().isOrphaned(block)
+                : chain.find(block).state() == State.STALE;
     }
 
     static String explain(List<BlockBook.Entry> lost) {

@@ -1,14 +1,15 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
-import io.otedama.chain.Hex;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.PaymentLedger.MinerScripts;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
-import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.PaymentStatusRecord.Status;
+import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
@@ -17,43 +18,31 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator decides when payments are held: {@link UnknownSends} were payments, or were none, and what cannot confirm is given up.
+ * What an operator decides when payments are held: {@link UnbookedTransactions} were payments, or were none, and what cannot confirm is given up.
  * The run's thread.
  */
 final class OperatorDecisions {
+    private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
-    private final UnknownSends sends;
-    private final SendGate gate;
+    private final UnbookedTransactions sends;
+    private final LostBlocks lostBlocks;
     private final PaymentSettlement settlement;
-    private final PaymentCancellation ends;
-    private final PaymentStatusWriter marks;
-    private final Finality finality;
-    private final FeePayer feePayer;
 
     /** For the order under way. */
-    private @Nullable LaterEarnings later;
+    private @Nullable EarningsByBlock later;
 
-    OperatorDecisions(
-            SendGate gate,
-            PaymentSettlement settlement,
-            PaymentCancellation ends,
-            PaymentStatusWriter marks,
-            FeePayer feePayer) {
-        this.gate = gate;
-        this.wallet = gate.wallet();
-        this.ledger = gate.ledger();
-        this.sends = gate.sends();
-        this.finality = gate.finality();
+    OperatorDecisions(PaymentContext context, BroadcastCheck broadcasts, PaymentSettlement settlement) {
+        this.context = context;
+        this.wallet = context.wallet();
+        this.ledger = context.ledger();
+        this.sends = broadcasts.sends();
+        this.lostBlocks = broadcasts.lostBlocks();
         this.settlement = settlement;
-        this.ends = ends;
-        this.marks = marks;
-        this.feePayer = feePayer;
     }
 
     /**
@@ -78,22 +67,19 @@ final class OperatorDecisions {
         return outputs;
     }
 
-    /** Base units of the fee, by output script. What was booked in part was made by hand, and not by the pool's policy. */
-    private Map<String, Long> borne(
-            WalletSend send, long fee, Map<String, List<Integer>> accounts, Map<Integer, Long> owed) {
-        Map<String, Long> borne = new HashMap<>();
+    /** Base units of the fee, by the accounts of an address. What was booked in part was made by hand, and not by the pool's policy. */
+    private Map<List<Integer>, Long> borne(WalletSend send, long fee, MinerScripts miners, Map<Integer, Long> owed) {
+        Map<List<Integer>, Long> borne = new HashMap<>();
         if (fee > 0 && !sends.isKnownInPart(send)) {
-            List<String> scripts =
-                    send.outputs().stream().map(o -> Hex.encode(o.script())).toList();
             long[] parts = BorneFees.of(
                     send.outputs().stream().mapToLong(PaymentOutput::amount).toArray(),
-                    scripts.stream()
-                            .mapToLong(script -> sum(owed, accounts.getOrDefault(script, List.of())))
+                    send.outputs().stream()
+                            .mapToLong(o -> sum(owed, miners.accounts(o)))
                             .toArray(),
                     fee,
-                    feePayer);
+                    context.policy().feePayer());
             for (int i = 0; i < parts.length; i++) {
-                borne.merge(scripts.get(i), parts[i], Math::addExact);
+                borne.merge(miners.accounts(send.outputs().get(i)), parts[i], Math::addExact);
             }
         }
         return borne;
@@ -105,9 +91,38 @@ final class OperatorDecisions {
                 .sum();
     }
 
-    /** As {@link PaymentCancellation#cancel}. */
+    /**
+     * Gives up a payment none of whose transactions can confirm, unless what spent their coins pays one of its payees.
+     *
+     * @throws PoolException when that is not so, or not known
+     */
     void cancel(long paymentId) {
-        ends.cancel(paymentId);
+        Payment payment = ledger.open(paymentId);
+        List<TransactionState> states = context.states(payment);
+        boolean isAbandoned = context.isAbandoned(payment);
+        for (int i = 0; i < states.size(); i++) {
+            Transaction transaction = payment.transactions().get(i);
+            Hash256 rival = states.get(i).conflict();
+            if ((rival != null && PaymentTransactions.has(payment, rival))
+                    || !context.isDead(states.get(i), PaymentTransactions.inputs(transaction), isAbandoned)) {
+                throw new PoolException("payment " + paymentId + " cannot be cancelled: its transaction "
+                        + transaction.txid() + " may still confirm; wait until what spent its coin is "
+                        + context.policy().confirmations() + " deep");
+            }
+            long paid = rival == null ? 0 : context.paidBy(payment, rival);
+            if (paid > 0) {
+                throw new PoolException("payment " + paymentId + " cannot be cancelled: " + rival
+                        + ", which spent its coin, pays " + paid
+                        + " of its payees, and they would be paid twice; book that transaction instead");
+            }
+        }
+        giveUp(payment);
+    }
+
+    /** Its payees are owed their amounts again. */
+    private void giveUp(Payment payment) {
+        ledger.mark(payment, Status.CANCELLED, 0, payment.transactions().get(0).txid());
+        wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment)))); // those that are still unspent
     }
 
     /**
@@ -133,7 +148,7 @@ final class OperatorDecisions {
     }
 
     private List<WalletSend> unknown() {
-        gate.requireWholeHistory();
+        context.requireWholeHistory();
         return sends.find();
     }
 
@@ -156,11 +171,10 @@ final class OperatorDecisions {
         Map<Integer, Long> owed = owedThen(send);
         List<Output> outputs = new ArrayList<>();
         Set<Integer> paidBeyond = new HashSet<>();
-        Map<String, List<Integer>> accounts = sends.accounts();
-        Map<String, Long> borne = borne(send, transaction.fee(), accounts, owed);
-        UnknownSends.paid(send.outputs(), accounts.keySet()).forEach((script, sent) -> {
-            List<Integer> spellings = Objects.requireNonNull(accounts.get(script));
-            List<Output> debits = debit(spellings, sent, borne.getOrDefault(script, 0L), owed);
+        MinerScripts miners = ledger.minerScripts();
+        Map<List<Integer>, Long> borne = borne(send, transaction.fee(), miners, owed);
+        miners.paid(send.outputs()).forEach((spellings, sent) -> {
+            List<Output> debits = debit(spellings, sent, borne.getOrDefault(spellings, 0L), owed);
             outputs.addAll(debits);
             if (debits.stream().anyMatch(output -> output.sent() > output.debited())) {
                 paidBeyond.addAll(spellings);
@@ -172,7 +186,7 @@ final class OperatorDecisions {
                             + " books yet: let the pool run, which pays nobody meanwhile, and book it when they are");
         }
         ledger.keep(
-                Intents.record(
+                PaymentLedger.intent(
                         send.epochMillis(),
                         ledger.lastPaymentId() + 1,
                         send.txid(),
@@ -189,7 +203,7 @@ final class OperatorDecisions {
         Map<Integer, Long> owed = new HashMap<>(ledger.payable());
         int newest = sends.newestPaidBlock(send);
         if (ledger.hasMatureBlockAbove(newest)) {
-            LaterEarnings earnings = later == null ? ledger.earnings() : later;
+            EarningsByBlock earnings = later == null ? ledger.earnings() : later;
             later = earnings;
             earnings.above(newest)
                     .forEach((account, units) ->
@@ -211,26 +225,29 @@ final class OperatorDecisions {
     /** A payment whose coins this transaction spent can never confirm: whom it did not pay is owed his amount again. */
     private void giveUpRivals(WalletSend send, WalletTransaction transaction) {
         for (Payment payment : ledger.open()) {
-            if (Intents.inputs(List.of(payment)).stream().noneMatch(transaction.inputs()::contains)) {
+            if (PaymentTransactions.inputs(List.of(payment)).stream().noneMatch(transaction.inputs()::contains)) {
                 giveUpReplaced(payment, send);
                 continue;
             }
-            boolean isFinal = finality.isFinal(wallet.state(transaction.txid(), transaction.inputs()));
-            if (!isFinal || !Intents.excludes(transaction.inputs(), payment)) {
+            boolean isFinal = context.isFinal(transaction.txid(), transaction.inputs());
+            if (!isFinal || !PaymentTransactions.excludes(transaction.inputs(), payment)) {
                 throw new PoolException("transaction " + transaction.txid() + " spends a coin of payment "
-                        + payment.id() + "; it can be booked when it is " + finality.confirmations() + " deep");
+                        + payment.id() + "; it can be booked when it is "
+                        + context.policy().confirmations() + " deep");
             }
-            ends.giveUp(payment);
+            giveUp(payment);
         }
     }
 
     /** Somebody paid by hand what no node has from us. */
     private void giveUpReplaced(Payment payment, WalletSend send) {
-        if (!pays(send, payment) || !ends.isUnsent(payment)) {
+        if (!pays(send, payment)
+                || context.states(payment).stream()
+                        .anyMatch(state -> state.status() != TransactionState.Status.UNKNOWN)) {
             return;
         }
-        if (ends.isGivenUp(payment)) {
-            ends.giveUp(payment);
+        if (context.isAbandoned(payment)) {
+            giveUp(payment);
         } else if (paysBeyond(send)) {
             payment.transactions().stream()
                     .map(Transaction::txid)
@@ -240,23 +257,21 @@ final class OperatorDecisions {
                                 + ", which the wallet may send again: tell the daemon first, abandontransaction "
                                 + txid);
                     });
-            ends.giveUp(payment);
+            giveUp(payment);
         }
     }
 
     private boolean pays(WalletSend send, Payment payment) {
-        Map<String, List<Integer>> accounts = sends.accounts();
-        return UnknownSends.paid(send.outputs(), accounts.keySet()).keySet().stream()
-                .flatMap(script -> Objects.requireNonNull(accounts.get(script)).stream())
+        return ledger.minerScripts().paid(send.outputs()).keySet().stream()
+                .flatMap(List::stream)
                 .anyMatch(account -> payment.outputs().stream().anyMatch(output -> output.account() == account));
     }
 
     /** Whether somebody gets more than the books owe him beside what is under way. */
     private boolean paysBeyond(WalletSend send) {
         Map<Integer, Long> owed = ledger.payable();
-        Map<String, List<Integer>> accounts = sends.accounts();
-        return UnknownSends.paid(send.outputs(), accounts.keySet()).entrySet().stream()
-                .anyMatch(paid -> sum(owed, Objects.requireNonNull(accounts.get(paid.getKey()))) < paid.getValue());
+        return ledger.minerScripts().paid(send.outputs()).entrySet().stream()
+                .anyMatch(paid -> sum(owed, paid.getKey()) < paid.getValue());
     }
 
     /**
@@ -267,10 +282,10 @@ final class OperatorDecisions {
      * @throws PoolException when one is not unknown, or all are meant and only lost blocks wait
      */
     int ignore(List<Hash256> which, String reason) {
-        List<BlockBook.Entry> lost = gate.lost().find();
+        List<BlockBook.Entry> lost = lostBlocks.find();
         List<Hash256> blocks =
                 lost.stream().map(BlockBook.Entry::hash).filter(which::contains).toList();
-        blocks.forEach(block -> gate.lost().accept(block, reason));
+        blocks.forEach(block -> lostBlocks.accept(block, reason));
         List<Hash256> rest = which.stream().filter(id -> !blocks.contains(id)).toList();
         List<WalletSend> chosen = rest.isEmpty() && !blocks.isEmpty() ? List.of() : choose(unknown(), rest);
         if (which.isEmpty() && chosen.isEmpty() && !lost.isEmpty()) {
@@ -279,7 +294,7 @@ final class OperatorDecisions {
                             + lost.get(0).hash());
         }
         for (WalletSend send : chosen) {
-            marks.ignored(send.txid(), reason);
+            ledger.ignored(send.txid(), reason);
             sends.explained(send);
         }
         return blocks.size() + chosen.size();

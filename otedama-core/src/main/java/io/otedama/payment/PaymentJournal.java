@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Looks payments up in the journal that the books have forgotten because they are over. Any thread; reads for a while. */
 final class PaymentJournal {
@@ -230,6 +231,15 @@ final class PaymentJournal {
         /** A transaction is booked once for an account, so what is told twice counts once. */
         void addByHand(Hash256 txid, Map<Integer, Long> paid) {
             byHand.computeIfAbsent(txid, id -> new HashMap<>()).putAll(paid);
+        }
+    }
+
+    /** A block of the chain that the journal names; null and 0 when it names none. */
+    record KnownBlock(@Nullable Hash256 hash, int height) {
+        static final KnownBlock NONE = new KnownBlock(null, 0);
+
+        KnownBlock higher(KnownBlock other) {
+            return other.height > height ? other : this;
         }
     }
 }

@@ -2,22 +2,36 @@ package io.otedama.payment;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Answers;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payment.PayoutPlan.Batch;
 import io.otedama.pipeline.BooksGate;
-import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.PaymentIntentRecord;
+import io.otedama.spi.PaymentIntentRecord.Input;
+import io.otedama.spi.PaymentIntentRecord.Output;
+import io.otedama.spi.PaymentNoteRecord;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.PaymentStatusRecord.Status;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletSend;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,13 +44,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * The books as payments see them. Questions and records go through the ring in the order in which they are put: who asks
- * after a record sees what became of it. Any thread; waits.
+ * Reads and writes the books of one coin for its payments. Questions and records pass the ring in order, so a question that follows a
+ * record sees its effect. A status that is lost is found missing, and written again, by the next round. Any thread; waits.
  */
 @SuppressWarnings("removal")
-record PaymentLedger(BooksGate pipeline, long waitMs) {
+record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long waitMs) {
+    private static final Logger LOG = LoggerFactory.getLogger(PaymentLedger.class);
+
     /** How long the pipeline may take. */
     static final long WAIT_MS = 10_000;
 
@@ -81,6 +100,95 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
         }
     }
 
+    /**
+     * @param raw as it is broadcast
+     */
+    static PaymentIntentRecord intent(
+            long epochMillis,
+            long id,
+            Hash256 txid,
+            byte[] raw,
+            long fee,
+            List<TxOutPoint> inputs,
+            List<Output> outputs) {
+        List<Input> spent =
+                inputs.stream().map(i -> new Input(i.txid(), i.index())).toList();
+        int length = PaymentIntentRecord.bytes(inputs.size(), outputs.size(), raw.length);
+        return new PaymentIntentRecord()
+                .encode(LittleEndian.bytes(length), epochMillis, id, txid, fee, spent, outputs, raw);
+    }
+
+    /** Does nothing when the books say so already. */
+    void mark(Payment payment, Status status, int confirmations, Hash256 txid) {
+        if (payment.status() != status) {
+            mark(payment.id(), status, confirmations, txid);
+            log(txid).log("payment {} is {}", payment.id(), status);
+        }
+    }
+
+    /** For a line about a payment. Each coin counts its payments from 1, so the line names the coin, too. */
+    LoggingEventBuilder log(Hash256 txid) {
+        return LOG.atInfo().addKeyValue("chain", network.name()).addKeyValue("txid", txid);
+    }
+
+    /**
+     * @throws JournalException when it may not have been kept
+     */
+    void mark(long paymentId, Status status, int confirmations, Hash256 txid) {
+        PaymentStatusRecord record = new PaymentStatusRecord()
+                .encode(
+                        LittleEndian.bytes(PaymentStatusRecord.BYTES),
+                        clock.epochMillis(),
+                        paymentId,
+                        status,
+                        confirmations,
+                        txid);
+        keep(record, "that payment " + paymentId + " is " + status);
+    }
+
+    /**
+     * A payment that was final has left the chain.
+     *
+     * @throws JournalException when it may not have been kept
+     */
+    void undone(long paymentId, Hash256 txid) {
+        mark(paymentId, Status.UNDONE, 0, txid);
+        LOG.warn(
+                "a reorganisation took {} payment {}, transaction {}, out of the chain after it was final: it is under"
+                        + " way again",
+                network.name(),
+                paymentId,
+                txid);
+    }
+
+    /** A node refuses every payment to this account. A note that is lost costs one more try. */
+    void payeeRefused(int account, String why) {
+        publish(new PaymentNoteRecord().encodeRefused(note(), clock.epochMillis(), account, why));
+    }
+
+    /**
+     * A transaction of the wallet is no payment of the pool, or a lost block is put up with.
+     *
+     * @throws JournalException when it may not have been kept
+     */
+    void ignored(Hash256 id, String why) {
+        keep(new PaymentNoteRecord().encodeIgnored(note(), clock.epochMillis(), id, why), "that " + id + " is ignored");
+    }
+
+    private static ByteBuffer note() {
+        return LittleEndian.bytes(PaymentNoteRecord.maxBytes());
+    }
+
+    /**
+     * @throws PoolException when it is not open
+     */
+    Payment open(long paymentId) {
+        return open().stream()
+                .filter(p -> p.id() == paymentId)
+                .findFirst()
+                .orElseThrow(() -> new PoolException("there is no open payment " + paymentId));
+    }
+
     List<Payment> open() {
         return ask(books -> books.payments().open());
     }
@@ -99,9 +207,10 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
      * Reads the journal: may take a while.
      */
     Predicate<WalletSend> isOlderThanDebts() {
-        long firstMillis =
-                isShortened() ? beginMillis() + CLOCK_SLACK.toMillis() : firstDebtMillis() - BEGIN_SLACK.toMillis();
-        int firstHeight = hasJobs() ? new PaymentJournal(pipeline.journal()).firstDebtHeight() : firstBlockHeight();
+        long firstMillis = isShortened()
+                ? journal().beginMillis() + CLOCK_SLACK.toMillis()
+                : firstDebtMillis() - BEGIN_SLACK.toMillis();
+        int firstHeight = hasJobs() ? journal().firstDebtHeight() : firstBlockHeight();
         boolean hasNoBlock = !hasJobs() && firstHeight == 0;
         return send -> (send.height() == WalletSend.UNTOLD || hasNoBlock)
                 ? send.epochMillis() < firstMillis
@@ -109,14 +218,14 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
     }
 
     private long firstDebtMillis() {
-        long begin = new PaymentJournal(pipeline.journal()).firstDebtMillis();
+        long begin = journal().firstDebtMillis();
         return !hasJobs() && lastPaymentId() == 0 ? Math.max(begin, lastPaymentMillis()) : begin;
     }
 
     /** Of a coin that is mined along, of which the journal has no jobs: nothing is owed before its first block. */
     private int firstBlockHeight() {
         if (isShortened()) {
-            return new PaymentJournal(pipeline.journal()).firstTipHeight();
+            return journal().firstTipHeight();
         }
         return ask(books -> books.blocks().list().stream()
                 .mapToInt(BlockBook.Entry::height)
@@ -127,12 +236,11 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
     /** The newest block of the chain that the books or their journal know; one that was orphaned is not waited for. */
     KnownBlock newestBlock() {
         KnownBlock found = ask(books -> books.blocks().list().stream()
-                .filter(block -> block.status() == Status.IN_CHAIN || block.status() == Status.MATURE)
+                .filter(block ->
+                        block.status() == BlockRecord.Status.IN_CHAIN || block.status() == BlockRecord.Status.MATURE)
                 .map(block -> new KnownBlock(block.hash(), block.height()))
                 .reduce(KnownBlock.NONE, KnownBlock::higher));
-        return hasJobs()
-                ? found.higher(new PaymentJournal(pipeline.journal()).newestTip(ask(Accounting::lastSequence)))
-                : found;
+        return hasJobs() ? found.higher(journal().newestTip(ask(Accounting::lastSequence))) : found;
     }
 
     /** Height of the highest block that the books know, whatever became of it; 0 when there is none. */
@@ -148,8 +256,8 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
         return pipeline.journal().hasTargetsInShares();
     }
 
-    private long beginMillis() {
-        return new PaymentJournal(pipeline.journal()).beginMillis();
+    private PaymentJournal journal() {
+        return new PaymentJournal(pipeline.journal());
     }
 
     /** True when the journal has forgotten its first records. */
@@ -160,7 +268,7 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
     /** What the journal has since then and what the books recall, by the accounts that have the money now. May take a while. */
     KnownTransactions transactionsSince(long epochMillis) {
         long last = ask(Accounting::lastSequence);
-        KnownTransactions known = new PaymentJournal(pipeline.journal()).transactionsSince(epochMillis, last);
+        KnownTransactions known = journal().transactionsSince(epochMillis, last);
         return ask(books -> {
             known.whole().addAll(books.payments().explained());
             books.payments().paidByHand().forEach(known::addByHand);
@@ -190,7 +298,7 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
      */
     Set<Hash256> paymentsSince(long epochMillis) {
         long last = ask(Accounting::lastSequence);
-        return new PaymentJournal(pipeline.journal()).paymentsSince(epochMillis, last);
+        return journal().paymentsSince(epochMillis, last);
     }
 
     /** Names of miners' accounts by number, in its order; one that was joined to another has no money of its own and is not there. */
@@ -220,15 +328,15 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
                     accounts.stream().anyMatch(account -> books.ledger().balance(account, Bucket.IMMATURE) > 0);
             return books.blocks().list().stream()
                     .filter(block -> block.height() <= height)
-                    .anyMatch(block -> block.status() == Status.FOUND // nobody's yet
-                            || (areWaiting && block.status() == Status.IN_CHAIN));
+                    .anyMatch(block -> block.status() == BlockRecord.Status.FOUND // nobody's yet
+                            || (areWaiting && block.status() == BlockRecord.Status.IN_CHAIN));
         });
     }
 
     /** The latest that the books call mature, the lowest first: older ones no reorganisation reaches. */
     List<BlockBook.Entry> matureBlocks() {
         List<BlockBook.Entry> mature = ask(books -> books.blocks().list().stream()
-                .filter(block -> block.status() == Status.MATURE)
+                .filter(block -> block.status() == BlockRecord.Status.MATURE)
                 .sorted(Comparator.comparingInt(BlockBook.Entry::height))
                 .toList());
         return mature.subList(Math.max(0, mature.size() - MATURE_WATCHED), mature.size());
@@ -236,12 +344,12 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
 
     boolean hasMatureBlockAbove(int height) {
         return ask(books -> books.blocks().list().stream()
-                .anyMatch(block -> block.status() == Status.MATURE && block.height() > height));
+                .anyMatch(block -> block.status() == BlockRecord.Status.MATURE && block.height() > height));
     }
 
     /** Reads the journal: may take a while. */
-    LaterEarnings earnings() {
-        return new LaterEarnings(pipeline.journal(), ask(Accounting::lastSequence));
+    EarningsByBlock earnings() {
+        return new EarningsByBlock(pipeline.journal(), ask(Accounting::lastSequence));
     }
 
     /** Miners who are owed something, in the order of their accounts. */
@@ -249,11 +357,26 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
         return ask(Owed::all);
     }
 
-    /** Names of a payment's payees, in its order. */
-    List<String> names(Payment payment) {
+    /** Output scripts of a payment's payees, in its order; empty for a name that is no address. */
+    List<byte[]> scripts(Payment payment) {
         return ask(books -> payment.outputs().stream()
-                .map(o -> books.accounts().name(o.account()))
-                .toList());
+                        .map(o -> books.accounts().name(o.account()))
+                        .toList())
+                .stream()
+                .map(name -> PaymentPlanner.script(name, network))
+                .toList();
+    }
+
+    MinerScripts minerScripts() {
+        Map<ByteBuffer, List<Integer>> byScript = new HashMap<>();
+        miners().forEach((account, name) -> {
+            byte[] script = PaymentPlanner.script(name, network);
+            if (script.length > 0) {
+                byScript.computeIfAbsent(ByteBuffer.wrap(script), s -> new ArrayList<>())
+                        .add(account);
+            }
+        });
+        return new MinerScripts(byScript);
     }
 
     /** Numbers of accounts that a node refuses to pay. */
@@ -274,5 +397,21 @@ record PaymentLedger(BooksGate pipeline, long waitMs) {
     private <T> T ask(Function<Accounting, T> question) {
         return Answers.await(
                 pipeline.query(question), waitMs, "the books do not answer; the pipeline is overloaded or has stopped");
+    }
+
+    /** Miners' accounts by output script: several where an address has several spellings that were not joined yet. */
+    record MinerScripts(Map<ByteBuffer, List<Integer>> byScript) {
+        /** Empty when it pays no miner. */
+        List<Integer> accounts(PaymentOutput output) {
+            return byScript.getOrDefault(ByteBuffer.wrap(output.script()), List.of());
+        }
+
+        /** Base units that miners get of these outputs, by the accounts of each address. */
+        Map<List<Integer>, Long> paid(List<PaymentOutput> outputs) {
+            Map<List<Integer>, Long> paid = new LinkedHashMap<>();
+            outputs.forEach(output -> paid.merge(accounts(output), output.amount(), Math::addExact));
+            paid.remove(List.of());
+            return paid;
+        }
     }
 }

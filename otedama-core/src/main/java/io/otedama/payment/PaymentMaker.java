@@ -14,7 +14,6 @@ import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord.Status;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan;
@@ -40,13 +39,11 @@ final class PaymentMaker {
     /** How long the coins that a payment gives back are waited for before a part is paid. */
     static final Duration CHANGE_WAIT = Duration.ofHours(1);
 
+    private final PaymentContext context;
     private final Wallet wallet;
-    private final SendGate gate;
-    private final SharedWalletTurn others;
     private final PaymentLedger ledger;
-    private final PaymentStatusWriter marks;
-    private final PaymentPolicy policy;
-    private final PoolClock clock;
+    private final BroadcastCheck broadcasts;
+    private final OtherPayers others;
     private @Nullable Doubt doubt;
     private boolean isSearchAtRest;
     private long nextSearchNs;
@@ -54,20 +51,12 @@ final class PaymentMaker {
     /** Accounts of a search that found nobody to pay. */
     private Set<Integer> inVain = Set.of();
 
-    PaymentMaker(
-            Wallet wallet,
-            SendGate gate,
-            PaymentLedger ledger,
-            PaymentStatusWriter marks,
-            PaymentPolicy policy,
-            PoolClock clock) {
-        this.gate = gate;
-        this.others = new SharedWalletTurn(wallet, clock);
-        this.wallet = wallet;
-        this.ledger = ledger;
-        this.marks = marks;
-        this.policy = policy;
-        this.clock = clock;
+    PaymentMaker(PaymentContext context, BroadcastCheck broadcasts) {
+        this.context = context;
+        this.wallet = context.wallet();
+        this.ledger = context.ledger();
+        this.broadcasts = broadcasts;
+        this.others = new OtherPayers(wallet, context.clock());
     }
 
     /** An intent of which nobody knew whether the journal has it. */
@@ -98,20 +87,20 @@ final class PaymentMaker {
      */
     void pay(BatchSearch search) {
         Set<Integer> payees = search.accounts();
-        isSearchAtRest = clock.nanoTime() - nextSearchNs < 0 && inVain.containsAll(payees);
+        isSearchAtRest = context.clock().nanoTime() - nextSearchNs < 0 && inVain.containsAll(payees);
         try {
             while (search.hasNext()) {
                 payNext(search, search.next());
             }
         } finally {
             if (!search.made().isEmpty()) { // so it is not the wallet that refuses everything
-                search.refused().forEach((payee, why) -> marks.payeeRefused(payee.account(), why));
+                search.refused().forEach((payee, why) -> ledger.payeeRefused(payee.account(), why));
             }
         }
         List<String> why = new ArrayList<>(search.tooDear());
         why.addAll(search.refused().values());
         if (search.made().isEmpty() && !why.isEmpty()) {
-            nextSearchNs = clock.nanoTime() + SEARCH_REST.toNanos();
+            nextSearchNs = context.clock().nanoTime() + SEARCH_REST.toNanos();
             inVain = payees;
             throw new ObstacleException(
                     search.tooDear().isEmpty() ? Obstacle.WALLET_REFUSES : Obstacle.TOO_DEAR, why.get(0));
@@ -144,7 +133,7 @@ final class PaymentMaker {
             wallet.unlock(transaction.inputs());
             search.split(batch);
         } else {
-            pay(batch, transaction, Intents.inputs(open));
+            pay(batch, transaction, PaymentTransactions.inputs(open));
             search.made(batch);
         }
     }
@@ -185,13 +174,14 @@ final class PaymentMaker {
 
     /** What a young payment gives back is there again with its first block: better to wait than to make many small ones. */
     private boolean isChangeUnderWay(List<Payment> open) {
-        long youngest = clock.epochMillis() - CHANGE_WAIT.toMillis();
+        long youngest = context.clock().epochMillis() - CHANGE_WAIT.toMillis();
         return open.stream().anyMatch(p -> p.sinceMillis() > youngest);
     }
 
     private TransactionPlan plan(Batch batch) {
         List<PaymentOutput> outputs =
                 batch.payees().stream().map(PayoutPlan.Payee::output).toList();
+        PaymentPolicy policy = context.policy();
         return new TransactionPlan(outputs, policy.feeRate(), policy.feePayer(), policy.maxFee());
     }
 
@@ -212,7 +202,7 @@ final class PaymentMaker {
             throw new PoolException("balances changed while a payment was prepared; it is planned again");
         }
         // asked now that the coins are locked: whoever paid before has sent its transaction
-        SendGate.Pass pass = gate.open(transaction.inputs());
+        BroadcastCheck.Pass pass = broadcasts.open(transaction.inputs());
         doubt = new Doubt(id, transaction.inputs());
         Kept kept = ledger.publish(intent(id, batch, transaction));
         if (kept == Kept.UNKNOWN) {
@@ -233,8 +223,8 @@ final class PaymentMaker {
                     "payment " + id + ", transaction " + transaction.txid() + ": " + result.outcome() + ", "
                             + result.reason());
         }
-        marks.mark(id, Status.BROADCAST, 0, transaction.txid());
-        marks.log(transaction.txid()).log(
+        ledger.mark(id, Status.BROADCAST, 0, transaction.txid());
+        ledger.log(transaction.txid()).log(
                 "payment {} sends {} to {} accounts",
                 id,
                 Amount.toCoins(sent(transaction)),
@@ -259,7 +249,8 @@ final class PaymentMaker {
     /** The wallet is asked to pay exactly this; that it does is looked at before it can cost anything. */
     private void check(Batch batch, PreparedTransaction t) {
         List<PaymentOutput> planned = plan(batch).outputs();
-        boolean same = t.outputs().size() == planned.size() && t.fee() <= policy.maxFee();
+        boolean same = t.outputs().size() == planned.size()
+                && t.fee() <= context.policy().maxFee();
         for (int i = 0; same && i < planned.size(); i++) {
             PaymentOutput owed = new PaymentOutput(
                     planned.get(i).script(), t.outputs().get(i).amount());
@@ -279,6 +270,6 @@ final class PaymentMaker {
             outputs.add(new Output(
                     payee.account(), payee.output().amount(), t.outputs().get(i).amount()));
         }
-        return Intents.record(clock.epochMillis(), id, t.txid(), t.raw(), t.fee(), t.inputs(), outputs);
+        return PaymentLedger.intent(context.clock().epochMillis(), id, t.txid(), t.raw(), t.fee(), t.inputs(), outputs);
     }
 }

@@ -57,9 +57,7 @@ public final class PaymentPlanner {
         this.network = network;
         policy.thresholds().forEach((address, units) -> {
             byte[] script = script(address, network);
-            if (script != null) {
-                thresholds.merge(ByteBuffer.wrap(script), units, Math::max);
-            }
+            thresholds.merge(ByteBuffer.wrap(script), units, Math::max);
         });
     }
 
@@ -95,14 +93,13 @@ public final class PaymentPlanner {
             if (owed.payable <= 0) {
                 continue;
             }
-            byte[] known = scripts.computeIfAbsent(owed.name, this::scriptOrNone);
-            byte[] script = known.length == 0 ? null : known;
+            byte[] script = scripts.computeIfAbsent(owed.name, name -> script(name, network));
             Reason reason = reason(owed, script);
             if (reason == null && refused.contains(owed.account)) {
                 reason = Reason.REFUSED_BY_NODE;
             }
-            if (script == null || reason != null) {
-                skipped.add(new Skipped(owed.name, owed.payable, reason == null ? Reason.NOT_AN_ADDRESS : reason));
+            if (reason != null) {
+                skipped.add(new Skipped(owed.name, owed.payable, reason));
             } else {
                 payees.add(new Payee(owed.account, owed.name, new PaymentOutput(script, owed.payable)));
             }
@@ -110,8 +107,8 @@ public final class PaymentPlanner {
         return new PayoutPlan(batches(payees), skipped);
     }
 
-    private @Nullable Reason reason(Owed owed, byte @Nullable [] script) {
-        if (script == null) {
+    private @Nullable Reason reason(Owed owed, byte[] script) {
+        if (script.length == 0) {
             return Reason.NOT_AN_ADDRESS;
         }
         if (owed.payable < thresholds.getOrDefault(ByteBuffer.wrap(script), policy.threshold())) {
@@ -134,16 +131,12 @@ public final class PaymentPlanner {
         return policy.feePayer() == FeePayer.OUTPUTS ? Math.multiplyExact(2, policy.dust()) : policy.dust();
     }
 
-    private byte[] scriptOrNone(String name) {
-        byte[] script = script(name, network);
-        return script == null ? NONE : script;
-    }
-
-    private static byte @Nullable [] script(String name, Network network) {
+    /** Empty for a name that is no address. */
+    static byte[] script(String name, Network network) {
         try {
             return Address.parse(name, network).script();
         } catch (AddressException e) {
-            return null;
+            return NONE;
         }
     }
 

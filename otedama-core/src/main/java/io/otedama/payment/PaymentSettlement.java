@@ -4,10 +4,10 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
-import io.otedama.payment.Finality.Verdict;
 import io.otedama.payment.Obstacle.Found;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.PaymentContext.Depth;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.BroadcastResult.Outcome;
 import io.otedama.spi.PaymentStatusRecord.Status;
@@ -31,14 +31,12 @@ import java.util.Set;
  * </pre>
  */
 final class PaymentSettlement {
+    private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
-    private final PaymentStatusWriter marks;
+    private final BroadcastCheck broadcasts;
     private final PaymentVersions versions;
-    private final Finality finality;
-    private final SendGate gate;
-    private final PaymentCancellation ends;
-    private final LostPayments lost;
+    private final FinalPayments lost;
 
     /** Newest versions that were offered once more since the start, while an older one waits. */
     private final Set<Hash256> offered = new HashSet<>();
@@ -46,22 +44,13 @@ final class PaymentSettlement {
     private final List<Found> troubles = new ArrayList<>();
     private final List<Unsent> unsent = new ArrayList<>();
 
-    PaymentSettlement(
-            Wallet wallet,
-            PaymentLedger ledger,
-            PaymentStatusWriter marks,
-            PaymentVersions versions,
-            Finality finality,
-            SendGate gate,
-            PaymentCancellation ends) {
-        this.wallet = wallet;
-        this.ledger = ledger;
-        this.marks = marks;
-        this.versions = versions;
-        this.finality = finality;
-        this.gate = gate;
-        this.ends = ends;
-        this.lost = new LostPayments(wallet, ledger, gate, marks);
+    PaymentSettlement(PaymentContext context, BroadcastCheck broadcasts) {
+        this.context = context;
+        this.wallet = context.wallet();
+        this.ledger = context.ledger();
+        this.broadcasts = broadcasts;
+        this.versions = new PaymentVersions(context, broadcasts);
+        this.lost = new FinalPayments(context);
     }
 
     /** A transaction that nobody has. */
@@ -78,7 +67,7 @@ final class PaymentSettlement {
         unsent.clear();
         lost.reopen();
         List<Payment> open = ledger.open();
-        Set<TxOutPoint> inputs = Intents.inputs(open);
+        Set<TxOutPoint> inputs = PaymentTransactions.inputs(open);
         if (!inputs.isEmpty()) {
             wallet.lock(List.copyOf(inputs));
         }
@@ -116,7 +105,7 @@ final class PaymentSettlement {
                             + payment.transactions().get(0).txid());
             return Optional.empty();
         }
-        List<TransactionState> states = ends.states(payment);
+        List<TransactionState> states = context.states(payment);
         for (int i = 0; i < states.size(); i++) {
             TransactionState state = states.get(i);
             switch (state.status()) {
@@ -125,7 +114,7 @@ final class PaymentSettlement {
                     return Optional.empty();
                 }
                 case IN_MEMPOOL -> {
-                    marks.mark(
+                    ledger.mark(
                             payment,
                             Status.BROADCAST,
                             0,
@@ -151,21 +140,23 @@ final class PaymentSettlement {
      * @param winner place of the version that is in a block
      */
     private void confirm(Payment payment, int winner, TransactionState state) {
-        Verdict verdict = finality.judge(state);
-        boolean isFinal = verdict == Verdict.FINAL;
+        Depth depth = context.depth(state);
+        boolean isFinal = depth == Depth.FINAL;
         Hash256 txid = payment.transactions().get(winner).txid();
-        marks.mark(payment, isFinal ? Status.CONFIRMED : Status.BROADCAST, state.confirmations(), txid);
+        ledger.mark(payment, isFinal ? Status.CONFIRMED : Status.BROADCAST, state.confirmations(), txid);
         if (isFinal) {
             unlockUnspent(payment, winner);
-        } else if (verdict == Verdict.ELSEWHERE) {
-            trouble(Obstacle.OTHER_BRANCH, Finality.explain(payment.id(), state));
+        } else if (depth == Depth.OTHER_BRANCH) {
+            trouble(
+                    Obstacle.OTHER_BRANCH,
+                    "payment " + payment.id() + " is not final: " + PaymentContext.explainOtherBranch(state.block()));
         }
     }
 
     /** Versions that lost may have had coins that the winner did not need. */
     private void unlockUnspent(Payment payment, int winner) {
-        Set<TxOutPoint> left = new HashSet<>(Intents.inputs(List.of(payment)));
-        Intents.inputs(payment.transactions().get(winner)).forEach(left::remove);
+        Set<TxOutPoint> left = new HashSet<>(PaymentTransactions.inputs(List.of(payment)));
+        PaymentTransactions.inputs(payment.transactions().get(winner)).forEach(left::remove);
         if (!left.isEmpty()) {
             wallet.unlock(List.copyOf(left));
         }
@@ -173,7 +164,7 @@ final class PaymentSettlement {
 
     /** One version waits for a block: perhaps a dearer one was never sent, perhaps it is time to make one. */
     private void hurry(Payment payment, List<TransactionState> states, List<Payment> open) {
-        Transaction newest = Intents.newest(payment);
+        Transaction newest = PaymentTransactions.newest(payment);
         boolean waits = states.get(states.size() - 1).status() == TransactionState.Status.IN_MEMPOOL;
         if (!waits && !offered.contains(newest.txid())) {
             offer(newest);
@@ -186,7 +177,7 @@ final class PaymentSettlement {
 
     private void offer(Transaction newest) {
         try {
-            var unused = gate.open().send(newest.raw(), newest.txid());
+            var unused = broadcasts.open().send(newest.raw(), newest.txid());
             offered.add(newest.txid());
         } catch (PaymentsHeldException | PaymentsWaitException e) {
             // the older one does as well
@@ -196,21 +187,21 @@ final class PaymentSettlement {
     private Optional<Found> send(Payment payment, Transaction transaction, List<Payment> open) {
         BroadcastResult result;
         try {
-            if (ends.isGivenUp(payment)) {
-                gate.check(); // perhaps it was paid by hand, and the wallet tells how
-                return hold(Obstacle.ABANDONED, explainGivenUp(payment));
+            if (context.isAbandoned(payment)) {
+                broadcasts.check(); // perhaps it was paid by hand, and the wallet tells how
+                return hold(Obstacle.ABANDONED, explainAbandoned(payment));
             }
-            result = gate.open().send(transaction.raw(), transaction.txid());
+            result = broadcasts.open().send(transaction.raw(), transaction.txid());
         } catch (PaymentsHeldException e) {
-            String given = ends.isGivenUp(payment) ? explainGivenUp(payment) + "; " : "";
+            String given = context.isAbandoned(payment) ? explainAbandoned(payment) + "; " : "";
             return hold(e.obstacle(), given + e.getMessage());
         }
         if (result.isSuccess()) {
-            marks.mark(payment, Status.BROADCAST, 0, transaction.txid());
+            ledger.mark(payment, Status.BROADCAST, 0, transaction.txid());
             return Optional.empty();
         }
         if (result.outcome() == Outcome.CONFLICT) {
-            return conflict(payment, ends.states(payment));
+            return conflict(payment, context.states(payment));
         }
         versions.raiseByItself(payment, open)
                 .ifPresent(why -> trouble(
@@ -220,9 +211,9 @@ final class PaymentSettlement {
         return Optional.empty();
     }
 
-    private static String explainGivenUp(Payment payment) {
+    private static String explainAbandoned(Payment payment) {
         return "payment " + payment.id() + ", transaction "
-                + Intents.newest(payment).txid()
+                + PaymentTransactions.newest(payment).txid()
                 + ", was abandoned in the wallet and is not sent again; nothing is paid until you decide: if you have"
                 + " paid its miners by hand, payout book and the id of that transaction; if not, payout"
                 + " cancel " + payment.id()
@@ -237,9 +228,9 @@ final class PaymentSettlement {
         if (rival.isPresent() && versions.adopt(payment, rival.get())) {
             return Optional.empty(); // the next look follows it
         }
-        Transaction newest = Intents.newest(payment);
-        marks.mark(payment, Status.CONFLICTED, 0, newest.txid());
-        if (rival.isEmpty() && !wallet.owns(Intents.inputs(newest))) {
+        Transaction newest = PaymentTransactions.newest(payment);
+        ledger.mark(payment, Status.CONFLICTED, 0, newest.txid());
+        if (rival.isEmpty() && !wallet.owns(PaymentTransactions.inputs(newest))) {
             return hold(
                     Obstacle.OTHER_WALLET,
                     "payment " + payment.id() + " was made out of another wallet, and this one cannot tell"
@@ -252,13 +243,15 @@ final class PaymentSettlement {
                     Obstacle.COIN_GONE,
                     "a coin of payment " + payment.id() + ", transaction " + newest.txid()
                             + ", no longer exists: a reorganisation took what paid it out of the chain, " + depth
-                            + " blocks ago. With " + finality.confirmations() + " blocks payout cancel " + payment.id()
+                            + " blocks ago. With " + context.policy().confirmations() + " blocks payout cancel "
+                            + payment.id()
                             + " owes its miners their amounts again");
         }
         String by = rival.map(t -> " by " + t).orElse("");
-        boolean pays = rival.isPresent() && versions.paidBy(payment, rival.get()) > 0;
+        boolean pays = rival.isPresent() && context.paidBy(payment, rival.get()) > 0;
         String remedy = pays
-                ? "that pays some of the same payees; book it when it is " + finality.confirmations() + " deep"
+                ? "that pays some of the same payees; book it when it is "
+                        + context.policy().confirmations() + " deep"
                 : "find out who has the wallet's keys, then cancel the payment";
         return hold(
                 Obstacle.SPENT_ELSEWHERE,
@@ -270,7 +263,7 @@ final class PaymentSettlement {
         return states.stream()
                 .map(TransactionState::conflict)
                 .filter(Objects::nonNull)
-                .filter(txid -> !Intents.has(payment, txid))
+                .filter(txid -> !PaymentTransactions.has(payment, txid))
                 .findFirst();
     }
 
@@ -280,8 +273,8 @@ final class PaymentSettlement {
      * @throws PoolException when it is in a block already, or that is not possible
      */
     void raise(long paymentId) {
-        Payment payment = ends.find(paymentId);
-        for (TransactionState state : ends.states(payment)) {
+        Payment payment = ledger.open(paymentId);
+        for (TransactionState state : context.states(payment)) {
             if (state.status() == TransactionState.Status.CONFIRMED) {
                 throw new PoolException("payment " + paymentId + " is in a block already");
             }

@@ -1,18 +1,15 @@
 package io.otedama.payment;
 
-import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
-import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PaymentLedger.Kept;
 import io.otedama.spi.BroadcastResult;
+import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord.Status;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan;
@@ -22,7 +19,6 @@ import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,30 +43,17 @@ final class PaymentVersions {
     /** Between two tries that lead to nothing. */
     static final Duration RETRY = Duration.ofMinutes(10);
 
+    private final PaymentContext context;
     private final Wallet wallet;
-    private final SendGate gate;
     private final PaymentLedger ledger;
-    private final PaymentStatusWriter marks;
-    private final PaymentPolicy policy;
-    private final Network network;
-    private final PoolClock clock;
+    private final BroadcastCheck broadcasts;
     private final Map<Long, Long> triedNs = new HashMap<>();
 
-    PaymentVersions(
-            Wallet wallet,
-            SendGate gate,
-            PaymentLedger ledger,
-            PaymentStatusWriter marks,
-            PaymentPolicy policy,
-            Network network,
-            PoolClock clock) {
-        this.wallet = wallet;
-        this.gate = gate;
-        this.ledger = ledger;
-        this.marks = marks;
-        this.policy = policy;
-        this.network = network;
-        this.clock = clock;
+    PaymentVersions(PaymentContext context, BroadcastCheck broadcasts) {
+        this.context = context;
+        this.wallet = context.wallet();
+        this.ledger = context.ledger();
+        this.broadcasts = broadcasts;
     }
 
     /**
@@ -80,64 +63,40 @@ final class PaymentVersions {
      */
     boolean adopt(Payment payment, Hash256 rival) {
         Optional<WalletTransaction> found = wallet.find(rival);
-        if (found.isEmpty() || Intents.has(payment, rival)) {
+        if (found.isEmpty() || PaymentTransactions.has(payment, rival)) {
             return false;
         }
         WalletTransaction other = found.get();
-        if (!Intents.excludes(other.inputs(), payment) || !paysTheSame(payment, other)) {
+        if (!PaymentTransactions.excludes(other.inputs(), payment) || !paysTheSame(payment, other)) {
             return false;
         }
         ledger.keep(
-                Intents.record(
-                        clock.epochMillis(),
-                        payment.id(),
-                        rival,
-                        other.raw(),
-                        other.fee(),
-                        other.inputs(),
-                        payment.outputs()),
+                version(payment, rival, other.raw(), other.fee(), other.inputs()),
                 "that payment " + payment.id() + " was replaced");
         return true;
     }
 
-    /** How many payees a foreign transaction pays, be it another amount; 0 when the wallet does not know it. */
-    long paidBy(Payment payment, Hash256 rival) {
-        List<PaymentOutput> paid =
-                wallet.find(rival).map(WalletTransaction::outputs).orElse(List.of());
-        return scripts(payment).stream()
-                .filter(script -> paid.stream().anyMatch(o -> Arrays.equals(o.script(), script)))
-                .count();
+    private PaymentIntentRecord version(Payment payment, Hash256 txid, byte[] raw, long fee, List<TxOutPoint> inputs) {
+        return PaymentLedger.intent(
+                context.clock().epochMillis(), payment.id(), txid, raw, fee, inputs, payment.outputs());
     }
 
     private boolean paysTheSame(Payment payment, WalletTransaction other) {
         List<PaymentOutput> beside = new ArrayList<>(other.outputs());
-        List<byte[]> scripts = scripts(payment);
+        List<byte[]> scripts = ledger.scripts(payment);
         for (int i = 0; i < scripts.size(); i++) {
             long sent = payment.outputs().get(i).sent();
             if (scripts.get(i).length == 0 || !beside.remove(new PaymentOutput(scripts.get(i), sent))) {
                 return false;
             }
         }
-        return UnknownSends.paid(beside, gate.sends().accounts().keySet()).isEmpty();
-    }
-
-    /** Of each payee, in the payment's order; empty for a name that is no address any more. */
-    private List<byte[]> scripts(Payment payment) {
-        List<byte[]> scripts = new ArrayList<>();
-        for (String name : ledger.names(payment)) {
-            try {
-                scripts.add(Address.parse(name, network).script());
-            } catch (AddressException e) {
-                scripts.add(new byte[0]);
-            }
-        }
-        return scripts;
+        return ledger.minerScripts().paid(beside).isEmpty();
     }
 
     /** A waiting payment's next version, when it has waited long enough for one. */
     boolean isRaiseDue(Payment payment) {
         int versions = payment.transactions().size();
-        long waits = clock.epochMillis() - payment.sinceMillis();
+        long waits = context.clock().epochMillis() - payment.sinceMillis();
         return versions < MAX_VERSIONS && waits >= FIRST_RAISE.toMillis() << (versions - 1);
     }
 
@@ -152,7 +111,7 @@ final class PaymentVersions {
             return Optional.of("it was raised " + (MAX_VERSIONS - 1) + " times already, more only on request");
         }
         Long tried = triedNs.get(payment.id());
-        long now = clock.nanoTime();
+        long now = context.clock().nanoTime();
         if (tried != null && now - tried < RETRY.toNanos()) {
             return Optional.of("its fee could not be raised, that is tried again");
         }
@@ -173,23 +132,16 @@ final class PaymentVersions {
      * @throws PoolException when that is not possible; then the older versions go on as they were
      */
     void raise(Payment payment, List<Payment> others) {
-        Transaction last = Intents.newest(payment);
+        Transaction last = PaymentTransactions.newest(payment);
         TransactionPlan plan = plan(payment);
         checkOutputs(last.txid(), plan.outputs());
         PreparedTransaction dearer = wallet.raise(plan, last.raw().clone(), last.fee());
-        Set<TxOutPoint> known = Intents.inputs(List.of(payment));
+        Set<TxOutPoint> known = PaymentTransactions.inputs(List.of(payment));
         List<TxOutPoint> added =
                 dearer.inputs().stream().filter(i -> !known.contains(i)).toList();
         check(payment, others, dearer, added);
-        SendGate.Pass pass = gate.open(added);
-        Kept kept = ledger.publish(Intents.record(
-                clock.epochMillis(),
-                payment.id(),
-                dearer.txid(),
-                dearer.raw(),
-                dearer.fee(),
-                dearer.inputs(),
-                payment.outputs()));
+        BroadcastCheck.Pass pass = broadcasts.open(added);
+        Kept kept = ledger.publish(version(payment, dearer.txid(), dearer.raw(), dearer.fee(), dearer.inputs()));
         if (kept == Kept.REFUSED) {
             wallet.unlock(added);
         }
@@ -201,7 +153,7 @@ final class PaymentVersions {
             throw new PoolException("payment " + payment.id() + " has a dearer version, but the node does not take it: "
                     + result.reason());
         }
-        marks.mark(payment.id(), Status.BROADCAST, 0, dearer.txid());
+        ledger.mark(payment.id(), Status.BROADCAST, 0, dearer.txid());
     }
 
     /** What somebody else made and the books count as a payment may pay people whom the dearer version would forget. */
@@ -214,7 +166,7 @@ final class PaymentVersions {
     }
 
     private TransactionPlan plan(Payment payment) {
-        List<byte[]> scripts = scripts(payment);
+        List<byte[]> scripts = ledger.scripts(payment);
         List<PaymentOutput> outputs = new ArrayList<>();
         for (int i = 0; i < scripts.size(); i++) {
             if (scripts.get(i).length == 0) {
@@ -223,20 +175,24 @@ final class PaymentVersions {
             outputs.add(
                     new PaymentOutput(scripts.get(i), payment.outputs().get(i).sent()));
         }
-        return new TransactionPlan(outputs, policy.feeRate(), FeePayer.WALLET, policy.maxFee());
+        return new TransactionPlan(
+                outputs,
+                context.policy().feeRate(),
+                FeePayer.WALLET,
+                context.policy().maxFee());
     }
 
     private void check(Payment payment, List<Payment> others, PreparedTransaction dearer, List<TxOutPoint> added) {
         List<Payment> rest = others.stream().filter(p -> p.id() != payment.id()).toList();
         List<TxOutPoint> free = new ArrayList<>(added);
-        free.removeAll(Intents.inputs(rest));
+        free.removeAll(PaymentTransactions.inputs(rest));
         boolean fits = PaymentMaker.recordBytes(dearer) <= RecordView.MAX_BYTES;
         if (free.size() < added.size()
                 || !fits
                 || !dearer.outputs().equals(plan(payment).outputs())
-                || !Intents.excludes(dearer.inputs(), payment)
-                || Intents.has(payment, dearer.txid())
-                || dearer.fee() > policy.maxFee()) {
+                || !PaymentTransactions.excludes(dearer.inputs(), payment)
+                || PaymentTransactions.has(payment, dearer.txid())
+                || dearer.fee() > context.policy().maxFee()) {
             wallet.unlock(free);
             throw new PoolException(
                     "the wallet made " + dearer + ", which is no dearer version of payment " + payment.id());

@@ -1,6 +1,6 @@
 package io.otedama.payment;
 
-import io.otedama.chain.Network;
+import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.payment.Obstacle.Found;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
@@ -13,24 +13,32 @@ import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The rounds of {@link PayoutRun}: looks after open payments, then makes new ones when they are due. Its thread makes them; what they were is for any thread. */
+/** The rounds of {@link PayoutRun}: looks after open payments, then makes new ones when they are due. Its thread makes them; any thread may ask for the status. */
 final class PayoutRounds {
-    private final PaymentPolicy policy;
+    private static final Logger LOG = LoggerFactory.getLogger(PayoutRounds.class);
+
+    /** How long the same failure is not reported again. */
+    private static final Duration QUIET = Duration.ofMinutes(10);
+
+    private final PaymentContext context;
     private final PaymentLedger ledger;
-    private final PaymentPlanner planner;
+    private final BroadcastCheck broadcasts;
     private final PaymentSettlement settlement;
+    private final ErrorHandler errors;
+    private final PaymentPlanner planner;
     private final PaymentMaker maker;
-    private final SendGate gate;
-    private final PoolClock clock;
     private final PayoutSchedule schedule;
-    private final PaymentFailures troubles;
 
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
@@ -51,28 +59,21 @@ final class PayoutRounds {
     private String leftOut = "";
     private String unapproved = "";
     private boolean areUnpayableTold;
+    private @Nullable String reported;
+    private long reportedNs;
 
     /** Accounts that the run under way is still to pay: the others wait for the next one. */
     private Set<Integer> unpaid = new HashSet<>();
 
-    PayoutRounds(
-            PaymentPolicy policy,
-            PaymentLedger ledger,
-            Network network,
-            PaymentSettlement settlement,
-            PaymentMaker maker,
-            SendGate gate,
-            PoolClock clock,
-            PaymentFailures troubles) {
-        this.policy = policy;
-        this.ledger = ledger;
-        this.planner = new PaymentPlanner(policy, network);
+    PayoutRounds(PaymentContext context, BroadcastCheck broadcasts, PaymentSettlement settlement, ErrorHandler errors) {
+        this.context = context;
+        this.ledger = context.ledger();
+        this.broadcasts = broadcasts;
         this.settlement = settlement;
-        this.maker = maker;
-        this.gate = gate;
-        this.clock = clock;
-        this.schedule = new PayoutSchedule(policy.interval(), clock);
-        this.troubles = troubles;
+        this.errors = errors;
+        this.planner = new PaymentPlanner(context.policy(), ledger.network());
+        this.maker = new PaymentMaker(context, broadcasts);
+        this.schedule = new PayoutSchedule(context.policy().interval(), context.clock());
     }
 
     /** One look at everything. */
@@ -98,18 +99,31 @@ final class PayoutRounds {
                 pay();
             }
             if (stuck.isEmpty()) {
-                troubles.over();
+                reported = null;
             } else {
-                troubles.report(new PoolException(stuck));
+                report(new PoolException(stuck));
             }
         } catch (PaymentsWaitException e) {
             retry(e);
-            troubles.waits(e);
+            if (!Objects.equals(e.getMessage(), reported)) { // it ends by itself: no failure
+                reported = e.getMessage();
+                LOG.info("{}: {}", PayoutRun.NAME, reported);
+            }
         } catch (RuntimeException | Error e) { // either would end the thread, and nobody would be paid any more
             if (!closed) {
                 retry(e);
-                troubles.report(e);
+                report(e);
             }
+        }
+    }
+
+    private void report(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        long now = context.clock().nanoTime();
+        if (!message.equals(reported) || now - reportedNs >= QUIET.toNanos()) {
+            reported = message;
+            reportedNs = now;
+            errors.onError(PayoutRun.NAME, failure, false);
         }
     }
 
@@ -123,7 +137,7 @@ final class PayoutRounds {
         isCompared &= !isDue() || wasDue;
         try {
             if (!isCompared) {
-                gate.check();
+                broadcasts.check();
                 isCompared = true;
             }
             if (isDue()) {
@@ -153,7 +167,11 @@ final class PayoutRounds {
         pay(plan);
         unpaid.clear();
         status = new PayoutStatus(
-                State.IDLE, "", status.openPayments(), status.completedRuns() + 1, clock.epochMillis());
+                State.IDLE,
+                "",
+                status.openPayments(),
+                status.completedRuns() + 1,
+                context.clock().epochMillis());
         show(State.IDLE, remarks());
     }
 
@@ -163,7 +181,7 @@ final class PayoutRounds {
      * @return what is left to do of the run under way
      */
     private PayoutPlan begun(PayoutPlan all) {
-        if (schedule.isDue() && (policy.approval() == Approval.AUTOMATIC || approved || all.isEmpty())) {
+        if (schedule.isDue() && (context.policy().approval() == Approval.AUTOMATIC || approved || all.isEmpty())) {
             unpaid = BatchSearch.accounts(all.batches());
             schedule.done();
             approved = false;
@@ -176,7 +194,7 @@ final class PayoutRounds {
     }
 
     private void pay(PayoutPlan plan) {
-        BatchSearch search = new BatchSearch(plan.batches(), policy.maxOutputs());
+        BatchSearch search = new BatchSearch(plan.batches(), context.policy().maxOutputs());
         try {
             maker.pay(search);
         } finally {
@@ -207,8 +225,8 @@ final class PayoutRounds {
         leftOut = join(refused, tellUnpayable(plan.skipped(Reason.NOT_AN_ADDRESS)));
         if (now > 0) {
             search.refused()
-                    .forEach((payee, why) -> troubles.report(
-                            new PoolException(payee.address() + " is left out, the others are paid: " + why)));
+                    .forEach((payee, why) ->
+                            report(new PoolException(payee.address() + " is left out, the others are paid: " + why)));
         }
     }
 
@@ -221,7 +239,7 @@ final class PayoutRounds {
                 + " addresses, see payout plan";
         if (!areUnpayableTold) {
             areUnpayableTold = true;
-            troubles.report(new PoolException(why));
+            report(new PoolException(why));
         }
         return why;
     }
@@ -232,7 +250,7 @@ final class PayoutRounds {
 
     /** Whom a run would pay now, at the balances of this moment. Waits for the books, asks no wallet. */
     PayoutPlan plan() {
-        long recently = clock.epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();
+        long recently = context.clock().epochMillis() - PaymentPlanner.REFUSED_REST.toMillis();
         return planner.plan(ledger.owed(), ledger.refused(recently));
     }
 

@@ -39,15 +39,15 @@ public final class PayoutRun implements PoolComponent {
     /** Requests that may wait for the thread; one more is refused. */
     public static final int MAX_WAITING = 16;
 
-    private static final String NAME = "payments";
+    static final String NAME = "payments";
+
     private static final long CLOSE_WAIT_MS = 5_000;
 
-    private final Wallet wallet;
-    private final PaymentPolicy policy;
+    private final PaymentContext context;
     private final PaymentSettlement settlement;
     private final OperatorDecisions decisions;
     private final PayoutRounds rounds;
-    private final PaymentFailures troubles;
+    private final ErrorHandler errors;
     private final PayoutRequests requests = new PayoutRequests(MAX_WAITING);
     private final Thread thread;
     private volatile boolean closed;
@@ -93,31 +93,19 @@ public final class PayoutRun implements PoolComponent {
             Network network,
             PoolClock clock,
             ErrorHandler errors) {
-        this(new PaymentLedger(books, PaymentLedger.WAIT_MS), wallet, chain, policy, network, clock, errors);
+        this(
+                new PaymentContext(
+                        wallet, chain, new PaymentLedger(books, network, clock, PaymentLedger.WAIT_MS), policy),
+                errors);
     }
 
-    PayoutRun(
-            PaymentLedger ledger,
-            Wallet wallet,
-            @Nullable ChainView chain,
-            PaymentPolicy policy,
-            Network network,
-            PoolClock clock,
-            ErrorHandler errors) {
-        this.wallet = wallet;
-        this.policy = policy;
-        this.troubles = new PaymentFailures(NAME, clock, errors);
-        Finality finality = new Finality(wallet, chain, policy.confirmations());
-        PaymentStatusWriter marks = new PaymentStatusWriter(ledger, network, clock);
-        UnknownSends sends = new UnknownSends(wallet, ledger, network, chain);
-        LostBlocks lost = new LostBlocks(wallet, ledger, chain, marks);
-        SendGate gate = new SendGate(wallet, ledger, sends, finality, lost, clock);
-        PaymentVersions versions = new PaymentVersions(wallet, gate, ledger, marks, policy, network, clock);
-        PaymentCancellation ends = new PaymentCancellation(wallet, ledger, marks, versions, finality);
-        this.settlement = new PaymentSettlement(wallet, ledger, marks, versions, finality, gate, ends);
-        this.decisions = new OperatorDecisions(gate, settlement, ends, marks, policy.feePayer());
-        PaymentMaker maker = new PaymentMaker(wallet, gate, ledger, marks, policy, clock);
-        this.rounds = new PayoutRounds(policy, ledger, network, settlement, maker, gate, clock, troubles);
+    PayoutRun(PaymentContext context, ErrorHandler errors) {
+        this.context = context;
+        this.errors = errors;
+        BroadcastCheck broadcasts = new BroadcastCheck(context);
+        this.settlement = new PaymentSettlement(context, broadcasts);
+        this.decisions = new OperatorDecisions(context, broadcasts, settlement);
+        this.rounds = new PayoutRounds(context, broadcasts, settlement, errors);
         this.thread = new NamedThreadFactory("otedama-payments").newThread(this::work);
     }
 
@@ -136,7 +124,8 @@ public final class PayoutRun implements PoolComponent {
         round();
         while (!closed) {
             try {
-                if (!requests.doNext(TimeUnit.MILLISECONDS.convert(policy.checkInterval()))) {
+                if (!requests.doNext(
+                        TimeUnit.MILLISECONDS.convert(context.policy().checkInterval()))) {
                     round();
                 }
             } catch (InterruptedException e) {
@@ -173,7 +162,7 @@ public final class PayoutRun implements PoolComponent {
     public synchronized CompletableFuture<Long> spendable() {
         if (spendable.isDone()) {
             AtomicLong units = new AtomicLong();
-            spendable = order(() -> units.set(wallet.spendable())).thenApply(status -> units.get());
+            spendable = order(() -> units.set(context.wallet().spendable())).thenApply(status -> units.get());
         }
         return spendable.copy();
     }
@@ -283,7 +272,7 @@ public final class PayoutRun implements PoolComponent {
 
     @Override
     public ComponentHealth health() {
-        ComponentHealth its = wallet.health();
+        ComponentHealth its = context.wallet().health();
         boolean isExplained =
                 its.status() == ComponentHealth.Status.UP || !its.cause().isEmpty();
         return rounds.health(NAME).with(isExplained ? its : Obstacle.WALLET_AWAY.explain(its));
@@ -302,11 +291,11 @@ public final class PayoutRun implements PoolComponent {
     }
 
     private void closeWallet() {
-        if (wallet instanceof AutoCloseable closeable) {
+        if (context.wallet() instanceof AutoCloseable closeable) {
             try {
                 closeable.close();
             } catch (Exception e) {
-                troubles.report(e);
+                errors.onError(NAME, e, false);
             }
         }
     }

@@ -138,8 +138,8 @@ class EndedPaymentsTest {
     void aReplacementThatPaysOneMoreMinerIsNoVersionOfThePayment() throws Exception {
         rig.owe(1, 50_000);
         rig.dueRound();
-        List<TxOutPoint> coins =
-                rig.ask(books -> List.copyOf(Intents.inputs(books.payments().open())));
+        List<TxOutPoint> coins = rig.ask(
+                books -> List.copyOf(PaymentTransactions.inputs(books.payments().open())));
         rig.owe(2, 60_000);
         rig.wallet.restart();
         List<PaymentOutput> both = List.of(PayoutRig.output(1, 50_000), PayoutRig.output(2, 60_000));

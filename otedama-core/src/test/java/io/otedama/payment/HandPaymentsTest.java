@@ -48,7 +48,7 @@ class HandPaymentsTest {
         int account = rig.ask(books -> books.accounts().find(ALICE));
         List<Output> outputs = List.of(new Output(account, amount, amount));
         rig.pipeline
-                .publish(Intents.record(1, 1, TRANSACTION, new byte[0], 0, List.of(), outputs))
+                .publish(PaymentLedger.intent(1, 1, TRANSACTION, new byte[0], 0, List.of(), outputs))
                 .get();
         rig.reboot();
     }

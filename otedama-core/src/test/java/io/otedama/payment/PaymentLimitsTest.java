@@ -49,7 +49,7 @@ class PaymentLimitsTest {
 
     /** The same payees, the same coin, a higher fee: written down as another version of the payment. */
     private static PreparedTransaction replace(PayoutRig rig, Payment payment) throws Exception {
-        rig.wallet.unlock(List.copyOf(Intents.inputs(List.of(payment))));
+        rig.wallet.unlock(List.copyOf(PaymentTransactions.inputs(List.of(payment))));
         PayoutPlan.Payee payee = new PaymentPlanner(PayoutRig.POLICY, Network.BITCOIN_REGTEST)
                 .plan(List.of(new PaymentPlanner.Owed(
                         payment.outputs().get(0).account(),

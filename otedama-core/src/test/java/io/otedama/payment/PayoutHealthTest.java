@@ -84,8 +84,8 @@ class PayoutHealthTest {
     void aCoinThatWasSpentElsewhere() {
         rig.dueRound();
         rig.wallet.restart();
-        rig.wallet.spendElsewhere(
-                rig.ask(books -> List.copyOf(Intents.inputs(books.payments().open()))));
+        rig.wallet.spendElsewhere(rig.ask(
+                books -> List.copyOf(PaymentTransactions.inputs(books.payments().open()))));
         assertSays("spent elsewhere", "payout cancel");
     }
 

@@ -93,12 +93,11 @@ final class PayoutRig implements AutoCloseable {
         new JournalReplay(books, filter, new WorkerTable(10), pipeline.hashrate()).run(journal);
         pipeline.start();
         run = new PayoutRun(
-                new PaymentLedger(pipeline, waitMs),
-                wallet,
-                block -> chain.find(block),
-                policy,
-                Network.BITCOIN_REGTEST,
-                clock,
+                new PaymentContext(
+                        wallet,
+                        block -> chain.find(block),
+                        new PaymentLedger(pipeline, Network.BITCOIN_REGTEST, clock, waitMs),
+                        policy),
                 (where, error, isFatal) -> errors.add(error));
     }
 

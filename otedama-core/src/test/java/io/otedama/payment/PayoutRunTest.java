@@ -48,7 +48,7 @@ class PayoutRunTest {
     }
 
     private static List<TxOutPoint> inputs(Payment payment) {
-        return List.copyOf(Intents.inputs(List.of(payment)));
+        return List.copyOf(PaymentTransactions.inputs(List.of(payment)));
     }
 
     @Test

@@ -114,7 +114,7 @@ class PayoutSplitTest {
         rig.dueRound();
         rig.wallet.dropBelow(Long.MAX_VALUE);
         List<Payment> open = rig.ask(books -> books.payments().open());
-        rig.wallet.spendElsewhere(List.copyOf(Intents.inputs(open)));
+        rig.wallet.spendElsewhere(List.copyOf(PaymentTransactions.inputs(open)));
         rig.wallet.block = BLOCK;
         rig.wallet.mine(3);
         rig.chain = LACKS_IT;

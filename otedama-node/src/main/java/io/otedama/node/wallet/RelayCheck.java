@@ -5,6 +5,7 @@ import io.otedama.chain.Hex;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.payment.PaymentPlanner;
 import io.otedama.spi.PaymentOutput;
 import java.util.List;
 
@@ -15,9 +16,6 @@ import java.util.List;
 final class RelayCheck {
     /** Of "min relay fee not met" and "mempool min fee not met". */
     private static final String FEE_TOO_LOW = "fee not met";
-
-    /** Nodes pass on what is lighter, weight units. */
-    private static final int WEIGHT_LIMIT = 400_000;
 
     private final WalletRpc rpc;
     private final FeeRules fees;
@@ -66,7 +64,7 @@ final class RelayCheck {
 
     /** The coins were there when they were locked, and the daemon verified the scripts when it signed. */
     private String judge(PaymentTransaction signed, long fee) {
-        if (signed.weight() >= WEIGHT_LIMIT) {
+        if (signed.weight() >= PaymentPlanner.MAX_WEIGHT) {
             return "tx-size";
         }
         long least = fees.leastOutput();

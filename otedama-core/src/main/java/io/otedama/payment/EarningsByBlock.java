@@ -17,7 +17,7 @@ import java.util.Map;
  * What accounts have earned with blocks that were found after the wallet sent something: it cannot have paid for them. Reads the whole
  * journal, as a start without a snapshot does.
  */
-final class LaterEarnings {
+final class EarningsByBlock {
     private final List<Earned> all = new ArrayList<>();
     private final BlockRecord block = new BlockRecord();
 
@@ -31,7 +31,7 @@ final class LaterEarnings {
      * @param journal one that has lost its first records tells nothing
      * @param lastSequence a record that is there
      */
-    LaterEarnings(JournalSource journal, long lastSequence) {
+    EarningsByBlock(JournalSource journal, long lastSequence) {
         if (journal.firstSequence() > 1) {
             return;
         }

@@ -1,38 +1,16 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
-import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
-import io.otedama.spi.PaymentIntentRecord;
-import io.otedama.spi.PaymentIntentRecord.Input;
-import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.TxOutPoint;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Payments as the journal has them, and the coins in them. Pure. */
-final class Intents {
-    private Intents() {}
-
-    /**
-     * @param raw as it is broadcast
-     */
-    static PaymentIntentRecord record(
-            long epochMillis,
-            long id,
-            Hash256 txid,
-            byte[] raw,
-            long fee,
-            List<TxOutPoint> inputs,
-            List<Output> outputs) {
-        List<Input> spent =
-                inputs.stream().map(i -> new Input(i.txid(), i.index())).toList();
-        int length = PaymentIntentRecord.bytes(inputs.size(), outputs.size(), raw.length);
-        return new PaymentIntentRecord()
-                .encode(LittleEndian.bytes(length), epochMillis, id, txid, fee, spent, outputs, raw);
-    }
+final class PaymentTransactions {
+    private PaymentTransactions() {}
 
     static List<TxOutPoint> inputs(Transaction transaction) {
         return transaction.inputs().stream()

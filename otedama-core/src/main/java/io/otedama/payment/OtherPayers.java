@@ -22,11 +22,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Coins that stay locked for longer than a payment takes belong to nobody who pays: an operator keeps them, or a program was killed.
  */
-final class SharedWalletTurn {
+final class OtherPayers {
     /** For so long a locked coin may be about to be spent. */
     static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    private static final Logger LOG = LoggerFactory.getLogger(SharedWalletTurn.class);
+    private static final Logger LOG = LoggerFactory.getLogger(OtherPayers.class);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
     private static final int SHORT_REST_MS = 50;
     private static final int LONG_REST_MS = 300;
@@ -36,7 +36,7 @@ final class SharedWalletTurn {
     private final PoolClock clock;
     private final Map<TxOutPoint, Long> seenNs = new HashMap<>();
 
-    SharedWalletTurn(Wallet wallet, PoolClock clock) {
+    OtherPayers(Wallet wallet, PoolClock clock) {
         this.wallet = wallet;
         this.clock = clock;
     }

@@ -14,20 +14,18 @@ import java.util.Objects;
  * Opens payments again that left the chain after they were final. {@link PaymentSettlement} then treats them as any other: it sends them
  * again, or holds new ones. The run's thread.
  */
-final class LostPayments {
+final class FinalPayments {
+    private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
-    private final SendGate gate;
-    private final PaymentStatusWriter marks;
 
     /** Where each was at the last look. While the highest is in the same block, all are. */
     private final Map<Hash256, TransactionState> places = new HashMap<>();
 
-    LostPayments(Wallet wallet, PaymentLedger ledger, SendGate gate, PaymentStatusWriter marks) {
-        this.wallet = wallet;
-        this.ledger = ledger;
-        this.gate = gate;
-        this.marks = marks;
+    FinalPayments(PaymentContext context) {
+        this.context = context;
+        this.wallet = context.wallet();
+        this.ledger = context.ledger();
     }
 
     /**
@@ -64,7 +62,7 @@ final class LostPayments {
     }
 
     private TransactionState state(Transaction transaction) {
-        return wallet.state(transaction.txid(), Intents.inputs(transaction));
+        return wallet.state(transaction.txid(), PaymentTransactions.inputs(transaction));
     }
 
     private void look(long paymentId, Transaction transaction) {
@@ -78,9 +76,9 @@ final class LostPayments {
             places.put(txid, state);
             return;
         }
-        gate.requireWholeHistory();
-        if (gate.finality().split().isEmpty()) { // else the pool's own branch may still have it
-            marks.undone(paymentId, txid);
+        context.requireWholeHistory();
+        if (context.otherBranch().isEmpty()) { // else the pool's own branch may still have it
+            ledger.undone(paymentId, txid);
         }
     }
 }

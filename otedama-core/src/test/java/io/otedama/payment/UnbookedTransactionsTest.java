@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A data directory that was restored or copied does not pay again what its journal has forgotten. */
 @Timeout(60)
-class UnknownSendsTest {
+class UnbookedTransactionsTest {
     private final PayoutRig rig = new PayoutRig(PayoutRig.POLICY);
 
     @AfterEach

@@ -6,9 +6,7 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.BroadcastResult;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.TxOutPoint;
-import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import java.time.Duration;
 import java.util.List;
@@ -23,14 +21,31 @@ import java.util.List;
  *                          no block that miners were credited for is lost
  * </pre>
  */
-record SendGate(
-        Wallet wallet, PaymentLedger ledger, UnknownSends sends, Finality finality, LostBlocks lost, PoolClock clock) {
-    /** For so long nothing can have changed: other payers wait for coins that are locked, {@link SharedWalletTurn#PATIENCE}. */
+final class BroadcastCheck {
+    /** For so long nothing can have changed: other payers wait for coins that are locked, {@link OtherPayers#PATIENCE}. */
     static final Duration VALID = Duration.ofSeconds(8);
+
+    private final PaymentContext context;
+    private final UnbookedTransactions sends;
+    private final LostBlocks lostBlocks;
+
+    BroadcastCheck(PaymentContext context) {
+        this.context = context;
+        this.sends = new UnbookedTransactions(context);
+        this.lostBlocks = new LostBlocks(context);
+    }
+
+    UnbookedTransactions sends() {
+        return sends;
+    }
+
+    LostBlocks lostBlocks() {
+        return lostBlocks;
+    }
 
     /** Allows to send for a moment. */
     final class Pass {
-        private final long sinceNs = clock.nanoTime();
+        private final long sinceNs = context.clock().nanoTime();
 
         private Pass() {}
 
@@ -38,14 +53,14 @@ record SendGate(
          * @throws PaymentsWaitException when it took too long to come here
          */
         BroadcastResult send(byte[] raw, Hash256 txid) {
-            if (clock.nanoTime() - sinceNs > VALID.toNanos()) {
+            if (context.clock().nanoTime() - sinceNs > VALID.toNanos()) {
                 throw new PaymentsWaitException(
                         Obstacle.WALLET_BUSY,
                         "transaction " + txid
                                 + " was written down too slowly to be sent at once: it is sent after the next look at"
                                 + " the wallet");
             }
-            return wallet.broadcast(raw.clone(), txid);
+            return context.wallet().broadcast(raw.clone(), txid);
         }
     }
 
@@ -70,38 +85,28 @@ record SendGate(
         try {
             return open();
         } catch (PoolException e) {
-            wallet.unlock(locked);
+            context.wallet().unlock(locked);
             throw e;
         }
     }
 
     /** As {@link #open}, when there is nothing to send. Asks no wallet while there are no miners. */
     void check() {
-        if (ledger.miners().isEmpty()) {
+        if (context.ledger().miners().isEmpty()) {
             return;
         }
-        String split = finality.split();
-        if (!split.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.OTHER_BRANCH, split);
-        }
-        requireWholeHistory();
-        List<BlockBook.Entry> blocks = lost.find();
+        context.otherBranch().ifPresent(block -> {
+            throw new PaymentsHeldException(
+                    Obstacle.OTHER_BRANCH, "nobody is paid: " + PaymentContext.explainOtherBranch(block));
+        });
+        context.requireWholeHistory();
+        List<BlockBook.Entry> blocks = lostBlocks.find();
         if (!blocks.isEmpty()) {
             throw new PaymentsHeldException(Obstacle.LOST_BLOCKS, LostBlocks.explain(blocks));
         }
         List<WalletSend> unknown = sends.find();
         if (!unknown.isEmpty()) {
-            throw new PaymentsHeldException(Obstacle.UNKNOWN_SENDS, UnknownSends.explain(unknown));
+            throw new PaymentsHeldException(Obstacle.UNKNOWN_SENDS, UnbookedTransactions.explain(unknown));
         }
-    }
-
-    /**
-     * @throws PaymentsWaitException when the wallet may have sent what it does not know yet
-     */
-    void requireWholeHistory() {
-        KnownBlock newest = ledger.newestBlock();
-        wallet.lag(newest.hash(), newest.height()).ifPresent(why -> {
-            throw new PaymentsWaitException(Obstacle.WALLET_BEHIND, why);
-        });
     }
 }

@@ -1,20 +1,16 @@
 package io.otedama.payment;
 
-import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
-import io.otedama.chain.Hex;
-import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
+import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
+import io.otedama.payment.PaymentLedger.MinerScripts;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.PaymentOutput;
-import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,13 +28,11 @@ import org.jspecify.annotations.Nullable;
  *                                                                        {@link OperatorDecisions}: a payment like any other | ignored
  * </pre>
  */
-final class UnknownSends {
+final class UnbookedTransactions {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
 
-    private final Wallet wallet;
+    private final PaymentContext context;
     private final PaymentLedger ledger;
-    private final Network network;
-    private final @Nullable ChainView chain;
 
     /** What the journal has of the sends that were looked at last. */
     private final Set<Hash256> journaled = new HashSet<>();
@@ -61,35 +55,30 @@ final class UnknownSends {
     private boolean isJournalRead;
     private @Nullable Predicate<WalletSend> isOlderThanDebts;
 
-    /**
-     * @param chain null: no block comes meanwhile
-     */
-    UnknownSends(Wallet wallet, PaymentLedger ledger, Network network, @Nullable ChainView chain) {
-        this.wallet = wallet;
-        this.ledger = ledger;
-        this.network = network;
-        this.chain = chain;
+    UnbookedTransactions(PaymentContext context) {
+        this.context = context;
+        this.ledger = context.ledger();
     }
 
     /** Sends to accounts of the books that the journal does not know, the oldest first; of one that it knows in part, the rest. */
     List<WalletSend> find() {
         ledger.open().forEach(p -> p.transactions().forEach(t -> journaled.add(t.txid())));
         named.clear();
-        List<WalletSend> sends = new ArrayList<>(wallet.sentSince(this::isKnown));
+        List<WalletSend> sends = new ArrayList<>(context.wallet().sentSince(this::isKnown));
         List<Hash256> all = sends.stream().map(WalletSend::txid).toList();
         journaled.retainAll(all);
         missing.retainAll(all);
         inPart.keySet().retainAll(all);
         sends.removeIf(send -> journaled.contains(send.txid()));
         if (!sends.isEmpty()) {
-            Set<String> ours = accounts().keySet();
-            sends.removeIf(send -> paid(send.outputs(), ours).isEmpty());
+            MinerScripts miners = ledger.minerScripts();
+            sends.removeIf(send -> miners.paid(send.outputs()).isEmpty());
         }
         look(sends, sends.stream().mapToLong(WalletSend::epochMillis).min().orElse(0) - HOUR_MS);
         look(sends, 0);
         sends.forEach(send -> missing.add(send.txid()));
         sends.removeIf(this::isOlderThanDebts);
-        sends.replaceAll(send -> isKnownInPart(send) ? rest(send, accounts()) : send);
+        sends.replaceAll(send -> isKnownInPart(send) ? rest(send, ledger.minerScripts()) : send);
         noteFirstSeen(sends);
         if (sends.isEmpty()) { // a long history is read once, not before each payment
             compared.clear();
@@ -109,6 +98,7 @@ final class UnknownSends {
     /** Every block that the pool has found by now is as high at most, also one that is still to be written down. */
     private int newestHeight() {
         KnownBlock known = ledger.newestBlock();
+        ChainView chain = context.chain();
         int above = chain == null || known.hash() == null
                 ? 0
                 : chain.find(known.hash()).confirmations();
@@ -130,10 +120,9 @@ final class UnknownSends {
             KnownTransactions known = ledger.transactionsSince(epochMillis);
             journaled.addAll(known.whole());
             inPart.putAll(known.byHand());
-            Map<String, List<Integer>> accounts = accounts();
+            MinerScripts miners = ledger.minerScripts();
             sends.stream()
-                    .filter(send -> paid(rest(send, accounts).outputs(), accounts.keySet())
-                            .isEmpty())
+                    .filter(send -> miners.paid(rest(send, miners).outputs()).isEmpty())
                     .forEach(send -> journaled.add(send.txid()));
             sends.removeIf(send -> journaled.contains(send.txid()));
         }
@@ -145,12 +134,12 @@ final class UnknownSends {
     }
 
     /** Without what was booked by hand. */
-    private WalletSend rest(WalletSend send, Map<String, List<Integer>> accounts) {
+    private WalletSend rest(WalletSend send, MinerScripts miners) {
         Map<Integer, Long> booked = new HashMap<>(inPart.getOrDefault(send.txid(), Map.of()));
         List<PaymentOutput> rest = new ArrayList<>();
         for (PaymentOutput output : send.outputs()) {
             long left = output.amount();
-            for (int account : accounts.getOrDefault(Hex.encode(output.script()), List.of())) {
+            for (int account : miners.accounts(output)) {
                 long part = Math.min(left, booked.getOrDefault(account, 0L));
                 booked.merge(account, -part, Math::addExact);
                 left -= part;
@@ -183,32 +172,6 @@ final class UnknownSends {
     /** A transaction is a payment, or none, from now on. */
     void explained(WalletSend send) {
         journaled.add(send.txid());
-    }
-
-    /** Numbers of miners' accounts by output script: several where an address has several spellings that were not joined yet. */
-    Map<String, List<Integer>> accounts() {
-        Map<String, List<Integer>> byScript = new HashMap<>();
-        ledger.miners().forEach((account, name) -> {
-            try {
-                String script = Hex.encode(Address.parse(name, network).script());
-                byScript.computeIfAbsent(script, s -> new ArrayList<>()).add(account);
-            } catch (AddressException e) {
-                // nobody can have been paid there
-            }
-        });
-        return byScript;
-    }
-
-    /** What scripts of accounts get of these outputs. */
-    static Map<String, Long> paid(List<PaymentOutput> outputs, Set<String> ours) {
-        Map<String, Long> paid = new LinkedHashMap<>();
-        for (PaymentOutput output : outputs) {
-            String script = Hex.encode(output.script());
-            if (ours.contains(script)) {
-                paid.merge(script, output.amount(), Math::addExact);
-            }
-        }
-        return paid;
     }
 
     /** Why nothing is paid while there are such sends, and what ends it. */

@@ -1,0 +1,130 @@
+package io.otedama.payment;
+
+import io.otedama.chain.Hash256;
+import io.otedama.error.NodeException;
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.ObstacleException.PaymentsWaitException;
+import io.otedama.payment.PaymentJournal.KnownBlock;
+import io.otedama.spi.ChainView;
+import io.otedama.spi.ChainView.State;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.TransactionState;
+import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletTransaction;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What all parts of the payments of one coin work with, and the questions that several of them ask. The run's thread.
+ *
+ * <p>A transaction is final when it is deep enough, and on the branch that the pool mines. A wallet counts the blocks of its own chain,
+ * which may be another one after a chain split.
+ *
+ * @param chain that the pool mines; null: the wallet alone is believed
+ */
+record PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger ledger, PaymentPolicy policy) {
+    enum Depth {
+        /** It is not deep yet, or no node can tell at the moment where its block is: their health says why. */
+        NOT_YET,
+        /** Deep, but in a block that the pool's nodes do not have in their chain. */
+        OTHER_BRANCH,
+        FINAL
+    }
+
+    PoolClock clock() {
+        return ledger.clock();
+    }
+
+    Depth depth(TransactionState state) {
+        if (state.confirmations() < policy.confirmations()) {
+            return Depth.NOT_YET;
+        }
+        Hash256 block = state.block();
+        if (chain == null || block == null || block.equals(Hash256.ZERO)) {
+            return Depth.FINAL;
+        }
+        try {
+            return chain.find(block).state() == State.IN_CHAIN ? Depth.FINAL : Depth.OTHER_BRANCH;
+        } catch (NodeException e) {
+            return Depth.NOT_YET;
+        }
+    }
+
+    boolean isFinal(Hash256 txid, List<TxOutPoint> inputs) {
+        return depth(wallet.state(txid, inputs)) == Depth.FINAL;
+    }
+
+    /**
+     * A settled block of the wallet's chain that the pool does not mine on. The wallet's coins may not exist on the pool's branch then.
+     *
+     * @return empty when there is none, or the wallet cannot tell where it is
+     * @throws NodeException when no node can tell
+     */
+    Optional<Hash256> otherBranch() {
+        ChainView nodes = chain;
+        return nodes == null
+                ? Optional.empty()
+                : wallet.settledBlock().filter(block -> nodes.find(block).state() != State.IN_CHAIN);
+    }
+
+    static String explainOtherBranch(@Nullable Hash256 block) {
+        return "block " + block
+                + " of the wallet's chain is not in the one that the pool mines: the wallet's daemon is on"
+                + " another branch than the pool's nodes, or they are far behind";
+    }
+
+    /** Why the wallet may have sent what it does not know yet; empty when it has read all blocks. */
+    Optional<String> lag() {
+        KnownBlock newest = ledger.newestBlock();
+        return wallet.lag(newest.hash(), newest.height());
+    }
+
+    /**
+     * @throws PaymentsWaitException when there is a {@link #lag}
+     */
+    void requireWholeHistory() {
+        lag().ifPresent(why -> {
+            throw new PaymentsWaitException(Obstacle.WALLET_BEHIND, why);
+        });
+    }
+
+    /** Of each of its transactions. */
+    List<TransactionState> states(Payment payment) {
+        return payment.transactions().stream()
+                .map(t -> wallet.state(t.txid(), PaymentTransactions.inputs(t)))
+                .toList();
+    }
+
+    /** Whether the wallet's owner has abandoned one of its transactions. */
+    boolean isAbandoned(Payment payment) {
+        return payment.transactions().stream().anyMatch(t -> wallet.isAbandoned(t.txid()));
+    }
+
+    /** How many payees a foreign transaction pays, be it another amount; 0 when the wallet does not know it. */
+    long paidBy(Payment payment, Hash256 rival) {
+        List<PaymentOutput> paid =
+                wallet.find(rival).map(WalletTransaction::outputs).orElse(List.of());
+        return ledger.scripts(payment).stream()
+                .filter(script -> paid.stream().anyMatch(o -> Arrays.equals(o.script(), script)))
+                .count();
+    }
+
+    /**
+     * Whether a transaction can never confirm: what spent one of its coins is final, or its coins are gone for as many blocks.
+     *
+     * @param isAbandoned by the wallet's owner: then it is enough that no node has it
+     */
+    boolean isDead(TransactionState state, List<TxOutPoint> inputs, boolean isAbandoned) {
+        Hash256 rival = state.conflict();
+        return switch (state.status()) {
+            case CONFIRMED, IN_MEMPOOL -> false;
+            case UNKNOWN -> isAbandoned;
+            case CONFLICTED ->
+                state.confirmations() >= policy.confirmations() || (rival != null && isFinal(rival, inputs));
+        };
+    }
+}
