@@ -149,7 +149,9 @@ public final class Replica implements AutoCloseable {
                 }
                 return begun;
             } catch (JournalException e) {
-                Thread.sleep(PAUSE_MS); // another one leads by now, or will
+                synchronized (this) {
+                    wait(PAUSE_MS); // another one leads by now, or will
+                }
             }
         }
     }
