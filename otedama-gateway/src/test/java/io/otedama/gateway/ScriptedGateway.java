@@ -305,16 +305,7 @@ final class ScriptedGateway implements AutoCloseable {
             return new JsonObject().put("problem", "it is no address");
         }
         if (parts[0].equals("admin") && name.equals("bans")) {
-            return new JsonObject()
-                    .put(
-                            "items",
-                            new JsonArray()
-                                    .add(new JsonObject()
-                                            .put("network", "203.0.113.7/32")
-                                            .put("reason", "duplicate shares")
-                                            .put("times", 2)
-                                            .put("sinceAt", 1_700_000_000_000L)
-                                            .put("untilAt", 1_700_000_600_000L)));
+            return bans();
         }
         if (!parts[0].equals("miners") || pool.workersOf(name).isEmpty()) {
             return null;
@@ -329,6 +320,19 @@ final class ScriptedGateway implements AutoCloseable {
                 pool.series(pool.miner(name).getJsonObject("hashrate").getDouble("fiveMinutes"));
             default -> null;
         };
+    }
+
+    private static JsonObject bans() {
+        return new JsonObject()
+                .put(
+                        "items",
+                        new JsonArray()
+                                .add(new JsonObject()
+                                        .put("network", "203.0.113.7/32")
+                                        .put("reason", "duplicate shares")
+                                        .put("times", 2)
+                                        .put("sinceAt", 1_700_000_000_000L)
+                                        .put("untilAt", 1_700_000_600_000L)));
     }
 
     private static JsonObject page(HttpServerRequest request, List<JsonObject> all) {

@@ -77,17 +77,7 @@ class VisitorsIT extends BrowserSession {
                 0,
                 hoursAgo,
                 new HashrateSnapshot(0, 0, 0, 0)));
-        page.phone(false);
-        open("");
-        page.see(".connect", "stratum+tcp://127.0.0.1:3333");
-        page.see(".connect", "stratum+ssl://pool.example:4443");
-        page.photograph("visitor-overview-phone");
-        page.assertOnTheFirstScreen("#lookup", ".connect > :nth-child(2)");
-        assertThat(page.find("#links a").getAttribute("href")).isEqualTo("http://127.0.0.1:8081/");
-        assertThat(page.script(
-                        "return performance.getEntriesByType('resource').filter(r => r.name.endsWith('.js')).length"))
-                .as("scripts")
-                .isEqualTo(3L);
+        seeTheFirstScreenOfAPhone();
 
         page.tabTo("#lookup");
         page.press(RigPool.ALICE_RIG, Keys.ENTER);
@@ -103,6 +93,25 @@ class VisitorsIT extends BrowserSession {
         page.phone(true);
         assertThat(page.objectionsToColours()).isEmpty();
 
+        assertDoubledTextFits();
+        assertThat(page.find("#lookup").getAttribute("value")).as("remembered").isEqualTo(RigPool.ALICE_RIG);
+    }
+
+    private void seeTheFirstScreenOfAPhone() {
+        page.phone(false);
+        open("");
+        page.see(".connect", "stratum+tcp://127.0.0.1:3333");
+        page.see(".connect", "stratum+ssl://pool.example:4443");
+        page.photograph("visitor-overview-phone");
+        page.assertOnTheFirstScreen("#lookup", ".connect > :nth-child(2)");
+        assertThat(page.find("#links a").getAttribute("href")).isEqualTo("http://127.0.0.1:8081/");
+        assertThat(page.script(
+                        "return performance.getEntriesByType('resource').filter(r => r.name.endsWith('.js')).length"))
+                .as("scripts")
+                .isEqualTo(3L);
+    }
+
+    private void assertDoubledTextFits() {
         page.textSize(200);
         page.assertFitsThePhone();
         page.script("location.hash = '#/'");
@@ -110,7 +119,6 @@ class VisitorsIT extends BrowserSession {
         page.assertFitsThePhone();
         assertThat(page.script("return getComputedStyle(document.body).fontSize"))
                 .isEqualTo("30px");
-        assertThat(page.find("#lookup").getAttribute("value")).as("remembered").isEqualTo(RigPool.ALICE_RIG);
     }
 
     @Test
