@@ -6,8 +6,11 @@ import io.otedama.coin.MinedCoin;
 import io.otedama.internal.SafeClose;
 import io.otedama.merged.MergedChain;
 import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.payout.PplnsScheme;
 import io.otedama.spi.MergedNode;
 import io.otedama.spi.Wallet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,10 +64,34 @@ public record MergedCoin(
                 ticker(),
                 node.chain(),
                 chain.rules().coinbaseMaturity() + 1,
-                MergedRules.terms(pool.payout),
+                terms(pool.config.payout()),
                 pool.authenticator == null,
                 wallet,
                 payments);
+    }
+
+    /**
+     * The same scheme and fee. A donation has an address of another chain. A scheme that pays for shares at once has a price for the
+     * pool's own coin only: here miners get their parts of the blocks that are found.
+     */
+    private static @Nullable PayoutTerms terms(@Nullable PayoutTerms own) {
+        if (own == null) {
+            return null;
+        }
+        PayoutTerms kept = new PayoutTerms(own.scheme(), own.parameters(), own.feeBasisPoints(), 0, "");
+        return PplnsScheme.amongNamed(kept.bearsRisk() ? PayoutTerms.of("pplns").withFee(own.feeBasisPoints()) : kept);
+    }
+
+    /** Bits of the version that may be changed in work on this chain without a loss of merged blocks. */
+    static int rollable(Network own, List<MergedCoin> coins) {
+        return own.rules().versionMask()
+                & ~coins.stream()
+                        .mapToInt(coin -> coin.chain.rules().forbiddenParentBits())
+                        .reduce(0, (all, bits) -> all | bits);
+    }
+
+    PoolConfig.Merged config() {
+        return new PoolConfig.Merged("merged." + chain.name(), chain, address, wallet != null);
     }
 
     MergedChain chainToMine() {

@@ -291,6 +291,10 @@ public final class Pool implements AutoCloseable {
     private void moveTo(PoolState now) {
         state = now;
         LOG.info("pool is {}", now);
-        events.publish(new PoolEvent.StateChanged(settings.clock.epochMillis(), now.name()));
+        try {
+            events.publish(new PoolEvent.StateChanged(settings.clock.epochMillis(), now.name()));
+        } catch (RuntimeException e) { // a host's clock must not keep the pool from ending
+            LOG.error("listeners do not hear that the pool is {}", now, e);
+        }
     }
 }

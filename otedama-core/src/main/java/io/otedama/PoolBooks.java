@@ -66,9 +66,11 @@ final class PoolBooks implements AutoCloseable {
         this.chain = chain;
         this.workers = workers;
         this.accounting = new Accounting(settings.journal);
-        this.filter = new DuplicateFilter(settings.pipeline.duplicateCapacity(), settings.pipeline.maxSharesPerBlock());
+        this.filter = new DuplicateFilter(
+                settings.config.pipeline().duplicateCapacity(),
+                settings.config.pipeline().maxSharesPerBlock());
         this.ring = new SharePipeline(
-                settings.pipeline,
+                settings.config.pipeline(),
                 pow,
                 settings.journal,
                 accounting,
@@ -110,14 +112,14 @@ final class PoolBooks implements AutoCloseable {
      */
     void open(List<CoinBooks> coins) {
         BooksStart start = new BooksStart(settings.journal, store);
-        long from = start.restore(accounting, settings.name, chain);
+        long from = start.restore(accounting, settings.config.name(), chain);
         long startedFrom = accounting.lastSequence();
         if (snapshots != null) {
             settings.journal.retain(settings.journal.firstSequence()); // until the next verified snapshot
         }
         new JournalReplay(accounting, filter, workers, ring.hashrate())
                 .run(ProgressJournal.logged(settings.journal, "the books"), from);
-        BooksStart.checkOrigin(accounting, settings.name, chain);
+        BooksStart.checkOrigin(accounting, settings.config.name(), chain);
         long now = settings.clock.epochMillis();
         List<RecordView> forgotten = openMerged(start, now);
         coins.forEach(CoinBooks::read);
@@ -135,7 +137,7 @@ final class PoolBooks implements AutoCloseable {
 
     private BootRecord bootRecord(long now) {
         return new BootRecord()
-                .encode(LittleEndian.bytes(BOOT_BYTES), now, boot, chain.id(), settings.name)
+                .encode(LittleEndian.bytes(BOOT_BYTES), now, boot, chain.id(), settings.config.name())
                 .withRules(settings.journal.bootFormat());
     }
 

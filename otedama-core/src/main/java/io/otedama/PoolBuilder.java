@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolListener;
+import io.otedama.internal.RecordCopy;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
 import io.otedama.payment.PaymentPolicy;
@@ -31,11 +32,15 @@ import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings of a pool. Needed: a node, a payout address, a front end. {@link #build()} checks everything that can be checked
  * without the network and lists all mistakes at once; the pool owns what it is given and closes it. A builder makes one pool.
+ * A setter that has no use for null refuses it at once, by its own name.
  */
 public final class PoolBuilder extends PoolSettings {
     /** Workers known at one time unless said otherwise. */
@@ -45,6 +50,16 @@ public final class PoolBuilder extends PoolSettings {
 
     PoolBuilder() {}
 
+    /** All plain values at once, in place of those that were set before. */
+    public PoolBuilder config(PoolConfig values) {
+        config = Objects.requireNonNull(values, "config");
+        return this;
+    }
+
+    private PoolBuilder set(String component, @Nullable Object value) {
+        return config(RecordCopy.with(config, Collections.singletonMap(component, value)));
+    }
+
     /** Where work comes from and blocks go to. Required. */
     public PoolBuilder node(CoinNode coinNode) {
         node = coinNode;
@@ -53,13 +68,12 @@ public final class PoolBuilder extends PoolSettings {
 
     /** The address of the pool's own coinbase output. Required. */
     public PoolBuilder payoutAddress(String address) {
-        payoutAddress = address;
-        return this;
+        return set("payoutAddress", address);
     }
 
     /** A protocol server for miners; several are possible, at least one is required. */
     public PoolBuilder frontEnd(FrontEnd server) {
-        frontEnds.add(server);
+        frontEnds.add(Objects.requireNonNull(server, "frontEnd"));
         return this;
     }
 
@@ -71,8 +85,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** Default: the network's. */
     public PoolBuilder algorithm(ProofOfWork proofOfWork) {
-        algorithm = proofOfWork;
-        return this;
+        return set("algorithm", proofOfWork);
     }
 
     /** Directory for raw blocks; default: none are kept. */
@@ -83,32 +96,30 @@ public final class PoolBuilder extends PoolSettings {
 
     /** ASCII text in every coinbase; default {@code /Otedama/}. */
     public PoolBuilder coinbaseTag(String tag) {
-        coinbaseTag = tag;
-        return this;
+        return set("coinbaseTag", tag);
     }
 
     /** How difficulty follows a miner; default: the Poisson policy at one share in 5 s. */
     public PoolBuilder vardiff(VardiffPolicy policy) {
-        vardiff = policy;
+        vardiff = Objects.requireNonNull(policy, "vardiff");
         return this;
     }
 
     /** One that no shares change. Miners may still ask for another; with {@code difficultyBounds(d, d)} it is the same for all. */
     public PoolBuilder fixedDifficulty(Difficulty difficulty) {
-        return vardiff(new StaticVardiff(difficulty));
+        return vardiff(new StaticVardiff(Objects.requireNonNull(difficulty, "fixedDifficulty")));
     }
 
     /** Bounds of share difficulty, below the network's in any case. Default: from a 1,024th of the policy's start upwards. */
     public PoolBuilder difficultyBounds(Difficulty min, Difficulty max) {
         minDifficulty = min;
-        maxDifficulty = max;
+        maxDifficulty = Objects.requireNonNull(max, "difficultyBounds");
         return this;
     }
 
     /** Version bits that miners may roll; default {@code 1fffe000} (BIP 320). */
     public PoolBuilder versionMask(int mask) {
-        versionMask = mask;
-        return this;
+        return set("versionMask", mask);
     }
 
     /** File of rows that go before the built-in ones of {@link io.otedama.spi.FirmwareTable}; default: none. */
@@ -118,24 +129,23 @@ public final class PoolBuilder extends PoolSettings {
     }
 
     public PoolBuilder extranonce(ExtranonceLayout layout) {
-        extranonce = layout;
+        extranonce = Objects.requireNonNull(layout, "extranonce");
         return this;
     }
 
     /** Default: by the number of cores. */
     public PoolBuilder pipeline(PipelineConfig config) {
-        pipeline = config;
-        return this;
+        return set("pipeline", config);
     }
 
     public PoolBuilder follower(FollowerConfig config) {
-        follower = config;
+        follower = Objects.requireNonNull(config, "follower");
         return this;
     }
 
     /** Default: in memory. */
     public PoolBuilder journal(ShareJournal shareJournal) {
-        journal = shareJournal;
+        journal = Objects.requireNonNull(shareJournal, "journal");
         return this;
     }
 
@@ -162,8 +172,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** Limits, points and lists of the guard; default: {@link GuardConfig#defaults}. */
     public PoolBuilder guard(GuardConfig config) {
-        guard = config;
-        return this;
+        return set("guard", config);
     }
 
     /** Keeps bans and what led to them over a restart. The pool owns it. Default: a restart forgets them. */
@@ -174,27 +183,26 @@ public final class PoolBuilder extends PoolSettings {
 
     /** When snapshots are taken; default: every million records, at least hourly, and at a clean close. */
     public PoolBuilder snapshots(SnapshotPolicy policy) {
-        snapshots = policy;
+        snapshots = Objects.requireNonNull(policy, "snapshots");
         return this;
     }
 
     /** Hears of every number too; {@link Pool#snapshot()} shows them with or without it. Default: nobody else does. */
     public PoolBuilder metrics(MetricsSink sink) {
-        metrics = sink;
+        metrics = Objects.requireNonNull(sink, "metrics");
         return this;
     }
 
     /** How rewards are shared out; user names are then addresses, unless an {@link #authenticator} says otherwise. Default: not. */
     public PoolBuilder payout(PayoutTerms terms) {
-        payout = terms;
-        return this;
+        return set("payout", terms);
     }
 
     /** Pays accounts whose names are addresses what they are owed, from this wallet. Default: nobody does. The pool owns the wallet. */
     public PoolBuilder payments(Wallet payer, PaymentPolicy policy) {
         wallet = payer;
         walletOpener = null;
-        payments = policy;
+        payments = payer == null ? payments : Objects.requireNonNull(policy, "payments");
         paymentsOn = null;
         return this;
     }
@@ -203,7 +211,7 @@ public final class PoolBuilder extends PoolSettings {
     public PoolBuilder paymentsFrom(Function<Network, Wallet> payer, PaymentPolicy policy) {
         wallet = null;
         walletOpener = payer;
-        payments = policy;
+        payments = payer == null ? payments : Objects.requireNonNull(policy, "paymentsFrom");
         paymentsOn = null;
         return this;
     }
@@ -211,13 +219,13 @@ public final class PoolBuilder extends PoolSettings {
     /** As {@link #paymentsFrom}, by a policy that depends on the chain, such as {@code PaymentPolicy::defaults}. */
     public PoolBuilder paymentsByChain(Function<Network, Wallet> payer, Function<Network, PaymentPolicy> policy) {
         paymentsFrom(payer, PaymentPolicy.defaults());
-        paymentsOn = policy;
+        paymentsOn = Objects.requireNonNull(policy, "paymentsByChain");
         return this;
     }
 
     /** A coin to be mined along with the node's; several are possible. The pool owns its node and wallet. Default: none. */
     public PoolBuilder merge(MergedCoin coin) {
-        merged.add(coin);
+        merged.add(Objects.requireNonNull(coin, "merge"));
         return this;
     }
 
@@ -229,8 +237,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** Name by which the journal knows its pool; a journal of another name is refused. Default {@code otedama}. */
     public PoolBuilder name(String poolName) {
-        name = poolName;
-        return this;
+        return set("name", poolName);
     }
 
     /** Default: everybody may mine; with {@link #payout} terms, who names an address. */
@@ -241,54 +248,50 @@ public final class PoolBuilder extends PoolSettings {
 
     /** Whom the coinbase pays beside the pool; default: nobody. */
     public PoolBuilder coinbaseSplits(CoinbaseSplitSource source) {
-        splits = source;
+        splits = Objects.requireNonNull(source, "coinbaseSplits");
         return this;
     }
 
     public PoolBuilder listener(PoolListener listener) {
-        listeners.add(listener);
+        listeners.add(Objects.requireNonNull(listener, "listener"));
         return this;
     }
 
     /** Default: logs. */
     public PoolBuilder errorHandler(ErrorHandler handler) {
-        errorHandler = handler;
+        errorHandler = Objects.requireNonNull(handler, "errorHandler");
         return this;
     }
 
     public PoolBuilder clock(PoolClock poolClock) {
-        clock = poolClock;
+        clock = Objects.requireNonNull(poolClock, "clock");
         return this;
     }
 
     /** How long {@link Pool#start()} waits for the first template once a node does not say that it is starting; default 60 s. */
     public PoolBuilder startTimeout(Duration timeout) {
-        startTimeout = timeout;
-        return this;
+        return set("startTimeout", timeout);
     }
 
     /** Without valid work for so long the front ends are closed until there is some; default 5 minutes, {@link Duration#ZERO}: never. */
     public PoolBuilder workTimeout(Duration timeout) {
-        workTimeout = timeout;
-        return this;
+        return set("workTimeout", timeout);
     }
 
     /** Worker names known at one time; default {@value #DEFAULT_MAX_WORKERS}. */
     public PoolBuilder maxWorkers(int workers) {
-        maxWorkers = workers;
-        return this;
+        return set("maxWorkers", workers);
     }
 
     /** What attack detection looks for; default: everything. Alarms are events; they ban nobody. */
     public PoolBuilder detection(DetectionConfig config) {
-        detection = config;
+        detection = Objects.requireNonNull(config, "detection");
         return this;
     }
 
     /** Confirmations from which a found block counts as mature; default: one more than the chain asks for, on Bitcoin 101. */
     public PoolBuilder maturity(int confirmations) {
-        maturity = confirmations;
-        return this;
+        return set("maturity", confirmations);
     }
 
     /**
@@ -302,7 +305,7 @@ public final class PoolBuilder extends PoolSettings {
             throw new IllegalStateException("this builder has built its pool: begin another one with Pool.builder()");
         }
         PoolSettings settings = copy();
-        SettingsCheck.requireGood(settings);
+        settings.requireGood(network);
         built = true;
         return new Pool(settings);
     }

@@ -53,7 +53,7 @@ final class PoolCoins implements AutoCloseable {
                 "",
                 Objects.requireNonNull(settings.node).chain(),
                 settings.maturity(chain),
-                settings.payout,
+                settings.config.payout(),
                 settings.authenticator == null,
                 settings.wallet,
                 settings.payments);

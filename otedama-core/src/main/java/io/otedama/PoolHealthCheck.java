@@ -146,7 +146,8 @@ final class PoolHealthCheck implements AutoCloseable {
     private List<ComponentHealth> components(ComponentHealth node, ComponentHealth journal) {
         List<ComponentHealth> all = new ArrayList<>();
         all.add(node);
-        ComponentHealth mined = work.work(jobs, node, settings.workTimeout.toSeconds());
+        ComponentHealth mined =
+                work.work(jobs, node, settings.config.workTimeout().toSeconds());
         all.add(mined);
         all.add(work.clock());
         ComponentHealth kept = isCommitStuck() && journal.status() != Status.DOWN

@@ -34,7 +34,7 @@ final class PoolRelay implements AutoCloseable {
         this.relay = settings.relay;
         this.settings = settings;
         this.health = health;
-        this.host = new Host(settings.payout, health, alarms);
+        this.host = new Host(settings.config.payout(), health, alarms);
     }
 
     private record Host(@Nullable PayoutTerms terms, PoolHealthCheck health, AttackWatch alarms) implements RelayHost {

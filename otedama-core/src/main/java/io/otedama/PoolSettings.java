@@ -3,7 +3,7 @@ package io.otedama;
 import io.otedama.chain.Address;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolListener;
@@ -15,16 +15,13 @@ import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payment.PaymentPolicy;
-import io.otedama.payout.PayoutTerms;
-import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.security.AddressAuthenticator;
-import io.otedama.security.GuardConfig;
+import io.otedama.security.MergedAuthenticator;
 import io.otedama.security.detect.DetectionConfig;
 import io.otedama.session.FrontEnd;
 import io.otedama.session.PoissonVardiff;
-import io.otedama.session.SessionTerms;
 import io.otedama.session.VardiffConfig;
 import io.otedama.session.VardiffPolicy;
 import io.otedama.snapshot.SnapshotPolicy;
@@ -32,6 +29,7 @@ import io.otedama.spi.BlockRelay;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
+import io.otedama.spi.FirmwareTable;
 import io.otedama.spi.GuardStore;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.LedgerStore;
@@ -43,15 +41,18 @@ import io.otedama.spi.SessionStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What a pool was told; {@link PoolBuilder} is how. A pool has a copy, which nobody changes. */
 class PoolSettings implements Cloneable {
+    PoolConfig config = PoolConfig.defaults();
+
     @Nullable
     CoinNode node;
 
@@ -59,16 +60,7 @@ class PoolSettings implements Cloneable {
     Network network;
 
     @Nullable
-    ProofOfWork algorithm;
-
-    @Nullable
-    String payoutAddress;
-
-    @Nullable
     Path dataDirectory;
-
-    @Nullable
-    PayoutTerms payout;
 
     @Nullable
     QueryStore store;
@@ -78,8 +70,6 @@ class PoolSettings implements Cloneable {
 
     @Nullable
     GuardStore guardStore;
-
-    GuardConfig guard = GuardConfig.defaults();
 
     @Nullable
     LedgerStore ledgerStore;
@@ -105,21 +95,19 @@ class PoolSettings implements Cloneable {
     @Nullable
     Function<Network, PaymentPolicy> paymentsOn;
 
-    String name = "otedama";
-
     List<FrontEnd> frontEnds = new ArrayList<>();
     List<PoolListener> listeners = new ArrayList<>();
     List<MergedCoin> merged = new ArrayList<>();
-    String coinbaseTag = "/Otedama/";
+
     VardiffPolicy vardiff = new PoissonVardiff(VardiffConfig.defaults());
 
     @Nullable
     Difficulty minDifficulty;
 
     Difficulty maxDifficulty = Difficulty.MAX;
-    int versionMask = SessionTerms.BIP320_MASK;
+
     ExtranonceLayout extranonce = ExtranonceLayout.DEFAULT;
-    PipelineConfig pipeline = PipelineConfig.forCores(Runtime.getRuntime().availableProcessors());
+
     FollowerConfig follower = FollowerConfig.DEFAULT;
     ShareJournal journal = new InMemoryJournal();
     MetricsSink metrics = new InMemoryMetrics();
@@ -131,29 +119,58 @@ class PoolSettings implements Cloneable {
     DetectionConfig detection = DetectionConfig.DEFAULT;
     PoolClock clock = PoolClock.system();
     ErrorHandler errorHandler = new LoggedErrors();
-    Duration startTimeout = Duration.ofSeconds(60);
-    Duration workTimeout = Duration.ofMinutes(5);
-    int maxWorkers = PoolBuilder.DEFAULT_MAX_WORKERS;
 
-    @Nullable
-    Integer maturity;
-
-    /** True when somebody pays miners. */
-    final boolean isPaying() {
-        return wallet != null || walletOpener != null;
+    /**
+     * @param chain that is mined, null while it is not known
+     * @throws ConfigurationException with every mistake
+     */
+    final void requireGood(@Nullable Network chain) {
+        List<ConfigProblem> problems = new ArrayList<>();
+        if (node == null) {
+            problems.add(new ConfigProblem("node", "is missing", "Give the pool a CoinNode"));
+        }
+        if (frontEnds.isEmpty()) {
+            problems.add(new ConfigProblem("frontEnd", "is missing", "Add a StratumServer or another front end"));
+        }
+        boolean paying = wallet != null || walletOpener != null;
+        problems.addAll(config.problems(
+                chain, paying, merged.stream().map(MergedCoin::config).toList()));
+        if (paying) {
+            problems.addAll(payments.problems());
+        }
+        merged.forEach(coin -> problems.addAll(coin.payments().problems()));
+        if (floor().compareTo(maxDifficulty) > 0) {
+            problems.add(new ConfigProblem(
+                    "difficultyBounds", "minimum " + floor() + " is above maximum " + maxDifficulty, "Swap them"));
+        }
+        if (firmware != null) {
+            FirmwareTable.problems(firmware)
+                    .forEach(
+                            p -> problems.add(new ConfigProblem("firmware", p.key() + ": " + p.problem(), p.remedy())));
+        }
+        if (!problems.isEmpty()) {
+            throw new ConfigurationException(problems);
+        }
     }
 
-    final void openWallet(Network chain) {
-        if (wallet == null && walletOpener != null) {
-            wallet = walletOpener.apply(chain);
-        }
+    /**
+     * Once the node has told its chain, before anything is written: judges the settings by it, and opens the wallet.
+     *
+     * @throws ConfigurationException with every mistake
+     */
+    final void beginOn(Network chain) {
         if (paymentsOn != null) {
             payments = paymentsOn.apply(chain);
+        }
+        requireGood(chain);
+        if (wallet == null && walletOpener != null) {
+            wallet = walletOpener.apply(chain);
         }
     }
 
     /** What is mined on that chain. */
     ProofOfWork algorithm(Network chain) {
+        ProofOfWork algorithm = config.algorithm();
         return algorithm == null ? ProofOfWorks.of(chain) : ProofOfWorks.on(chain, algorithm);
     }
 
@@ -164,28 +181,26 @@ class PoolSettings implements Cloneable {
 
     /** Confirmations from which a coinbase can be spent, as wallets count: one more than the chain's rule asks for. */
     final int maturity(Network chain) {
-        return maturity == null ? chain.rules().coinbaseMaturity() + 1 : maturity;
+        return Objects.requireNonNullElse(config.maturity(), chain.rules().coinbaseMaturity() + 1);
     }
 
     /** Who may mine on this chain. */
     final MinerAuthenticator authenticator(Network chain, ErrorHandler errors) {
         MinerAuthenticator own = authenticator;
         if (own == null) {
-            own = payout == null ? MinerAuthenticator.everybody() : new AddressAuthenticator(chain);
+            own = config.payout() == null ? MinerAuthenticator.everybody() : new AddressAuthenticator(chain);
         }
-        MinerAuthenticator all = MergedRules.authenticator(own, merged, authenticator != null);
-        return new HostAuthenticator(payout == null ? all : new OwnAccounts(all), errors);
+        Map<String, Network> chains = new LinkedHashMap<>();
+        merged.forEach(coin -> chains.put(coin.ticker(), coin.chain()));
+        boolean ofHost = authenticator != null; // which may read passwords itself
+        MinerAuthenticator all = ofHost && chains.isEmpty() ? own : new MergedAuthenticator(own, chains, !ofHost);
+        return new HostAuthenticator(config.payout() == null ? all : new OwnAccounts(all), errors);
     }
 
     /** What the coinbase pays to the pool itself. */
     final byte[] payoutScript(Network chain) {
-        String address = Objects.requireNonNull(payoutAddress);
-        try {
-            return Address.parse(address, chain).script();
-        } catch (AddressException e) {
-            throw new ConfigurationException(
-                    "payoutAddress", String.valueOf(e.getMessage()), "Give an address of " + chain.name());
-        }
+        return Address.parse(Objects.requireNonNull(config.payoutAddress()), chain)
+                .script();
     }
 
     /** Where found blocks are kept, if anywhere. */

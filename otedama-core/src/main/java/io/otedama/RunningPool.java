@@ -87,31 +87,30 @@ final class RunningPool {
         this.events = events;
         this.errors = errors;
         this.node = Objects.requireNonNull(settings.node);
-        this.workers = new WorkerTable(settings.maxWorkers);
+        this.workers = new WorkerTable(settings.config.maxWorkers());
         this.sessions = settings.sessionStore == null
                 ? null
                 : new SessionKeeper(settings.sessionStore, workers, settings.clock);
         this.meters = new PoolMeters(settings.metrics, errors);
         this.work = new WorkWatch(settings.clock);
         this.health = new PoolHealthCheck(settings, jobs, work, beside);
-        this.guard = new Guard(settings.guard, settings.clock, meters.sink(), events::publish);
+        this.guard = new Guard(settings.config.guard(), settings.clock, meters.sink(), events::publish);
         this.guardKeeper = settings.guardStore == null ? null : new GuardKeeper(guard, settings.guardStore);
         this.attacks = new AttackWatch(settings, meters.sink(), workers, events, errors);
-        this.patience = new StartPatience(node, settings.startTimeout);
-        this.ports = new PortWatch(settings.workTimeout, health::hasWork, errors);
+        this.patience = new StartPatience(node, settings.config.startTimeout());
+        this.ports = new PortWatch(settings.config.workTimeout(), health::hasWork, errors);
         this.relay = new PoolRelay(settings, health, attacks);
     }
 
     void start() {
         relay.offerLeftBlocks(node, errors);
         Network chain = settings.network == null ? patience.awaitNetwork() : settings.network;
+        settings.beginOn(chain);
         ProofOfWork pow = settings.algorithm(chain);
         byte[] poolScript = settings.payoutScript(chain);
         network = chain;
         algorithm = pow;
-        settings.openWallet(chain);
 
-        MergedRules.requireAlgorithm(settings.merged, pow);
         PoolBooks known = new PoolBooks(settings, chain, pow, workers, meters.sink(), errors);
         books = known;
         health.add(known::health);
@@ -132,7 +131,8 @@ final class RunningPool {
         startWork(
                 ring,
                 pow,
-                new JobFactory(settings.extranonce, poolScript, settings.coinbaseTag, splits, blocks, known.boot()),
+                new JobFactory(
+                        settings.extranonce, poolScript, settings.config.coinbaseTag(), splits, blocks, known.boot()),
                 splits);
         relay.start(blocks); // a node may give no work before it has the others' blocks
         patience.awaitFirstJob(jobs);
@@ -200,13 +200,13 @@ final class RunningPool {
     }
 
     private SessionTerms terms(ProofOfWork pow, boolean perOwner, TemplateFollower templates) {
-        int rollable = MergedRules.rollable(Objects.requireNonNull(network), settings.merged);
+        int rollable = MergedCoin.rollable(Objects.requireNonNull(network), settings.merged);
         SessionTerms terms = new SessionTerms(
                 settings.vardiff,
                 pow.shareMultiplier(),
                 settings.floor(),
                 settings.maxDifficulty,
-                settings.versionMask & rollable,
+                settings.config.versionMask() & rollable,
                 settings.extranonce.extranonce1Size(),
                 settings.extranonce.extranonce2Size(),
                 settings.authenticator(network, errors),

@@ -66,10 +66,10 @@ class MergedStartTest {
     @Test
     void minersLeaveAloneWhatAMergedChainForbids() {
         MergedCoin dogecoin = coin("dogecoin", 98);
-        assertThat(MergedRules.rollable(Network.BITCOIN, List.of(dogecoin))).isEqualTo(0x1fffffe0);
-        assertThat(MergedRules.rollable(Network.BITCOIN, List.of(dogecoin, coin("namecoin", 1))))
+        assertThat(MergedCoin.rollable(Network.BITCOIN, List.of(dogecoin))).isEqualTo(0x1fffffe0);
+        assertThat(MergedCoin.rollable(Network.BITCOIN, List.of(dogecoin, coin("namecoin", 1))))
                 .isEqualTo(0x1ffffee0);
-        assertThat(MergedRules.rollable(Network.named("digibyte").orElseThrow(), List.of()))
+        assertThat(MergedCoin.rollable(Network.named("digibyte").orElseThrow(), List.of()))
                 .isEqualTo(0x1fffe000);
     }
 

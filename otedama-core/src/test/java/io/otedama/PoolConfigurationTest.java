@@ -11,11 +11,14 @@ import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.RecordCopy;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.pow.ScryptProofOfWork;
 import io.otedama.session.SessionTerms;
 import io.otedama.spi.GuardStore;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.ShareJournal;
@@ -24,10 +27,13 @@ import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.FaultyJournal;
 import io.otedama.testkit.OwnThreads;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +80,69 @@ class PoolConfigurationTest {
                         "versionMask",
                         "coinbaseTag");
         assertThat(e.problems()).allSatisfy(p -> assertThat(e.getMessage()).contains(p.key(), p.remedy()));
+    }
+
+    @Test
+    void aNullThatCannotBeUsedIsRefusedByName() throws ReflectiveOperationException {
+        List<String> refused = new ArrayList<>();
+        for (Method setter : PoolBuilder.class.getMethods()) {
+            if (setter.getReturnType() == PoolBuilder.class
+                    && setter.getParameterCount() == 1
+                    && !setter.getParameterTypes()[0].isPrimitive()) {
+                try {
+                    setter.invoke(builder(), new Object[1]);
+                } catch (InvocationTargetException e) {
+                    assertThat(e.getCause())
+                            .isInstanceOf(NullPointerException.class)
+                            .hasMessage(setter.getName());
+                    refused.add(setter.getName());
+                }
+            }
+        }
+        assertThat(refused)
+                .contains("clock", "frontEnd", "listener", "merge", "vardiff", "name", "coinbaseTag")
+                .contains("startTimeout", "journal", "pipeline", "guard", "metrics")
+                .doesNotContain("network", "algorithm", "payout", "dataDirectory", "store", "authenticator", "relay");
+    }
+
+    @Test
+    void aBrokenClockLetsThePoolEnd() {
+        PoolClock broken = (PoolClock) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {PoolClock.class}, (proxy, method, arguments) -> {
+                    throw new IllegalStateException("no time");
+                });
+        Pool pool = builder().clock(broken).build();
+        assertThatThrownBy(pool::start).hasMessageContaining("no time");
+        pool.close();
+        assertThat(pool.termination()).isCompletedWithValue(PoolState.FAILED);
+        assertThat(node.closed).isTrue();
+    }
+
+    @Test
+    void theStartListsEverythingThatDoesNotFitTheChain() {
+        try (Pool pool = builder()
+                .payoutAddress(MAINNET)
+                .payout(PayoutTerms.parse("prop:donation=5,donation-to=" + MAINNET))
+                .build()) {
+            assertThat(catchThrowableOfType(ConfigurationException.class, pool::start)
+                            .problems())
+                    .extracting(ConfigProblem::key)
+                    .containsExactly("payoutAddress", "payout.prop.donation-to");
+        }
+    }
+
+    @Test
+    void anAlgorithmOfAnotherChainIsRefusedWhereThatIsAskedFor() {
+        PoolConfig lenient = RecordCopy.with(
+                PoolConfig.defaults(), Map.of("payoutAddress", MAINNET, "algorithm", new ScryptProofOfWork()));
+        PoolConfig strict = RecordCopy.with(lenient, Map.of("strictAlgorithm", true));
+        assertThat(lenient.problems(Network.BITCOIN, false, List.of())).isEmpty();
+        assertThat(strict.problems(Network.BITCOIN, false, List.of()))
+                .singleElement()
+                .hasToString("algorithm: scrypt does not find blocks of bitcoin. Leave it out, or write sha256d");
+        assertThat(strict.problems(Network.BITCOIN_REGTEST, false, List.of()))
+                .extracting(ConfigProblem::key)
+                .containsExactly("payoutAddress");
     }
 
     @Test

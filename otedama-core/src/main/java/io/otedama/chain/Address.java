@@ -1,6 +1,7 @@
 package io.otedama.chain;
 
 import io.otedama.error.AddressException;
+import io.otedama.error.ConfigurationException;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -27,6 +28,20 @@ public final class Address {
      */
     public static Address parse(String text, Network network) {
         return new Address(text, AddressDecoder.script(text, network), network);
+    }
+
+    /**
+     * As {@link #parse}, of a text that stands in a setting.
+     *
+     * @throws ConfigurationException naming that key
+     */
+    public static Address ofSetting(String key, String text, Network network) {
+        try {
+            return parse(text, network);
+        } catch (AddressException e) {
+            throw new ConfigurationException(
+                    key, String.valueOf(e.getMessage()), "Give an address of " + network.name());
+        }
     }
 
     /** The address that pays to an output script, in its {@linkplain #canonical one spelling}; empty when there is none. */

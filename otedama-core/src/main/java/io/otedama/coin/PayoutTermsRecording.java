@@ -5,7 +5,6 @@ import io.otedama.accounting.PayoutOutlook;
 import io.otedama.accounting.UnpaidWork;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.payout.PayoutTerms;
@@ -71,15 +70,9 @@ final class PayoutTermsRecording {
         if (terms.donationAccount().isEmpty()) {
             return terms;
         }
-        try {
-            String account = Address.parse(terms.donationAccount(), chain).canonical();
-            return new PayoutTerms(
-                    terms.scheme(), terms.parameters(), terms.feeBasisPoints(), terms.donationBasisPoints(), account);
-        } catch (AddressException e) {
-            throw new ConfigurationException(
-                    "payout." + terms.scheme() + ".donation-to",
-                    String.valueOf(e.getMessage()),
-                    "Give an address of " + chain.name());
-        }
+        String account = Address.ofSetting(terms.donationKey(), terms.donationAccount(), chain)
+                .canonical();
+        return new PayoutTerms(
+                terms.scheme(), terms.parameters(), terms.feeBasisPoints(), terms.donationBasisPoints(), account);
     }
 }

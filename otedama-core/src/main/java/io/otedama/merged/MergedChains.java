@@ -3,8 +3,10 @@ package io.otedama.merged;
 import io.otedama.error.ConfigProblem;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What can be wrong with a list of merged chains before any daemon is asked. Pure. */
 public final class MergedChains {
@@ -19,19 +21,29 @@ public final class MergedChains {
      * @param versionMask bits that miners roll
      */
     public static List<ConfigProblem> problems(List<MergedChain> chains, int versionMask) {
+        return problemsOfIds(
+                chains.stream()
+                        .map(chain -> Map.entry("merged." + chain.name(), chain.chainId()))
+                        .toList(),
+                versionMask);
+    }
+
+    /** The same of chain ids, each with the key by which problems name its chain. */
+    public static List<ConfigProblem> problemsOfIds(List<Map.Entry<String, Integer>> chains, int versionMask) {
         List<ConfigProblem> problems = new ArrayList<>();
         Map<Integer, String> ids = new HashMap<>();
-        Map<String, Integer> names = new HashMap<>();
-        for (MergedChain chain : chains) {
-            String key = "merged." + chain.name();
-            String other = ids.putIfAbsent(chain.chainId(), chain.name());
-            if (names.merge(chain.name(), 1, Integer::sum) == 2) {
+        Set<String> keys = new HashSet<>();
+        for (Map.Entry<String, Integer> chain : chains) {
+            String key = chain.getKey();
+            String other = ids.putIfAbsent(chain.getValue(), key);
+            if (!keys.add(key)) {
                 problems.add(new ConfigProblem(key, "is there twice", "Name each chain once"));
             } else if (other != null) {
-                problems.add(new ConfigProblem(
-                        key,
-                        "has chain id " + chain.chainId() + " as " + other + " has",
-                        "Mine one of them: a header has one place for each id"));
+                problems.add(
+                        new ConfigProblem(
+                                key,
+                                "has chain id " + chain.getValue() + ", as " + other + " has",
+                                "Leave one of them out: a header has one place for each id. Several daemons of one chain belong into its nodes"));
             }
         }
         if (!chains.isEmpty() && (versionMask & AUXPOW_VERSION_BIT) != 0) {

@@ -98,15 +98,19 @@ public record PayoutTerms(
                     "Leave something to the miners: both together take at most " + ALL_BASIS_POINTS));
         }
         if (donationBasisPoints > 0 && donationAccount.isEmpty()) {
-            problems.add(new ConfigProblem(
-                    "payout." + scheme + ".donation-to", "is missing", "Say which address the donation goes to"));
+            problems.add(new ConfigProblem(donationKey(), "is missing", "Say which address the donation goes to"));
         }
         try {
-            PayoutSchemes.byName(scheme).open(new SchemeParameters(scheme, parameters), new NoContext());
+            var unused = book();
         } catch (ConfigurationException e) {
             problems.addAll(e.problems());
         }
         return problems;
+    }
+
+    /** By which problems name {@link #donationAccount}. */
+    public String donationKey() {
+        return "payout." + scheme + "." + DONATION_TO;
     }
 
     /** {@code floor(value·basisPoints/10000)}, exact; base units. */
@@ -139,9 +143,16 @@ public record PayoutTerms(
 
     /** Whether the pool pays for shares whatever blocks it finds. */
     public boolean bearsRisk() {
-        return PayoutSchemes.byName(scheme)
-                .open(new SchemeParameters(scheme, parameters), new NoContext())
-                .bearsRisk();
+        return book().bearsRisk();
+    }
+
+    /** What the operator has put into the reserve of a scheme that {@link #bearsRisk}, base units. */
+    public long deposit() {
+        return book().deposit();
+    }
+
+    private PayoutBook book() {
+        return PayoutSchemes.byName(scheme).open(new SchemeParameters(scheme, parameters), new NoContext());
     }
 
     /**

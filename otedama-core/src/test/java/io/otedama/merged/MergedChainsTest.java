@@ -20,8 +20,9 @@ class MergedChainsTest {
                 .isEmpty();
         assertThat(MergedChains.problems(List.of(chain("Dogecoin", 98), chain("Dingocoin", 98)), BIP320))
                 .extracting(ConfigProblem::toString)
-                .containsExactly("merged.Dingocoin: has chain id 98 as Dogecoin has. "
-                        + "Mine one of them: a header has one place for each id");
+                .containsExactly(
+                        "merged.Dingocoin: has chain id 98, as merged.Dogecoin has. Leave one of them out: a header has"
+                                + " one place for each id. Several daemons of one chain belong into its nodes");
         assertThat(MergedChains.problems(List.of(chain("Dogecoin", 98), chain("Dogecoin", 98)), BIP320))
                 .extracting(ConfigProblem::problem)
                 .containsExactly("is there twice");

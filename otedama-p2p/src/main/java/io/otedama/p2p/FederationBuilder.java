@@ -11,7 +11,9 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -92,17 +94,25 @@ public final class FederationBuilder {
         return this;
     }
 
-    /**
-     * @throws ConfigurationException with every mistake
-     */
-    public Federation build() {
+    /** Every mistake but those of the key's file, which is not touched. */
+    public List<ConfigProblem> problems() {
         List<ConfigProblem> problems = new ArrayList<>();
         parseMembers(problems);
         int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
         if (nameBytes > MAX_NAME_BYTES) {
             problems.add(new ConfigProblem(
-                    "federation.name", "has " + nameBytes + " bytes", "Use at most " + MAX_NAME_BYTES));
+                    "federation.name",
+                    "has " + nameBytes + " bytes",
+                    "Use at most " + MAX_NAME_BYTES + ", the same in all pools"));
         }
+        return problems;
+    }
+
+    /**
+     * @throws ConfigurationException with every mistake
+     */
+    public Federation build() {
+        List<ConfigProblem> problems = problems();
         TlsIdentity identity = null;
         try {
             identity = keyFile == null ? TlsIdentity.create() : TlsIdentity.of(keyFile);
@@ -130,18 +140,23 @@ public final class FederationBuilder {
 
     private List<Member> parseMembers(List<ConfigProblem> problems) {
         List<Member> parsed = new ArrayList<>();
+        Set<MemberKey> keys = new HashSet<>();
         for (String member : members) {
             try {
-                parsed.add(Member.parse(member));
+                Member next = Member.parse(member);
+                if (!keys.add(next.key())) {
+                    problems.add(new ConfigProblem(
+                            "federation.members",
+                            "names the key of '" + member + "' twice",
+                            "Write each pool once, with one address"));
+                }
+                parsed.add(next);
             } catch (IllegalArgumentException e) {
                 problems.add(new ConfigProblem(
                         "federation.members", "has '" + member + "'", String.valueOf(e.getMessage())));
             }
         }
-        if (parsed.stream().map(Member::key).distinct().count() < parsed.size()) {
-            problems.add(new ConfigProblem(
-                    "federation.members", "names a key twice", "Write each pool once, with one address"));
-        }
+
         if (members.size() > MAX_MEMBERS) {
             problems.add(new ConfigProblem(
                     "federation.members", "has " + members.size() + " pools", "Use at most " + MAX_MEMBERS));

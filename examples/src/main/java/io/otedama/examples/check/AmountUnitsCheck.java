@@ -26,9 +26,7 @@ public final class AmountUnitsCheck {
             findFee("donation", terms.donationBasisPoints(), hints);
         }
         find("payments", settings.wallet(), hints);
-        for (int i = 0; i < settings.merged().size(); i++) {
-            find("merged[" + i + "].payments", settings.merged().get(i).wallet(), hints);
-        }
+        settings.merged().forEach(coin -> find(coin.key() + ".payments", coin.wallet(), hints));
     }
 
     private static void findFee(String name, int basisPoints, Problems hints) {

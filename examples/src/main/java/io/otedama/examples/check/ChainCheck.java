@@ -1,11 +1,8 @@
 package io.otedama.examples.check;
 
-import io.otedama.chain.Address;
 import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
 import io.otedama.examples.check.NodeReport.Failure;
 import io.otedama.examples.input.Problems;
-import io.otedama.examples.pool.AlgorithmGuard;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.node.DaemonAge;
 import io.otedama.pow.ProofOfWorks;
@@ -22,6 +19,15 @@ record ChainCheck(PoolSettings settings, Problems problems) {
     /** Returns the chain that they are on; null when none has told, or they differ. */
     @Nullable
     Network check(List<NodeReport> reports) {
+        Network network = commonChain(reports);
+        problems.addFurther(settings.problems(network));
+        if (network != null && settings.algorithmName() == null) {
+            problems.attempt(key -> "chains", () -> ProofOfWorks.of(network));
+        }
+        return network;
+    }
+
+    private @Nullable Network commonChain(List<NodeReport> reports) {
         List<Network> networks = reports.stream()
                 .map(NodeReport::network)
                 .filter(Objects::nonNull)
@@ -35,11 +41,7 @@ record ChainCheck(PoolSettings settings, Problems problems) {
                     "Name nodes of one chain");
             return null;
         }
-        if (networks.isEmpty()) {
-            return null;
-        }
-        checkChain(networks.get(0));
-        return networks.get(0);
+        return networks.isEmpty() ? null : networks.get(0);
     }
 
     /** Says which daemons cannot be used, and why. */
@@ -69,27 +71,6 @@ record ChainCheck(PoolSettings settings, Problems problems) {
         if (doubt != null) {
             Problems list = doubt.kind() == DaemonAge.Kind.TOO_OLD ? problems : hints;
             list.add(key, daemon + " " + doubt.problem(), doubt.kind().remedy());
-        }
-    }
-
-    private void checkChain(Network network) {
-        try {
-            var unused = Address.parse(settings.address(), network);
-        } catch (AddressException e) {
-            problems.add("address", String.valueOf(e.getMessage()), "Give an address of " + network.name());
-        }
-        if (settings.algorithm() == null) {
-            problems.attempt(key -> "chains", () -> ProofOfWorks.of(network));
-        } else {
-            String algorithm = settings.algorithm().name();
-            if (network.rules().algorithms().contains(algorithm)) {
-                return;
-            }
-            if (!network.test()) {
-                problems.addAll(AlgorithmGuard.mismatch(network, algorithm), key -> key);
-            } else {
-                LOG.warn("{} is mined with {}, not with {}", network.name(), network.algorithm(), algorithm);
-            }
         }
     }
 }

@@ -78,7 +78,8 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
                 compareBranches(settings);
             }
             if (problems.isEmpty() && network != null) {
-                tryHashing(Objects.requireNonNullElseGet(settings.algorithm(), () -> ProofOfWorks.of(network)));
+                tryHashing(
+                        Objects.requireNonNullElseGet(settings.engine().algorithm(), () -> ProofOfWorks.of(network)));
             }
         } catch (ConfigurationException e) {
             output.contract("check: problems=" + e.problems().size());

@@ -17,32 +17,20 @@ import io.otedama.node.rpc.RpcLimits;
 import io.otedama.node.rpc.RpcRights;
 import io.otedama.spi.MergedWork;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Asks the daemons of a coin that is mined along whether they could give work. For one thread; blocks up to their time-outs.
  *
- * @param key of the coin in the settings
  * @param problems that keep it from being mined
  * @param hints at what may be over by itself
  */
 @SuppressWarnings("removal")
-record MergedCheck(String key, MergedSettings coin, Problems problems, Problems hints) {
+record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
     private static final Logger LOG = LoggerFactory.getLogger(MergedCheck.class);
 
-    /**
-     * @param algorithm of the pool, null when nobody has told
-     */
-    void check(@Nullable String algorithm) {
-        List<String> possible = coin.chain().rules().algorithms();
-        if (algorithm != null && !possible.contains(algorithm)) {
-            problems.add(
-                    key,
-                    "is mined with " + String.join(" or ", possible) + ", this pool with " + algorithm,
-                    "Leave it out, or mine it with a pool of its own");
-        }
+    void check() {
         for (NodeEndpoint endpoint : coin.nodes()) {
             ask(endpoint);
         }
@@ -52,8 +40,8 @@ record MergedCheck(String key, MergedSettings coin, Problems problems, Problems 
     }
 
     private void checkWallet(PayingWallet wallet) {
-        Problems itsProblems = new Problems(part -> key + "." + part);
-        Problems itsHints = new Problems(part -> key + "." + part);
+        Problems itsProblems = new Problems(part -> coin.key() + "." + part);
+        Problems itsHints = new Problems(part -> coin.key() + "." + part);
         new WalletCheck(wallet, itsProblems, itsHints).check(coin.chain(), coin.address());
         itsProblems.list().forEach(p -> problems.add(p.key(), p.problem(), p.remedy()));
         itsHints.list().forEach(p -> hints.add(p.key(), p.problem(), p.remedy()));
@@ -64,9 +52,10 @@ record MergedCheck(String key, MergedSettings coin, Problems problems, Problems 
             askForWork(endpoint);
             checkRights(endpoint);
         } catch (ConfigurationException e) {
-            problems.addAll(e, wrong -> key);
+            problems.addAll(e, wrong -> coin.key());
         } catch (NodeException e) {
-            (e.isTransient() ? hints : problems).add(key, NodeRemedy.problem(e), NodeRemedy.of(endpoint.name(), e));
+            (e.isTransient() ? hints : problems)
+                    .add(coin.key(), NodeRemedy.problem(e), NodeRemedy.of(endpoint.name(), e));
         }
     }
 
@@ -77,7 +66,7 @@ record MergedCheck(String key, MergedSettings coin, Problems problems, Problems 
             int expected = coin.chain().rules().chainId().orElseThrow();
             if (work.chainId() != expected) {
                 problems.add(
-                        key,
+                        coin.key(),
                         endpoint.name() + " mines a chain with id " + work.chainId() + ", not " + expected,
                         "Name a daemon of " + coin.chain().name());
             }
@@ -89,14 +78,16 @@ record MergedCheck(String key, MergedSettings coin, Problems problems, Problems 
     private void checkRights(NodeEndpoint endpoint) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
             ChainCheck.addAge(
-                    DaemonAge.doubt(new CoinRpc(client), coin.chain()), key, endpoint.name(), problems, hints);
+                    DaemonAge.doubt(new CoinRpc(client), coin.chain()), coin.key(), endpoint.name(), problems, hints);
             List<String> forbidden = new RpcRights(client).forbiddenMergedMethods();
             if (forbidden.size() == RpcRights.neededMergedMethods().size()) {
                 problems.add(
-                        key, endpoint.name() + " refuses every call (HTTP 403)", "Allow this machine with rpcallowip");
+                        coin.key(),
+                        endpoint.name() + " refuses every call (HTTP 403)",
+                        "Allow this machine with rpcallowip");
             } else if (!forbidden.isEmpty()) {
                 problems.add(
-                        key,
+                        coin.key(),
                         endpoint.name() + " does not let its user call " + String.join(", ", forbidden),
                         "Add to its rpcwhitelist what is missing of "
                                 + String.join(",", RpcRights.neededMergedMethods()));

@@ -1,8 +1,6 @@
 package io.otedama.examples.check;
 
-import io.otedama.chain.Address;
 import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
 import io.otedama.error.NodeException;
 import io.otedama.error.StoreException;
 import io.otedama.examples.input.Problems;
@@ -40,20 +38,16 @@ public record PoolCheck(PoolSettings settings, Problems problems, Problems hints
             checkStore();
         }
         if (network != null) {
-            checkDonation(network);
+            checkAlgorithm(network);
             checkProxies(network);
         }
-        if (settings.payout() == null) {
-            checkWalletsAlone();
-        } else {
+        if (settings.payout() != null) {
             new ReserveCheck(hints).check(settings.payout(), network, settings.nodes());
         }
         if (settings.wallet() != null) {
             new WalletCheck(settings.wallet(), problems, hints).check(network, settings.address());
         }
-        for (int i = 0; i < settings.merged().size(); i++) {
-            new MergedCheck("merged[" + i + "]", settings.merged().get(i), problems, hints).check(algorithm(network));
-        }
+        settings.merged().forEach(coin -> new MergedCheck(coin, problems, hints).check());
         for (String zmq : settings.zmq()) {
             int colon = zmq.lastIndexOf(':');
             checkReach(
@@ -72,25 +66,14 @@ public record PoolCheck(PoolSettings settings, Problems problems, Problems hints
         }
     }
 
-    /** Of the pool's work: what is set counts, as at the start. */
-    private @Nullable String algorithm(@Nullable Network network) {
-        if (settings.algorithm() != null) {
-            return settings.algorithm().name();
-        }
-        return network == null ? null : network.algorithm();
-    }
-
-    /** Without terms nobody is owed anything, and the pool does not start. */
-    private void checkWalletsAlone() {
-        String problem = "has nobody to pay, as no payout is set";
-        String remedy = "Say with payout how rewards are shared, or leave the wallet out";
-        if (settings.wallet() != null) {
-            problems.add("wallet", problem, remedy);
-        }
-        for (int i = 0; i < settings.merged().size(); i++) {
-            if (settings.merged().get(i).wallet() != null) {
-                problems.add("merged[" + i + "].wallet", problem, remedy);
-            }
+    /** Some test chains are built for another algorithm than their name says. */
+    private void checkAlgorithm(Network network) {
+        String algorithm = settings.algorithmName();
+        if (algorithm != null && network.test() && !network.rules().algorithms().contains(algorithm)) {
+            hints.add(
+                    "algorithm",
+                    network.name() + " is mined with " + network.algorithm() + ", not with " + algorithm,
+                    "Leave it out, unless this test chain is built for it");
         }
     }
 
@@ -99,19 +82,6 @@ public record PoolCheck(PoolSettings settings, Problems problems, Problems hints
             SqliteStore.requireLibrary();
         } catch (StoreException e) {
             hints.add("data", String.valueOf(e.getMessage()), "Until then there is no history of miners and payments");
-        }
-    }
-
-    private void checkDonation(Network network) {
-        String donation = settings.payout() == null ? "" : settings.payout().donationAccount();
-        if (donation.isEmpty()) {
-            return;
-        }
-        try {
-            var unused = Address.parse(donation, network);
-        } catch (AddressException e) {
-            problems.add(
-                    "payout", "donation-to: " + e.getMessage(), "Give donation-to an address of " + network.name());
         }
     }
 

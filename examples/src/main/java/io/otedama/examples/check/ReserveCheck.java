@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the deposit of {@code pps} is likely to last. A pool with fee f and a reserve that is worth n blocks loses all of it some day
+ * Whether the deposit of a scheme that bears the risk, such as {@code pps}, is likely to last. A pool with fee f and a reserve that is worth n blocks loses all of it some day
  * with a probability of exp(-2fn). For one thread; blocks up to the time-outs of the nodes.
  */
 record ReserveCheck(Problems hints) {
@@ -29,7 +29,7 @@ record ReserveCheck(Problems hints) {
      * @param network that the daemons are on; null when none has told
      */
     void check(PayoutTerms terms, @Nullable Network network, List<NodeEndpoint> nodes) {
-        if (terms.scheme().equals("pps")) {
+        if (terms.bearsRisk()) {
             check(terms, network == null || !network.hasSubsidyRule() ? 0 : blockValue(network, nodes));
         }
     }
@@ -38,17 +38,19 @@ record ReserveCheck(Problems hints) {
      * @param block what one creates, base units; 0 when nobody knows
      */
     private void check(PayoutTerms terms, long block) {
-        long reserve = Long.parseLong(terms.parameters().getOrDefault("reserve", "0"));
+        long reserve = terms.deposit();
         double fee = terms.feeBasisPoints() / (double) PayoutTerms.ALL_BASIS_POINTS;
         if (reserve == 0) {
             hints.add(
                     "payout",
-                    "is pps without a deposit: while the reserve is empty, as it is at first, every share is refused",
+                    "is " + terms.scheme()
+                            + " without a deposit: while the reserve is empty, as it is at first, every share is refused",
                     remedy(terms, block));
         } else if (fee == 0) {
             hints.add(
                     "payout",
-                    "is pps without a fee: however large the reserve is, it is spent some day, and every share refused",
+                    "is " + terms.scheme()
+                            + " without a fee: however large the reserve is, it is spent some day, and every share refused",
                     remedy(terms, block));
         } else if (block > 0 && reserve < (double) block * blocks(terms.feeBasisPoints())) {
             double risk = Math.exp(-2 * fee * reserve / block);
@@ -56,8 +58,9 @@ record ReserveCheck(Problems hints) {
                     "payout",
                     String.format(
                             Locale.ROOT,
-                            "is pps with a deposit of %.1f blocks' worth: by itself it is spent some day with a"
+                            "is %s with a deposit of %.1f blocks' worth: by itself it is spent some day with a"
                                     + " probability of %.1f %%, and every share refused",
+                            terms.scheme(),
                             (double) reserve / block,
                             100 * risk),
                     remedy(terms, block));
@@ -72,8 +75,8 @@ record ReserveCheck(Problems hints) {
     private static String remedy(PayoutTerms terms, long block) {
         int fee = terms.feeBasisPoints() == 0 ? USUAL_FEE : terms.feeBasisPoints();
         int blocks = blocks(fee);
-        return "Set aside what " + blocks + " blocks are worth, and say so: pps:fee=" + fee + ",reserve="
-                + (block == 0 ? "BASE_UNITS" : blocks * block);
+        return "Set aside what " + blocks + " blocks are worth, and say so: " + terms.scheme() + ":fee=" + fee
+                + ",reserve=" + (block == 0 ? "BASE_UNITS" : blocks * block);
     }
 
     private static long blockValue(Network network, List<NodeEndpoint> nodes) {

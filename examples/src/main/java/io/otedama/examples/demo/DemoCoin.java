@@ -55,7 +55,7 @@ public record DemoCoin(Network network, RegtestServer server) implements AutoClo
         try (JsonRpcClient wallet = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
             String address = wallet.call("getnewaddress").textValue();
             return new MergedSettings(
-                    network, List.of(endpoint), address, new PayingWallet(endpoint, DemoChain.PAYMENTS));
+                    "merged", network, List.of(endpoint), address, new PayingWallet(endpoint, DemoChain.PAYMENTS));
         }
     }
 

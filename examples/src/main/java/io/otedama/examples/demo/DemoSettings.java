@@ -34,7 +34,7 @@ record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, b
     private static final BigDecimal SHARES_PER_BLOCK = BigDecimal.valueOf(16);
 
     ProofOfWork algorithm() {
-        return Objects.requireNonNull(pool.algorithm());
+        return Objects.requireNonNull(pool.engine().algorithm());
     }
 
     /** Of one of several pools: ports and directories beside each other, on a chain that ends when all do. */
@@ -67,8 +67,10 @@ record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, b
     PoolSettings on(DemoChain chain, ChainTerms terms, Map<String, ?> more) {
         Map<String, Object> own = new HashMap<>(more);
         own.put("nodes", List.of(NodeEndpoint.parse(chain.url())));
-        own.put("address", chain.address());
-        own.put("maturity", terms.maturity() + 1); // as wallets count
+        int maturity = terms.maturity() + 1; // as wallets count
+        own.put(
+                "engine",
+                RecordCopy.with(pool.engine(), Map.of("payoutAddress", chain.address(), "maturity", maturity)));
         if (pool.difficulty().fixed() == null) {
             own.put("difficulty", difficulty(terms.bits()));
         }

@@ -36,6 +36,14 @@ public final class Problems {
         wrong.problems().forEach(p -> add(toKey.apply(p.key()), p.problem(), p.remedy()));
     }
 
+    /** Takes over another's mistakes, but for keys that have one already: a value that could not be read is not missing as well. */
+    public void addFurther(List<ConfigProblem> others) {
+        List<String> told = found.stream().map(ConfigProblem::key).toList();
+        others.stream()
+                .filter(p -> !told.contains(written(p.key())))
+                .forEach(p -> add(p.key(), p.problem(), p.remedy()));
+    }
+
     /** What {@code maker} makes, or null after having noted its mistakes. */
     public <T> @Nullable T attempt(UnaryOperator<String> toKey, Supplier<T> maker) {
         try {

@@ -75,7 +75,6 @@ record RecordReader(Section section, Problems problems, Map<String, String> name
                 values.put(component.getName(), value(component, RecordCopy.value(component, unset)));
             }
         }
-        section.end();
         T made = problems.attempt(this::written, () -> RecordCopy.with(unset, values));
         return made == null ? unset : made;
     }

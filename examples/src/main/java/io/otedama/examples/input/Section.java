@@ -325,6 +325,13 @@ public final class Section {
      * @param known what was read otherwise, by component
      */
     public <T extends Record> T record(T unset, Map<String, String> names, Map<String, @Nullable Object> known) {
+        T read = part(unset, names, known);
+        end();
+        return read;
+    }
+
+    /** The same of a record that shares this section with another one, which ends it. */
+    public <T extends Record> T part(T unset, Map<String, String> names, Map<String, @Nullable Object> known) {
         return new RecordReader(this, problems, names).read(unset, known);
     }
 

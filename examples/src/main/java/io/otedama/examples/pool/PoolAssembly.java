@@ -14,7 +14,6 @@ import io.otedama.internal.Threads;
 import io.otedama.node.CoreNode;
 import io.otedama.node.CoreNodeBuilder;
 import io.otedama.security.AddressRange;
-import io.otedama.session.FrontEnd;
 import io.otedama.session.PoissonVardiff;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.JournalSource;
@@ -28,6 +27,7 @@ import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.template.TemplateProviderNode;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -135,18 +135,20 @@ public record PoolAssembly(
         CoreNodeBuilder nodes = NodeReader.builder(settings.nodes(), settings.zmq())
                 .errorHandler(errors)
                 .emptyBlocks(settings.emptyBlocks());
-        if (settings.algorithm() != null) {
-            nodes.algorithm(settings.algorithm().name());
-        }
+        Optional.ofNullable(settings.algorithmName()).ifPresent(nodes::algorithm);
         CoreNode core = nodes.build();
         return settings.templateProvider() == null ? core : new TemplateProviderNode(core, settings.templateProvider());
     }
 
     private static PoolAssembly assemble(PoolSettings settings, Feed feed, @Nullable ShareJournal journal) {
         CoinNode source = feed.source;
-        CoinNode node = settings.algorithm() == null ? source : new AlgorithmGuard(source, settings.algorithm());
+
         StratumServer server = server(settings);
-        PoolBuilder builder = builder(settings, node, server);
+        PoolBuilder builder = Pool.builder()
+                .config(settings.engine())
+                .node(source)
+                .frontEnd(server)
+                .listener(new EventLog());
         configure(builder, settings, journal);
         FederationNotes federation = federation(settings, server);
         if (federation != null) {
@@ -169,23 +171,6 @@ public record PoolAssembly(
             builder.metrics(http.metrics());
         }
         return http;
-    }
-
-    private static PoolBuilder builder(PoolSettings settings, CoinNode node, FrontEnd server) {
-        PoolBuilder builder = Pool.builder()
-                .node(node)
-                .frontEnd(server)
-                .payoutAddress(settings.address())
-                .coinbaseTag(settings.coinbaseTag())
-                .startTimeout(settings.startTimeout())
-                .workTimeout(settings.workTimeout())
-                .pipeline(settings.pipeline())
-                .guard(settings.guard())
-                .listener(new EventLog());
-        if (settings.maturity() > 0) {
-            builder.maturity(settings.maturity());
-        }
-        return builder;
     }
 
     private static @Nullable FederationNotes federation(PoolSettings settings, StratumServer server) {
@@ -221,7 +206,7 @@ public record PoolAssembly(
                 .ports(settings.stratumPorts())
                 .proxies(settings.ports().proxies())
                 .limits(settings.limits())
-                .exemptNetworks(settings.guard().exempt().stream()
+                .exemptNetworks(settings.engine().guard().exempt().stream()
                         .map(AddressRange::toString)
                         .toList());
         if (settings.ports().tls() != null) {
@@ -241,12 +226,7 @@ public record PoolAssembly(
         if (settings.ports().firmware() != null) {
             builder.firmware(settings.ports().firmware());
         }
-        if (settings.algorithm() != null) {
-            builder.algorithm(settings.algorithm());
-        }
-        if (settings.payout() != null) {
-            builder.payout(settings.payout());
-        }
+
         PayingWallet wallet = settings.wallet();
         if (wallet != null) {
             builder.paymentsByChain(network -> wallet.open(settings.data(), network), wallet::policyOn);

@@ -1,15 +1,9 @@
 package io.otedama.examples.settings;
 
 import io.otedama.examples.input.Section;
-import io.otedama.p2p.FederationBuilder;
-import io.otedama.p2p.link.Member;
-import io.otedama.p2p.link.MemberKey;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -41,48 +35,17 @@ final class FederationReader {
         if (data == null) {
             root.wrong(NAME, "needs a place for the pool's key", "Name a directory with data");
         }
-        checkMembers(section, read.members());
-        checkName(section, read.name());
-        if (read.publicHost() != null) {
-            checkPublicHost(root, section, read.publicHost());
-        }
-        return data == null ? null : read;
-    }
-
-    private static void checkName(Section section, String name) {
-        int bytes = name.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes > FederationBuilder.MAX_NAME_BYTES) {
-            section.wrong(
-                    "name",
-                    "has " + bytes + " bytes",
-                    "Use at most " + FederationBuilder.MAX_NAME_BYTES + ", the same in all pools");
-        }
-    }
-
-    private static void checkMembers(Section section, List<String> members) {
         if (section.elements("members").isEmpty()) {
             section.wrong(
                     "members",
                     "names no pool",
                     "Write the others as KEY@HOST:PORT; `federation key` shows the key of each");
         }
-        if (members.size() > FederationBuilder.MAX_MEMBERS) {
-            section.wrong(
-                    "members", "has " + members.size() + " pools", "Use at most " + FederationBuilder.MAX_MEMBERS);
+        read.builder().problems().forEach(p -> root.wrong(p.key(), p.problem(), p.remedy()));
+        if (read.publicHost() != null) {
+            checkPublicHost(root, section, read.publicHost());
         }
-        Set<MemberKey> keys = new HashSet<>();
-        for (String member : members) {
-            try {
-                if (!keys.add(Member.parse(member).key())) {
-                    section.wrong(
-                            "members",
-                            "names the key of '" + member + "' twice",
-                            "Write each pool once, with one address");
-                }
-            } catch (IllegalArgumentException e) {
-                section.wrong("members", "has '" + member + "'", String.valueOf(e.getMessage()));
-            }
-        }
+        return data == null ? null : read;
     }
 
     private static void checkPublicHost(Section root, Section section, String host) {

@@ -62,6 +62,16 @@ public record FederationSettings(
      * @throws io.otedama.error.ConfigurationException with every mistake
      */
     public Federation open(PoolSettings pool, StratumServer server) {
+        FederationBuilder builder = builder();
+        if (publicHost != null) {
+            builder.miners(
+                    new PublicAddresses(publicHost, pool, server)::urls,
+                    pool.limits().maxConnections());
+        }
+        return builder.build();
+    }
+
+    FederationBuilder builder() {
         FederationBuilder builder = Federation.builder()
                 .keyFile(keyFile)
                 .name(name)
@@ -71,12 +81,7 @@ public record FederationSettings(
         if (listen != null) {
             builder.listen(listen);
         }
-        if (publicHost != null) {
-            builder.miners(
-                    new PublicAddresses(publicHost, pool, server)::urls,
-                    pool.limits().maxConnections());
-        }
         members.forEach(builder::member);
-        return builder.build();
+        return builder;
     }
 }

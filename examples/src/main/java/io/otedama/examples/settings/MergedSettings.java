@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A coin that is mined along with the pool's own. Shows no secret.
  *
+ * @param key of the coin in the settings
  * @param nodes daemons of it, in order of preference
  * @param address of it, where its rewards go
  * @param wallet pays miners who have named an address there; null: nobody does
  */
 public record MergedSettings(
+        String key,
         Network chain,
         List<NodeEndpoint> nodes,
         String address,

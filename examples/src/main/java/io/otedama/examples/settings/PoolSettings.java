@@ -1,14 +1,15 @@
 package io.otedama.examples.settings;
 
+import io.otedama.PoolConfig;
 import io.otedama.chain.Difficulty;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
 import io.otedama.examples.input.ListenAddress;
-import io.otedama.examples.input.Problems;
 import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.internal.RecordCopy;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payout.PayoutTerms;
-import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pow.ProofOfWork;
-import io.otedama.security.GuardConfig;
 import io.otedama.session.PoissonVardiff;
 import io.otedama.session.VardiffConfig;
 import io.otedama.storage.journal.Durability;
@@ -17,71 +18,62 @@ import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.transport.StratumLimits;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Everything a user can set, checked as far as that is possible without the network. Immutable; shows no secret.
  *
+ * @param engine what the core knows and judges itself; its keys stand at the root of the file, too
  * @param nodes in order of preference
  * @param zmq block notifications of the nodes
  * @param templateProvider gives the work, null: the nodes themselves
- * @param address where every reward goes
  * @param listen for miners; port 0 takes a free one
  * @param ports what is beside {@code listen}: further ports, TLS, load balancers
  * @param sv2 null: Stratum V1 alone
  * @param http for people and their tools; null: nowhere
- * @param algorithm null: the network's
  * @param data directory for the journal and raw blocks; null: the journal is in memory, and no blocks are kept
  * @param durability of the journal in {@code data}
  * @param journal what it keeps
  * @param store copy of the journal for questions; null: a file in {@code data}
- * @param maturity confirmations from which a found block counts as mature; 0: as the chain has it
  * @param wallet pays what is owed, null: nobody does
  * @param merged coins that are mined along
- * @param payout how rewards are shared out, null: everything goes to {@code address}
- * @param startTimeout until the nodes must have given work
- * @param workTimeout without valid work for so long the miners' ports are closed until there is some; 0: never
  * @param emptyBlocks on a new block miners begin without transactions, until a node has built a template
- * @param guard who is let in, and what happens to those who misbehave
  * @param federation other pools, null: none
  * @param replica the machines that run this pool together; null: this one alone
  * @param news who hears of blocks, payments and trouble
  */
 public record PoolSettings(
+        PoolConfig engine,
         List<NodeEndpoint> nodes,
         List<String> zmq,
         @Nullable TemplateProviderConfig templateProvider,
-        String address,
+
         InetSocketAddress listen,
         PortSettings ports,
         @Nullable Sv2Port sv2,
         @Nullable HttpPort http,
-        @Nullable ProofOfWork algorithm,
+
         ShareDifficulty difficulty,
         @Nullable Path data,
         Durability durability,
         JournalSettings journal,
         @Nullable StoreServer store,
-        int maturity,
-        @Nullable PayoutTerms payout,
+
         @Nullable PayingWallet wallet,
         List<MergedSettings> merged,
-        String coinbaseTag,
-        Duration startTimeout,
-        Duration workTimeout,
+
         boolean emptyBlocks,
         StratumLimits limits,
-        GuardConfig guard,
-        PipelineConfig pipeline,
+
         @Nullable FederationSettings federation,
         @Nullable ReplicaSettings replica,
         List<NotifyTarget> news) {
-    private static final int MAX_SECONDS = 86_400;
+
     static final String DEFAULT_LISTEN = "127.0.0.1:3333";
 
     public PoolSettings {
@@ -89,28 +81,17 @@ public record PoolSettings(
         zmq = List.copyOf(zmq);
         merged = List.copyOf(merged);
         news = List.copyOf(news);
-        Problems problems = new Problems(key -> key);
-        requireSeconds(problems, "startTimeout", startTimeout, 1, "");
-        requireSeconds(problems, "workTimeout", workTimeout, 0, ", or 0 for never");
-        problems.throwIfAny();
-    }
-
-    private static void requireSeconds(Problems problems, String key, Duration wait, int least, String or) {
-        if (wait.toSeconds() < least || wait.toSeconds() > MAX_SECONDS) {
-            problems.add(key, "is " + wait.toSeconds() + " seconds", "Use 1 to " + MAX_SECONDS + or);
-        }
     }
 
     /** Of a pool that has no node and no address yet. */
     public static PoolSettings defaults() {
         return new PoolSettings(
+                RecordCopy.with(PoolConfig.defaults(), Map.of("strictAlgorithm", true)),
                 List.of(),
                 List.of(),
                 null,
-                "",
                 ListenAddress.parse(DEFAULT_LISTEN),
                 PortSettings.PLAIN,
-                null,
                 null,
                 null,
                 ShareDifficulty.DEFAULT,
@@ -118,20 +99,47 @@ public record PoolSettings(
                 Durability.EVERY_BATCH,
                 JournalSettings.DEFAULT,
                 null,
-                0,
-                null,
                 null,
                 List.of(),
-                "/Otedama/",
-                Duration.ofSeconds(60),
-                Duration.ofMinutes(5),
                 true,
                 StratumLimits.defaults(),
-                GuardConfig.defaults(),
-                PipelineConfig.forCores(Runtime.getRuntime().availableProcessors()),
                 null,
                 null,
                 List.of());
+    }
+
+    /**
+     * What the core finds wrong with them, under the keys of the file.
+     *
+     * @param chain that the daemons are on; null when none has told
+     */
+    public List<ConfigProblem> problems(@Nullable Network chain) {
+        return problems(chain, true);
+    }
+
+    /** The same without a chain, and but for wallets: other commands read a file to which {@code run} adds the payout. */
+    List<ConfigProblem> problemsAsWritten() {
+        return problems(null, false);
+    }
+
+    private List<ConfigProblem> problems(@Nullable Network chain, boolean wallets) {
+        List<PoolConfig.Merged> coins = merged.stream()
+                .map(coin -> new PoolConfig.Merged(
+                        coin.key(), coin.chain(), coin.address(), wallets && coin.wallet() != null))
+                .toList();
+        return engine.problems(chain, wallets && wallet != null, coins).stream()
+                .map(p -> new ConfigProblem(key(p.key()), p.problem(), p.remedy()))
+                .toList();
+    }
+
+    /** Where every reward goes. */
+    public String address() {
+        return Objects.requireNonNull(engine.payoutAddress());
+    }
+
+    /** How rewards are shared out; null: everything goes to {@link #address}. */
+    public @Nullable PayoutTerms payout() {
+        return engine.payout();
     }
 
     /** Every port for Stratum V1, that of {@code listen} first. */
@@ -190,6 +198,7 @@ public record PoolSettings(
 
     /** Null when none is set. */
     public @Nullable String algorithmName() {
+        ProofOfWork algorithm = engine.algorithm();
         return algorithm == null ? null : algorithm.name();
     }
 }

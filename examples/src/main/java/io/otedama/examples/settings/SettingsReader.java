@@ -1,24 +1,28 @@
 package io.otedama.examples.settings;
 
+import io.otedama.PoolConfig;
 import io.otedama.chain.Address;
 import io.otedama.error.ConfigurationException;
 import io.otedama.examples.input.ListenAddress;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.input.Section;
 import io.otedama.examples.settings.PoolSettings.ShareDifficulty;
-import io.otedama.job.JobFactory;
+import io.otedama.internal.RecordCopy;
 import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.v2.Sv2Settings;
+import java.lang.reflect.RecordComponent;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +35,15 @@ public record SettingsReader(
     private static final String ADDRESS_REMEDY = "Copy it again from your wallet, the address alone."
             + " The chain of a coin that is not built in is described with chains";
 
-    /** Where the file has other names than the engine, and what it cannot say. */
-    private static final Map<String, String> NAMES = Map.of("workerShares", "worker.shares", "maturity", "");
+    /** Where the file has other names than the engine. */
+    private static final Map<String, String> NAMES = Map.of("workerShares", "worker.shares");
+
+    /** What a file cannot say. */
+    private static final Set<String> OF_HOSTS =
+            Set.of("name", "strictAlgorithm", "maturity", "versionMask", "maxWorkers");
+
+    /** A longer time was probably written in milliseconds. */
+    private static final int MAX_SECONDS = 86_400;
 
     /**
      * @throws io.otedama.error.ConfigurationException with every mistake
@@ -44,13 +55,13 @@ public record SettingsReader(
         read.put("nodes", nodes);
         read.put("zmq", NodeReader.zmq(root, nodes));
         read.put("templateProvider", templateProvider());
-        read.put("address", address());
-        read.put("payout", payout());
+        read.put("engine", engine());
         read.put("wallet", WalletReader.read(root, PaymentPolicy.defaults(), false, problems));
         read.put("merged", new MergedReader(root, problems).read());
-        read.put("coinbaseTag", coinbaseTag());
+
         readPlaces(read);
-        PoolSettings settings = ListenAddresses.apart(root.record(PoolSettings.defaults(), NAMES, read), problems);
+        PoolSettings settings = ListenAddresses.apart(root.record(PoolSettings.defaults(), Map.of(), read), problems);
+        problems.addFurther(settings.problemsAsWritten());
         problems.throwIfAny();
         return settings;
     }
@@ -103,15 +114,34 @@ public record SettingsReader(
         }
     }
 
-    private @Nullable String address() {
-        root.require("address", "Give the address that the rewards go to");
+    private PoolConfig engine() {
+        PoolConfig unset = PoolSettings.defaults().engine();
+        Map<String, @Nullable Object> read = new HashMap<>();
+        for (RecordComponent part : PoolConfig.class.getRecordComponents()) {
+            if (OF_HOSTS.contains(part.getName())) {
+                read.put(part.getName(), RecordCopy.value(part, unset));
+            }
+        }
         String address = root.text("address");
         if (address != null) {
             checkAddress("address", address);
         }
-        return address;
+        read.put("payoutAddress", address);
+        read.put("payout", payout());
+        read.put("coinbaseTag", Objects.requireNonNullElse(root.exact("coinbaseTag"), unset.coinbaseTag()));
+        PoolConfig engine = root.part(unset, NAMES, read);
+        checkSeconds("startTimeout", engine.startTimeout());
+        checkSeconds("workTimeout", engine.workTimeout());
+        return engine;
     }
 
+    private void checkSeconds(String key, Duration wait) {
+        if (wait.toSeconds() > MAX_SECONDS) {
+            problems.add(key, "is " + wait.toSeconds() + " seconds", "Use at most " + MAX_SECONDS);
+        }
+    }
+
+    /** The chain is not known yet, but it is one of those that are described. */
     private void checkAddress(String key, String address) {
         Address.fault(address).ifPresent(fault -> problems.add(key, fault, ADDRESS_REMEDY));
     }
@@ -156,24 +186,9 @@ public record SettingsReader(
         String text = root.text("payout");
         PayoutTerms terms = text == null ? null : problems.attempt(key -> key, () -> PayoutText.parse(text));
         if (terms != null && !terms.donationAccount().isEmpty()) {
-            checkAddress("payout." + terms.scheme() + ".donation-to", terms.donationAccount());
+            checkAddress(terms.donationKey(), terms.donationAccount());
         }
         return terms;
-    }
-
-    private String coinbaseTag() {
-        String tag = root.exact("coinbaseTag");
-        if (tag == null) {
-            return PoolSettings.defaults().coinbaseTag();
-        }
-        boolean ascii = StandardCharsets.US_ASCII.newEncoder().canEncode(tag);
-        if (!ascii || tag.length() > JobFactory.maxTagBytes()) {
-            problems.add(
-                    "coinbaseTag",
-                    "is not ASCII or too long",
-                    "Use at most " + JobFactory.maxTagBytes() + " ASCII characters");
-        }
-        return tag;
     }
 
     public SettingsReader(Section root, Problems problems) {

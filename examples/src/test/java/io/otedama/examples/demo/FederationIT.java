@@ -3,6 +3,7 @@ package io.otedama.examples.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.PoolConfig;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.examples.console.CommandOutput;
@@ -42,8 +43,8 @@ class FederationIT {
                 Map.of(
                         "listen",
                         new InetSocketAddress("127.0.0.1", 0),
-                        "algorithm",
-                        new Sha256dProofOfWork(),
+                        "engine",
+                        RecordCopy.with(PoolConfig.defaults(), Map.of("algorithm", new Sha256dProofOfWork())),
                         "difficulty",
                         PoolSettings.ShareDifficulty.fixed(Difficulty.MIN),
                         "data",

@@ -42,7 +42,7 @@ class EmptyKeysTest {
 
         log.detachAppender(logged);
         assertThat(settings.federation()).isNull();
-        assertThat(settings.guard()).isEqualTo(plain.guard());
+        assertThat(settings.engine().guard()).isEqualTo(plain.engine().guard());
         assertThat(logged.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .filteredOn(message -> message.contains("nothing stands"))

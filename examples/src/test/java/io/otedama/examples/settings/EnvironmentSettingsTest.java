@@ -105,8 +105,8 @@ class EnvironmentSettingsTest {
         variables.put("OTEDAMA_COINBASETAG", "/of the ${environment}/");
 
         Map<String, Object> file = Map.of("coinbaseTag", "/of the file/");
-        assertThat(read(file).coinbaseTag()).isEqualTo("/of the ${environment}/");
-        assertThat(read(file, "coinbaseTag").coinbaseTag()).isEqualTo("/of the file/");
+        assertThat(read(file).engine().coinbaseTag()).isEqualTo("/of the ${environment}/");
+        assertThat(read(file, "coinbaseTag").engine().coinbaseTag()).isEqualTo("/of the file/");
     }
 
     @ParameterizedTest
@@ -122,7 +122,7 @@ class EnvironmentSettingsTest {
 
         PoolSettings settings = read(Map.of());
 
-        assertThat(settings.coinbaseTag()).isEqualTo(text);
+        assertThat(settings.engine().coinbaseTag()).isEqualTo(text);
         assertThat(settings.listen().getPort()).isEqualTo(3333);
         assertThat(settings.nodes()).hasSize(1);
     }
@@ -131,7 +131,7 @@ class EnvironmentSettingsTest {
     void aSecretStandsInAFileOfItsOwn() throws Exception {
         Path file = Files.writeString(directory.resolve("tag"), "/secret/\r\n");
         variables.put("OTEDAMA_COINBASETAG_FILE", file.toString());
-        assertThat(read(Map.of()).coinbaseTag()).isEqualTo("/secret/");
+        assertThat(read(Map.of()).engine().coinbaseTag()).isEqualTo("/secret/");
 
         variables.put("OTEDAMA_COINBASETAG_FILE", directory.resolve("missing").toString());
         assertThat(catchThrowableOfType(ConfigurationException.class, () -> read(Map.of())))

@@ -62,14 +62,14 @@ class SettingsTest {
         PoolSettings settings = read(GOOD);
 
         assertThat(settings.listen().getPort()).isEqualTo(3333);
-        assertThat(settings.algorithm()).isNull();
+        assertThat(settings.engine().algorithm()).isNull();
         assertThat(settings.difficulty()).isEqualTo(PoolSettings.ShareDifficulty.DEFAULT);
-        assertThat(settings.coinbaseTag()).isEqualTo("/Otedama/");
-        assertThat(settings.startTimeout()).isEqualTo(Duration.ofSeconds(60));
-        assertThat(settings.workTimeout()).isEqualTo(Duration.ofMinutes(5));
+        assertThat(settings.engine().coinbaseTag()).isEqualTo("/Otedama/");
+        assertThat(settings.engine().startTimeout()).isEqualTo(Duration.ofSeconds(60));
+        assertThat(settings.engine().workTimeout()).isEqualTo(Duration.ofMinutes(5));
         assertThat(settings.data()).isNull();
         assertThat(settings.durability()).isEqualTo(Durability.EVERY_BATCH);
-        assertThat(settings.maturity()).isZero();
+        assertThat(settings.engine().maturity()).isNull();
     }
 
     @Test
@@ -175,7 +175,7 @@ class SettingsTest {
         PoolSettings plain = read(example, environment);
         assertThat(all.nodes()).hasSize(2);
         assertThat(all.limits()).isEqualTo(plain.limits());
-        assertThat(all.guard()).isEqualTo(plain.guard()).isEqualTo(GuardConfig.defaults());
+        assertThat(all.engine().guard()).isEqualTo(plain.engine().guard()).isEqualTo(GuardConfig.defaults());
         assertThat(all.zmq()).containsExactly("tcp://127.0.0.1:28332");
         assertThat(Objects.requireNonNull(all.templateProvider()).name()).isEqualTo("template-provider 127.0.0.1:8442");
         assertThat(Objects.requireNonNull(all.sv2()).listen().getPort()).isEqualTo(3336);
@@ -183,10 +183,10 @@ class SettingsTest {
         assertThat(all.ports().further()).hasSize(2);
         assertThat(all.ports().proxies()).containsExactly("10.0.0.0/24");
         assertThat(Objects.requireNonNull(all.ports().tls()).key()).hasToString("/etc/otedama/privkey.pem");
-        assertThat(all.algorithm()).isNotNull();
+        assertThat(all.engine().algorithm()).isNotNull();
         assertThat(all.difficulty().vardiff()).isEqualTo(plain.difficulty().vardiff());
         assertThat(all.difficulty().max()).isEqualTo(Difficulty.of(1_000_000));
-        assertThat(all.pipeline().ringSize()).isEqualTo(8192);
+        assertThat(all.engine().pipeline().ringSize()).isEqualTo(8192);
         assertThat(Objects.requireNonNull(all.wallet()).policy()).isEqualTo(PaymentPolicy.defaults());
         assertThat(all.wallet().passphrase()).isNotNull();
         assertThat(all.toString()).doesNotContain(environment.get("OTEDAMA_RPC_PASSWORD"));
@@ -196,6 +196,7 @@ class SettingsTest {
     void theGuardIsReadStrictly() throws IOException {
         GuardConfig guard = read(GOOD + "guard:\n  exempt: []\n  deny: 203.0.113.0/24\n  address: { connects: 5/2 }\n"
                         + "  ladder: { ban: 200 }\n  points: { staleShare: 0 }\n  firstBan: 60\n")
+                .engine()
                 .guard();
         assertThat(guard.exempt()).isEmpty();
         assertThat(guard.deny()).containsExactly(AddressRange.parse("203.0.113.0/24"));
@@ -395,7 +396,10 @@ class SettingsTest {
 
     @Test
     void waitModesAreWrittenInSmallLetters() throws IOException {
-        assertThat(read(GOOD + "pipeline: { waitMode: busy-spin }").pipeline().waitMode())
+        assertThat(read(GOOD + "pipeline: { waitMode: busy-spin }")
+                        .engine()
+                        .pipeline()
+                        .waitMode())
                 .isEqualTo(WaitMode.BUSY_SPIN);
     }
 }

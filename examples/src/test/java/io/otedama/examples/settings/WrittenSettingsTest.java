@@ -186,8 +186,8 @@ class WrittenSettingsTest {
 
     @Test
     void aNumberIsOneWithQuotesAndWithout() throws IOException {
-        assertThat(read("startTimeout: '60'").startTimeout()).isEqualTo(Duration.ofMinutes(1));
-        assertThat(read("startTimeout: 0060").startTimeout()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(read("startTimeout: '60'").engine().startTimeout()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(read("startTimeout: 0060").engine().startTimeout()).isEqualTo(Duration.ofMinutes(1));
         assertThat(read("limits: { maxConnections: 10_000 }").limits().maxConnections())
                 .isEqualTo(10_000);
         assertThat(read("difficulty: 010").difficulty().fixed()).isEqualTo(Difficulty.of(10));
@@ -198,6 +198,7 @@ class WrittenSettingsTest {
                         .remedy())
                 .isEqualTo("Write base units in digits alone, such as 1000000");
         assertThat(read("guard: { address: { connects: 10_000 / 1_000 } }")
+                        .engine()
                         .guard()
                         .address()
                         .connects())
@@ -212,7 +213,8 @@ class WrittenSettingsTest {
 
     @Test
     void wordsMayBeginWithACapital() throws IOException {
-        assertThat(read("algorithm: SHA256d\nhttpAccess: Pool").algorithm()).isNotNull();
+        assertThat(read("algorithm: SHA256d\nhttpAccess: Pool").engine().algorithm())
+                .isNotNull();
         assertThat(read("http: Off").http()).isNull();
         assertThat(read("ports: { listen: \"127.0.0.1:1\", tls: off }")
                         .ports()

@@ -1,0 +1,228 @@
+package io.otedama;
+
+import io.otedama.chain.Address;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.job.JobFactory;
+import io.otedama.merged.MergedChains;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pipeline.PipelineConfig;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.security.GuardConfig;
+import io.otedama.session.SessionTerms;
+import io.otedama.spi.BootRecord;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a pool that are plain values, as a file can hold them; {@link PoolBuilder} explains each. {@link #problems} says what is
+ * wrong with them before anything is opened: {@link PoolBuilder#build()} and {@link Pool#start()} ask it too. Immutable.
+ *
+ * @param algorithm null: the network's
+ * @param strictAlgorithm whether an algorithm is refused that the chain does not name, unless it is a test chain. Default: no, since a host
+ *     may have its own name for it
+ * @param payout null: everything goes to {@code payoutAddress}
+ * @param maturity null: as the chain has it
+ */
+public record PoolConfig(
+        String name,
+        @Nullable String payoutAddress,
+        @Nullable ProofOfWork algorithm,
+        boolean strictAlgorithm,
+        @Nullable PayoutTerms payout,
+        String coinbaseTag,
+        Duration startTimeout,
+        Duration workTimeout,
+        @Nullable Integer maturity,
+        int versionMask,
+        int maxWorkers,
+        GuardConfig guard,
+        PipelineConfig pipeline) {
+    /**
+     * What counts of a coin that is mined along.
+     *
+     * @param key by which problems name it
+     * @param hasWallet whether its miners are paid
+     */
+    public record Merged(String key, Network chain, String address, boolean hasWallet) {}
+
+    public PoolConfig {
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(coinbaseTag, "coinbaseTag");
+        Objects.requireNonNull(startTimeout, "startTimeout");
+        Objects.requireNonNull(workTimeout, "workTimeout");
+        Objects.requireNonNull(guard, "guard");
+        Objects.requireNonNull(pipeline, "pipeline");
+    }
+
+    /** Of a pool that has no address yet. */
+    public static PoolConfig defaults() {
+        return new PoolConfig(
+                "otedama",
+                null,
+                null,
+                false,
+                null,
+                "/Otedama/",
+                Duration.ofSeconds(60),
+                Duration.ofMinutes(5),
+                null,
+                SessionTerms.BIP320_MASK,
+                PoolBuilder.DEFAULT_MAX_WORKERS,
+                GuardConfig.defaults(),
+                PipelineConfig.forCores(Runtime.getRuntime().availableProcessors()));
+    }
+
+    /**
+     * Every mistake that shows without asking a daemon.
+     *
+     * @param chain that is mined; null while it is not known, which leaves out what depends on it
+     * @param hasWallet whether miners are paid in the pool's own coin
+     */
+    public List<ConfigProblem> problems(@Nullable Network chain, boolean hasWallet, List<Merged> merged) {
+        List<ConfigProblem> all = new ArrayList<>();
+        if (payoutAddress == null) {
+            all.add(new ConfigProblem("payoutAddress", "is missing", "Give the address that the rewards go to"));
+        }
+        checkTexts(all);
+        checkNumbers(all);
+        if (payout != null) {
+            all.addAll(payout.problems());
+        }
+        checkWallet(all, "wallet", hasWallet);
+        checkMerged(all, merged);
+        if (chain != null) {
+            checkChain(all, chain, merged);
+        }
+        return all;
+    }
+
+    private void checkTexts(List<ConfigProblem> all) {
+        if (!name.matches("[ -~]{1," + BootRecord.MAX_NAME_CHARS + "}")) {
+            all.add(new ConfigProblem(
+                    "name",
+                    "'" + name + "' is empty, not ASCII or too long",
+                    "Use 1 to " + BootRecord.MAX_NAME_CHARS + " ASCII characters"));
+        }
+        if (!StandardCharsets.US_ASCII.newEncoder().canEncode(coinbaseTag)
+                || coinbaseTag.length() > JobFactory.maxTagBytes()) {
+            all.add(new ConfigProblem(
+                    "coinbaseTag",
+                    "is not ASCII or too long",
+                    "Use at most " + JobFactory.maxTagBytes() + " ASCII characters"));
+        }
+    }
+
+    private void checkNumbers(List<ConfigProblem> all) {
+        if (startTimeout.isNegative() || startTimeout.isZero()) {
+            all.add(new ConfigProblem("startTimeout", isSeconds(startTimeout), "Use more than 0"));
+        }
+        if (workTimeout.isNegative()) {
+            all.add(new ConfigProblem("workTimeout", isSeconds(workTimeout), "Use more than 0, or 0 for never"));
+        }
+        if (maxWorkers < 1) {
+            all.add(new ConfigProblem("maxWorkers", "is " + maxWorkers, "Use at least 1"));
+        }
+        if (maturity != null && maturity < 1) {
+            all.add(new ConfigProblem("maturity", "is " + maturity, "Use at least 1"));
+        }
+        if (!SessionTerms.isUsableMask(versionMask)) {
+            all.add(new ConfigProblem(
+                    "versionMask",
+                    "is " + String.format("%08x", versionMask),
+                    "Use neighbouring bits within 1fffffe0, or 0 for no version rolling"));
+        }
+    }
+
+    private static String isSeconds(Duration wait) {
+        return "is " + wait.toSeconds() + " seconds";
+    }
+
+    private void checkWallet(List<ConfigProblem> all, String key, boolean hasWallet) {
+        if (hasWallet && payout == null) {
+            all.add(new ConfigProblem(
+                    key,
+                    "has nobody to pay, as no payout is set",
+                    "Say with payout how rewards are shared, or leave the wallet out"));
+        }
+    }
+
+    private void checkMerged(List<ConfigProblem> all, List<Merged> merged) {
+        List<Map.Entry<String, Integer>> ids = new ArrayList<>();
+        for (Merged coin : merged) {
+            coin.chain
+                    .rules()
+                    .chainId()
+                    .ifPresentOrElse(
+                            id -> ids.add(Map.entry(coin.key, id)),
+                            () -> all.add(new ConfigProblem(
+                                    coin.key, "takes no blocks that are mined along", "Leave it out")));
+            checkAddress(all, coin.key + ".address", coin.address, coin.chain);
+            checkWallet(all, coin.key + ".wallet", coin.hasWallet);
+        }
+        List<ConfigProblem> ofIds = MergedChains.problemsOfIds(ids, versionMask);
+        all.addAll(ofIds);
+        if (ofIds.isEmpty()) { // a coin that is there twice has its ticker twice as well
+            checkTickers(all, merged);
+        }
+    }
+
+    /** Without one of its own, miners could not say which coin they mean. */
+    private static void checkTickers(List<ConfigProblem> all, List<Merged> merged) {
+        Set<String> taken = new HashSet<>();
+        for (Merged coin : merged) {
+            String ticker = coin.chain.rules().ticker();
+            if (!ticker.equals(ticker.toUpperCase(Locale.ROOT))) { // the word for a coin that has none
+                all.add(new ConfigProblem(
+                        coin.key,
+                        "has no ticker, by which miners name their addresses",
+                        "Write ticker: and capital letters into the description of " + coin.chain.name()));
+            } else if (!taken.add(ticker)) {
+                all.add(new ConfigProblem(
+                        coin.key, "has the ticker " + ticker + ", as another coin has", "Leave one of them out"));
+            }
+        }
+    }
+
+    private void checkChain(List<ConfigProblem> all, Network chain, List<Merged> merged) {
+        if (payoutAddress != null) {
+            checkAddress(all, "payoutAddress", payoutAddress, chain);
+        }
+        if (payout != null && !payout.donationAccount().isEmpty()) {
+            checkAddress(all, payout.donationKey(), payout.donationAccount(), chain);
+        }
+        String mined = algorithm == null ? chain.algorithm() : algorithm.name();
+        if (strictAlgorithm && !chain.test() && !chain.rules().algorithms().contains(mined)) {
+            all.add(new ConfigProblem(
+                    "algorithm",
+                    mined + " does not find blocks of " + chain.name(),
+                    "Leave it out, or write " + chain.algorithm()));
+        }
+        for (Merged coin : merged) {
+            List<String> possible = coin.chain.rules().algorithms();
+            if (!possible.contains(mined)) {
+                all.add(new ConfigProblem(
+                        coin.key,
+                        "is mined with " + String.join(" or ", possible) + ", this pool with " + mined,
+                        "Leave it out, or mine it with a pool of its own"));
+            }
+        }
+    }
+
+    private static void checkAddress(List<ConfigProblem> all, String key, String address, Network chain) {
+        try {
+            var unused = Address.ofSetting(key, address, chain);
+        } catch (ConfigurationException e) {
+            all.addAll(e.problems());
+        }
+    }
+}
