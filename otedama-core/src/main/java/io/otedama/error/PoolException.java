@@ -1,5 +1,7 @@
 package io.otedama.error;
 
+import org.jspecify.annotations.Nullable;
+
 /** Base of every exception that Otedama throws on purpose. The message says what happened, where, and what to do. */
 public class PoolException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -8,7 +10,7 @@ public class PoolException extends RuntimeException {
         super(message);
     }
 
-    public PoolException(String message, Throwable cause) {
+    public PoolException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

@@ -60,7 +60,7 @@ final class ChainGuard {
                 refusals.add(new ConfigProblem(
                         "node " + daemon.name(),
                         "the node refuses the user and password or cookie (HTTP 401)",
-                        "Compare with rpcuser, rpcpassword, rpcauth or the cookie file of the node"));
+                        e.remedy()));
                 outages.add(e.getMessage());
             } catch (UndecidedChainException e) {
                 undecided.add(new ConfigProblem("node " + daemon.name(), String.valueOf(e.getMessage()), e.remedy()));

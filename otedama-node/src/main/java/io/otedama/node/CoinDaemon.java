@@ -104,7 +104,8 @@ final class CoinDaemon implements AutoCloseable {
         ChainGuard.Mismatch mismatch = guard.mismatch(genesis, more);
         ours = mismatch == null;
         if (mismatch != null) {
-            throw new NodeException(name() + " is not used: " + mismatch.problem());
+            throw new NodeException(
+                    name() + " is not used: " + mismatch.problem(), "Name a daemon of that chain", null);
         }
         verified = true;
     }

@@ -33,7 +33,7 @@ public final class UndecidedChainException extends NodeException {
                 + (heights.isEmpty() ? "" : ", or wait until it has " + heights);
     }
 
-    /** What to do about it. */
+    @Override
     public String remedy() {
         return remedy;
     }

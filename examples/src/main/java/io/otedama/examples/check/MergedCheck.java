@@ -54,8 +54,7 @@ record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
         } catch (ConfigurationException e) {
             problems.addAll(e, wrong -> coin.key());
         } catch (NodeException e) {
-            (e.isTransient() ? hints : problems)
-                    .add(coin.key(), NodeRemedy.problem(e), NodeRemedy.of(endpoint.name(), e));
+            (e.isTransient() ? hints : problems).add(coin.key(), e.problem(), e.remedy());
         }
     }
 

@@ -6,7 +6,6 @@ import io.otedama.error.NodeException;
 import io.otedama.node.BlockTrial;
 import io.otedama.node.ChainSearch;
 import io.otedama.node.DaemonAge;
-import io.otedama.node.UndecidedChainException;
 import io.otedama.node.UnknownChain;
 import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CoinRpc;
@@ -71,12 +70,9 @@ record NodeReport(
             List<String> forbidden = new RpcRights(client).forbiddenMethods();
             return forbidden.isEmpty() ? ask(endpoint.name(), client, rpc, algorithm) : forbidden(endpoint, forbidden);
         } catch (UnauthorizedException e) {
-            return failed(
-                    endpoint, "the node refuses the user and password or cookie", NodeRemedy.of(endpoint.name(), e));
-        } catch (UndecidedChainException e) {
-            return failed(endpoint, String.valueOf(e.getMessage()), e.remedy());
+            return failed(endpoint, "the node refuses the user and password or cookie", e.remedy());
         } catch (NodeException e) {
-            return failed(endpoint, NodeRemedy.problem(e), NodeRemedy.of(endpoint.name(), e));
+            return failed(endpoint, e.problem(), e.remedy());
         }
     }
 
@@ -121,10 +117,10 @@ record NodeReport(
             }
         } catch (NodeException e) {
             if (e.isTransient()) {
-                String none = e.getMessage() + ". " + NodeRemedy.of(name, e) + (isCutOff(e, state) ? CUT_OFF : "");
+                String none = e.getMessage() + ". " + e.remedy() + (isCutOff(e, state) ? CUT_OFF : "");
                 work = new Work(List.of(), none, null, "");
             } else {
-                failure = new Failure(NodeRemedy.problem(e), NodeRemedy.of(name, e));
+                failure = new Failure(e.problem(), e.remedy());
             }
         }
         return new NodeReport(

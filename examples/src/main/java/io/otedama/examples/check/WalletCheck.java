@@ -64,7 +64,7 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
             }
             ask(client, mined, address);
         } catch (NodeException e) {
-            problems.add(WALLET, NodeRemedy.problem(e), NodeRemedy.of(name, e));
+            problems.add(WALLET, e.problem(), e.remedy());
         }
     }
 
@@ -163,7 +163,7 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
         } else if (refusal.code() == RpcException.UNKNOWN_METHOD && loaded.isEmpty() && there.isEmpty()) {
             problems.add(WALLET, "the daemon has none", "Start it without disablewallet=1, then: createwallet NAME");
         } else if (refusal.code() != NOT_FOUND && refusal.code() != RpcException.UNKNOWN_METHOD) {
-            problems.add(WALLET, String.valueOf(refusal.getMessage()), NodeRemedy.of(client.name(), refusal));
+            problems.add(WALLET, String.valueOf(refusal.getMessage()), refusal.remedy());
         } else if (there.contains(wanted)) {
             problems.add(
                     WALLET,

@@ -108,7 +108,7 @@ class CheckIT {
 
     @Test
     void aNewerFileOfAChainBesideTheSettingsTellsWhatIsComing() throws Exception {
-        String file = "name: besidecoin\ngenesis: " + "be".repeat(32)
+        String file = "name: nearbycoin\ngenesis: " + "be".repeat(32)
                 + "\nalgorithm: sha256d\npubkeyAddress: 48\nscriptAddress: 50\nbech32: ltc\nrules: segwit\ndaemon: Beside:1\n";
         try (FakeNode node = new FakeNode(
                 Chains.add("built in", file + "checked: 2020-01-01").get(0))) {
@@ -119,13 +119,13 @@ class CheckIT {
             Files.writeString(directory.resolve("bitcoin.txt"), "notes of the operator");
             CommandRun old = CommandRun.of("check", "--config", settings.toString());
             assertThat(old.exitCode()).as(old.err()).isZero();
-            assertThat(old.err()).contains("2020-01-01", "io/otedama/chain/besidecoin.txt", "beside pool.yaml");
+            assertThat(old.err()).contains("2020-01-01", "io/otedama/chain/nearbycoin.txt", "beside pool.yaml");
 
             String newer = file + "checked: 2020-02-01\ncoming: 2020-03-01 Beside:2\n";
-            Files.writeString(directory.resolve("besidecoin.txt"), "\ufeff" + newer.replace("\n", "\r\n"));
+            Files.writeString(directory.resolve("nearbycoin.txt"), "\ufeff" + newer.replace("\n", "\r\n"));
             CommandRun check = CommandRun.of("check", "--config", settings.toString());
             assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-            assertThat(check.err()).contains("is too old for besidecoin", "Beside:2");
+            assertThat(check.err()).contains("is too old for nearbycoin", "Beside:2");
         }
     }
 

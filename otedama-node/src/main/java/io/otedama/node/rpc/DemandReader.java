@@ -166,7 +166,7 @@ final class DemandReader {
         private static final long serialVersionUID = 1L;
 
         EarlyTemplateException(String message) {
-            super(message);
+            super(message, "Wait until it is ready", null);
         }
 
         @Override

@@ -14,9 +14,12 @@ import java.nio.ByteBuffer;
  * @param where for example {@code 127.0.0.1:8332: getblocktemplate.transactions[3]}
  */
 record Fields(String where, JsonNode object) {
+    /** The remedy where a daemon has answered, but not what a pool can use. */
+    static final String UNUSABLE = "Name another daemon";
+
     Fields {
         if (!object.isObject()) {
-            throw new NodeException(where + " is not an object");
+            throw new NodeException(where + " is not an object", UNUSABLE, null);
         }
     }
 
@@ -108,6 +111,6 @@ record Fields(String where, JsonNode object) {
     }
 
     NodeException wrong(String name, String problem) {
-        return new NodeException(where + "." + name + " " + problem);
+        return new NodeException(where + "." + name + " " + problem, UNUSABLE, null);
     }
 }

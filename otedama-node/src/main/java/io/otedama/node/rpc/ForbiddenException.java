@@ -10,6 +10,6 @@ public class ForbiddenException extends NodeException {
     private static final long serialVersionUID = 1L;
 
     ForbiddenException(String message) {
-        super(message);
+        super(message, "Allow it there", null);
     }
 }

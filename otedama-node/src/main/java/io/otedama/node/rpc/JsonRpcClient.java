@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.RequestConfig;
-import org.apache.hc.client5.http.impl.classic.RequestFailedException;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHost;
@@ -272,10 +271,7 @@ public final class JsonRpcClient implements AutoCloseable {
         if (closed) {
             return new BrokenOffException("the connection to " + name() + " was closed during " + method, e);
         }
-        if (e instanceof RequestFailedException) {
-            return new BrokenOffException(name() + " " + Outage.describe(e, method, responseTimeout), e);
-        }
-        return new NodeException(name() + " " + Outage.describe(e, method, responseTimeout), e);
+        return Outage.of(name(), e, method, responseTimeout);
     }
 
     /** Of what may be repeated because a connection broke. */

@@ -57,6 +57,29 @@ public class RpcException extends NodeException {
         return (code == NOT_CONNECTED && !isExpired(nodeMessage)) || code == INITIAL_DOWNLOAD || code == WARM_UP;
     }
 
+    @Override
+    public String remedy() {
+        return switch (code) {
+            case UNKNOWN_METHOD -> "Use a newer version of the daemon";
+            case NOT_CONNECTED ->
+                isTransient()
+                        ? "Wait until it finds a peer, or name one to it (addnode)"
+                        : "Install a newer version of the daemon";
+            case BAD_PARAMETER -> ofRule();
+            default -> isTransient() ? "Wait until it is ready" : super.remedy();
+        };
+    }
+
+    /** Daemons give work to those only that say they know the rules of the chain, and have no code of its own for that. */
+    private String ofRule() {
+        if (nodeMessage.contains("must be called with")) {
+            return "Name that rule with rules in the description of the chain";
+        }
+        return nodeMessage.contains("explicit client support")
+                ? "The pool does not know that rule. Name a daemon without it: for Bitcoin, Bitcoin Core"
+                : super.remedy();
+    }
+
     /** A release of Bitcoin Knots stops giving work after some years, and says so with the code for missing peers. */
     private static boolean isExpired(String message) {
         return message.contains("expired");

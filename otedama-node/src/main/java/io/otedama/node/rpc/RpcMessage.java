@@ -90,9 +90,12 @@ final class RpcMessage {
                 throw badStatus(node, method, answer);
             }
             // the cause is left out: it may repeat pieces of the text without end
-            throw new NodeException(node + " answers " + method + " with " + answer.body().length
-                    + " bytes that are not valid JSON; is this really the RPC port of a node? It begins with: "
-                    + text(answer));
+            throw new NodeException(
+                    node + " answers " + method + " with " + answer.body().length
+                            + " bytes that are not valid JSON; is this really the RPC port of a node? It begins with: "
+                            + text(answer),
+                    Outage.RPC_PORT,
+                    null);
         }
         if (!reply.isObject()) {
             if (answer.status() != 200) {
@@ -112,12 +115,19 @@ final class RpcMessage {
             case 404 ->
                 new NodeException(
                         said + "; it does not know the path of this URL: daemons of merged coins have one wallet,"
-                                + " and no /wallet/NAME");
+                                + " and no /wallet/NAME",
+                        "Leave the path out of the URL, or correct it",
+                        null);
             case 413 ->
-                new NodeException(said + "; a proxy before it refuses what is as long as a block: let it take "
-                        + RpcRights.PROXY_SIZE);
-            case 503 -> new NodeException(said + "; it is overloaded or shutting down: " + text(answer));
-            default -> new NodeException(said + ": " + text(answer));
+                new NodeException(
+                        said + "; a proxy before it refuses what is as long as a block: let it take "
+                                + RpcRights.PROXY_SIZE,
+                        "Change the proxy",
+                        null);
+            case 503 ->
+                new NodeException(
+                        said + "; it is overloaded or shutting down: " + text(answer), "Try again later", null);
+            default -> new NodeException(said + ": " + text(answer), Outage.RPC_PORT, null);
         };
     }
 

@@ -150,7 +150,7 @@ final class TemplateParser {
             demands.addPayload(template);
             return template.build();
         } catch (IllegalArgumentException e) {
-            throw new NodeException(fields.where() + " cannot be: " + e.getMessage(), e);
+            throw new NodeException(fields.where() + " cannot be: " + e.getMessage(), Fields.UNUSABLE, e);
         }
     }
 

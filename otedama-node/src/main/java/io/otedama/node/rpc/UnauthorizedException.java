@@ -10,6 +10,10 @@ public class UnauthorizedException extends NodeException {
      * @param node name of the node, without secrets
      */
     public UnauthorizedException(String node) {
-        super(node + " refuses our user and password or cookie (HTTP 401)");
+        super(
+                node + " refuses our user and password or cookie (HTTP 401)",
+                "Compare with rpcauth, rpcuser, rpcpassword or the cookie file of the node; in pool.yaml a password"
+                        + " with ' #' goes in 'single quotes'",
+                null);
     }
 }

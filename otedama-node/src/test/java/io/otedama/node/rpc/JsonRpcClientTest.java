@@ -139,7 +139,8 @@ class JsonRpcClientTest {
 
     @Test
     void aDaemonThatIsAskedForTlsIsNotSaidToRefuseThisMachine() {
-        assertThat(Outage.describe(new SSLException("Unsupported SSL message"), "getblockhash", Duration.ZERO))
+        assertThat(Outage.of("a:1", new SSLException("Unsupported SSL message"), "getblockhash", Duration.ZERO)
+                        .getMessage())
                 .contains("broke off TLS", "is it really https://?")
                 .doesNotContain("rpcallowip");
     }

@@ -1,0 +1,72 @@
+package io.otedama.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.fasterxml.jackson.databind.node.NullNode;
+import io.otedama.error.NodeException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whoever finds that a daemon cannot be used says what to do about it. */
+class NodeRemedyTest {
+    private static String ofCookie(Path file) {
+        return catchThrowableOfType(NodeException.class, new CookieFile(file)::authorization)
+                .remedy();
+    }
+
+    @Test
+    void aCookieFileIsNoMatterOfPorts(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("cookie");
+        assertThat(ofCookie(file)).startsWith("Start the node");
+        Files.writeString(file, "no colon");
+        assertThat(ofCookie(file)).startsWith("Name the .cookie file");
+        Path loop = Files.createSymbolicLink(directory.resolve("loop"), directory.resolve("loop"));
+        assertThat(ofCookie(loop)).as("the system does not let it be read").startsWith("Let this user read it");
+    }
+
+    @Test
+    void whatADaemonSaysOfItsWorkDecides() {
+        assertThat(ofAnswer(-9, "Bitcoin is not connected!")).startsWith("Wait until it finds a peer");
+        assertThat(ofAnswer(-9, "node software has expired")).startsWith("Install a newer version");
+        assertThat(ofAnswer(-8, "getblocktemplate must be called with the segwit rule set"))
+                .contains("rules in the description");
+        assertThat(catchThrowableOfType(
+                                NodeException.class, () -> new Fields("a:1: getblocktemplate", NullNode.instance))
+                        .remedy())
+                .isEqualTo("Name another daemon");
+    }
+
+    private static String ofAnswer(int code, String said) {
+        return new RpcException("127.0.0.1:8332", "getblocktemplate", code, said).remedy();
+    }
+
+    private static NodeException outage(int port, IOException cause) {
+        return Outage.of("127.0.0.1:" + port, cause, "getblockhash", Duration.ZERO);
+    }
+
+    @Test
+    void aCertificateThatIsNotTrustedIsNoneEither() {
+        assertThat(outage(8332, new SSLHandshakeException("self-signed")).remedy())
+                .contains("speaks http", "trust the certificate");
+    }
+
+    @Test
+    void thePortForOtherNodesIsKnown() {
+        assertThat(outage(8333, new SocketException()).remedy()).endsWith("Write 8332");
+    }
+
+    @Test
+    void aQuestionIsAskedOnce() {
+        NodeException refused = outage(8332, new ConnectException());
+        assertThat(refused.getMessage()).isEqualTo(refused.problem() + "; is the node running?");
+        assertThat(refused.remedy()).startsWith("Is it running");
+    }
+}
