@@ -119,6 +119,22 @@ public final class StoreProjector implements AutoCloseable {
         } // which keeps where it ended
     }
 
+    /**
+     * Whether a store at that position is of no use for this journal: it is not behind one of its records, and the journal has dropped those
+     * that would fill it again. An empty store is not called so.
+     */
+    public static boolean isForeign(JournalSource journal, StorePosition stored) {
+        long first = journal.firstSequence();
+        if (first == 1 || stored.sequence() == 0 || stored.sequence() == first - 1) {
+            return false; // no record can tell
+        }
+        try (JournalCursor records = journal.readFrom(stored.sequence())) {
+            return !records.next() || !StoreProjection.isBehind(records.record(), stored);
+        } catch (JournalException e) {
+            return true; // it has no such record
+        }
+    }
+
     static void requireWhole(JournalSource journal) {
         if (journal.firstSequence() != 1) {
             throw new JournalException("the journal begins at record " + journal.firstSequence()

@@ -2,7 +2,7 @@
  * The front door: build a pool, start it, look at it, close it.
  *
  * <pre>
- *   Pool.builder().node(…).payoutAddress(…).frontEnd(…).build()
+ *   Pool.builder().node(…).payoutAddress(…).frontEnd(…).build()      PoolConfig: its plain values, and what is wrong with them
  *
  *   CoinNode --templates--> TemplateFollower --> JobTable, ring, front ends
  *   front ends --shares--> lanes --> ring --> journal --> books --> replies

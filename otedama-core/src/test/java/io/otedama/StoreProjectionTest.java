@@ -8,6 +8,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.history.StoreProjection;
 import io.otedama.internal.BackgroundPause;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
@@ -24,6 +25,7 @@ import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.StoreBatch;
+import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredBlock;
 import io.otedama.spi.StoredCredits;
 import io.otedama.spi.StoredCredits.Credit;
@@ -116,5 +118,47 @@ class StoreProjectionTest {
                     && projector.health().detail().contains("follows"));
         }
         assertThat(pauses).hasValue(3);
+    }
+
+    private static InMemoryJournal starts(long millis, int count) {
+        InMemoryJournal starts = new InMemoryJournal(2);
+        for (int i = 0; i < count; i++) {
+            starts.append(
+                    new BootRecord().encode(LittleEndian.bytes(256), millis, i + 1, Hash256.ZERO, "x".repeat(30)));
+        }
+        return starts;
+    }
+
+    private static StorePosition endOf(InMemoryJournal whole) {
+        InMemoryQueryStore copy = new InMemoryQueryStore();
+        try (StoreProjector projector = new StoreProjector(whole, copy)) {
+            projector.catchUp();
+        }
+        return copy.position();
+    }
+
+    @Test
+    void aJournalWithoutItsFirstRecordsKnowsItsStoreFromAnother() {
+        InMemoryJournal cut = starts(2, 1);
+        int count = 1;
+        while (cut.firstSequence() == 1) {
+            cut.append(new BootRecord().encode(LittleEndian.bytes(256), 2, ++count, Hash256.ZERO, "x".repeat(30)));
+        }
+        int held = count - 1;
+        StorePosition own = endOf(starts(2, held));
+        StorePosition other = endOf(starts(1, held));
+
+        assertThat(StoreProjector.isForeign(cut, own)).isFalse();
+        assertThat(StoreProjector.isForeign(cut, StorePosition.NONE)).isFalse();
+        assertThat(StoreProjector.isForeign(cut, other)).isTrue();
+        assertThat(StoreProjector.isForeign(cut, endOf(starts(1, 3))))
+                .as("a shorter one")
+                .isTrue();
+        assertThat(StoreProjector.isForeign(cut, new StorePosition(count + 9, own.digest())))
+                .as("a longer one")
+                .isTrue();
+        assertThat(StoreProjector.isForeign(starts(2, 3), other))
+                .as("a whole journal fills it again")
+                .isFalse();
     }
 }

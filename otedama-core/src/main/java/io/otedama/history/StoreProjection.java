@@ -161,11 +161,24 @@ public final class StoreProjection {
     private StorePosition position(boolean cutsHash) {
         byte[] bytes = new byte[lastLength];
         last.get(0, bytes);
-        share.wrap(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN), 0);
+        return position(books.lastSequence(), bytes, cutsHash);
+    }
+
+    private static StorePosition position(long sequence, byte[] record, boolean cutsHash) {
+        ShareRecord share = new ShareRecord();
+        share.wrap(ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN), 0);
         if (cutsHash && share.type() == RecordType.SHARE) {
             share.cutHash();
         }
-        return new StorePosition(books.lastSequence(), StateDigest.of(bytes));
+        return new StorePosition(sequence, StateDigest.of(record));
+    }
+
+    /** Whether a store stands behind this very record, and not behind one of another journal. */
+    public static boolean isBehind(RecordView record, StorePosition stored) {
+        byte[] bytes = new byte[record.length()];
+        record.copyTo(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN), 0, record.sequence());
+        return stored.equals(position(record.sequence(), bytes, false))
+                || stored.equals(position(record.sequence(), bytes, true));
     }
 
     /** All of it as of {@link #position}, behind a batch; for {@link #restore}. */

@@ -43,6 +43,7 @@ import picocli.CommandLine.Mixin;
             "Prints one line 'check: node …' for each daemon that answers, 'check: payout: …' when the start would"
                     + " change the terms of payouts in the data directory, 'check: pool …' for each member of the"
                     + " federation and 'check: algorithm=…' for scrypt, then 'check: ok' or 'check: problems=N'."
+                    + " 'check: ok portsTaken=N': other programs have that many of its ports."
         })
 @SuppressWarnings("removal")
 public final class CheckCommand implements Callable<Integer>, ReadingCommand {

@@ -1,14 +1,17 @@
 package io.otedama.examples.check;
 
+import io.otedama.StoreProjector;
 import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.StorePosition;
 import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.storage.journal.JournalReader;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,9 +37,17 @@ record StoreCheck(PoolSettings settings, Problems problems) {
 
     private void tryToWrite(PostgresStore store, Path journal) {
         if (JournalCheck.hasSegments(journal)) {
+            StorePosition stored = position(); // first: a running pool goes on
             try (JournalReader records = JournalReader.open(journal)) {
                 store.belongTo(records);
                 store.tryToWrite();
+                boolean lags = settings.replica() != null && stored.sequence() > records.lastSequence();
+                if (!lags && StoreProjector.isForeign(records, stored)) {
+                    problems.add(
+                            "store",
+                            store + " is no copy of this journal, whose first records are deleted",
+                            "If it is another pool's, name this one's with currentSchema=NAME in the address");
+                }
             }
             return;
         }
@@ -44,5 +55,14 @@ record StoreCheck(PoolSettings settings, Problems problems) {
             store.belongTo(new InMemoryJournal(2));
         }
         store.tryToWrite();
+    }
+
+    /** Asked as a reader, which leaves the tables of an older version as they are. */
+    private StorePosition position() {
+        try (PostgresStore store = Objects.requireNonNull(settings.store()).openToRead()) {
+            return store.position();
+        } catch (StoreException e) {
+            return StorePosition.NONE; // it has no tables of this version, or the try to write says what is wrong
+        }
     }
 }

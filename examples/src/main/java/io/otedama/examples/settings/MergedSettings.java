@@ -2,11 +2,16 @@ package io.otedama.examples.settings;
 
 import io.otedama.MergedCoin;
 import io.otedama.chain.Network;
+import io.otedama.examples.input.Problems;
+import io.otedama.examples.input.Section;
 import io.otedama.node.CoreNode;
 import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.payment.PaymentPolicy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +28,7 @@ public record MergedSettings(
         List<NodeEndpoint> nodes,
         String address,
         @Nullable PayingWallet wallet) {
+
     public MergedSettings {
         nodes = List.copyOf(nodes);
     }
@@ -35,5 +41,46 @@ public record MergedSettings(
         nodes.forEach(builder::endpoint);
         MergedCoin coin = MergedCoin.of(chain, builder.buildMerged(), address);
         return wallet == null ? coin : coin.paidFrom(wallet.open(data, chain), wallet.policy());
+    }
+
+    /** Reads {@code merged}; a coin without a chain or an address is left out. */
+    static List<MergedSettings> read(Section root, Problems problems) {
+        return root
+                .sections("merged", "chain", "Write chain, nodes and address of the coin below it, indented")
+                .stream()
+                .map(section -> coin(section, problems))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private static @Nullable MergedSettings coin(Section section, Problems problems) {
+        Network chain = chain(section);
+        List<NodeEndpoint> nodes = NodeReader.nodes(section);
+        String address = section.text("address");
+        PaymentPolicy usual = chain == null ? MergedCoin.defaultPayments() : MergedCoin.defaultPayments(chain);
+        PayingWallet wallet = WalletReader.read(section, usual, true, problems);
+        section.require("address", "Give the address that this coin's rewards go to");
+        section.end();
+        return chain == null || address == null
+                ? null
+                : new MergedSettings(section.key(), chain, nodes, address, wallet);
+    }
+
+    /** By name or ticker. */
+    private static @Nullable Network chain(Section section) {
+        List<Network> possible = Network.known().stream()
+                .filter(network -> network.rules().chainId().isPresent())
+                .toList();
+        String remedy = "Write one of " + possible.stream().map(Network::name).toList();
+        section.require("chain", remedy);
+        String name = section.word("chain");
+        Optional<Network> found = possible.stream()
+                .filter(network -> network.name().equalsIgnoreCase(name)
+                        || (!network.test() && network.rules().ticker().equalsIgnoreCase(name)))
+                .findFirst();
+        if (name != null && found.isEmpty()) {
+            section.wrong("chain", "is no coin that can be mined along", remedy);
+        }
+        return found.orElse(null);
     }
 }

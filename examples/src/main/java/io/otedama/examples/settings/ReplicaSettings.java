@@ -1,6 +1,7 @@
 package io.otedama.examples.settings;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.examples.input.Section;
 import io.otedama.security.TlsFiles;
 import io.otedama.storage.replica.ReplicaConfig;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The machines that run this pool together.
@@ -19,6 +21,8 @@ import java.util.regex.Pattern;
  * @param votes whether it helps to choose who leads, and may be chosen, from the time on at which it joins
  */
 public record ReplicaSettings(String name, List<String> members, boolean votes) {
+    private static final String NAME = "replica";
+
     private static final Pattern MEMBER = Pattern.compile("([^@]+)@(\\[[0-9A-Fa-f:.]+]|[^:/@]+):([0-9]{1,5})");
 
     public ReplicaSettings {
@@ -73,5 +77,27 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
                 .map(Member::host)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /**
+     * @param data where the journal is that the members share
+     * @return null when the pool runs on one machine, or there are mistakes
+     */
+    static @Nullable ReplicaSettings read(Section root, @Nullable Path data) {
+        Section section = root.section(NAME);
+        if (!root.isSection(NAME)) {
+            return null;
+        }
+        ReplicaSettings read = section.record(new ReplicaSettings("", List.of(), true));
+        if (data == null) {
+            root.wrong(NAME, "needs a journal on disk", "Name its directory with data");
+        }
+        section.require("name", "Say which of the members this machine is");
+        section.require("members", "Write this machine and the others, each as NAME@HOST:PORT");
+        if (section.has("name") && section.has("members")) {
+            Path none = Path.of("");
+            section.attempt("members", () -> read.config(new UUID(0, 0), none, new TlsFiles(none, none), none));
+        }
+        return data == null ? null : read;
     }
 }

@@ -7,6 +7,7 @@ import io.otedama.examples.input.ListenAddress;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.input.Section;
 import io.otedama.examples.settings.PoolSettings.ShareDifficulty;
+import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.internal.RecordCopy;
 import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
@@ -18,6 +19,7 @@ import java.lang.reflect.RecordComponent;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +59,7 @@ public record SettingsReader(
         read.put("templateProvider", templateProvider());
         read.put("engine", engine());
         read.put("wallet", WalletReader.read(root, PaymentPolicy.defaults(), false, problems));
-        read.put("merged", new MergedReader(root, problems).read());
+        read.put("merged", MergedSettings.read(root, problems));
 
         readPlaces(read);
         PoolSettings settings = ListenAddresses.apart(root.record(PoolSettings.defaults(), Map.of(), read), problems);
@@ -87,7 +89,7 @@ public record SettingsReader(
         PortSettings ports = new PortsReader(root, difficulty).read();
         Sv2Port sv2 = sv2(listen, data);
         HttpPort http = HttpReader.read(root, problems, ports.tls());
-        FederationSettings federation = FederationReader.read(root, data);
+        FederationSettings federation = FederationSettings.read(root, data);
         read.put("data", data);
         read.put("store", StoreServer.read(root, data));
         read.put("difficulty", difficulty);
@@ -96,8 +98,8 @@ public record SettingsReader(
         read.put("sv2", sv2);
         read.put("http", http);
         read.put("federation", federation);
-        read.put("replica", ReplicaReader.read(root, data));
-        read.put("news", NotifyReader.read(root, problems, data != null));
+        read.put("replica", ReplicaSettings.read(root, data));
+        read.put("news", news(data != null));
     }
 
     private @Nullable TemplateProviderConfig templateProvider() {
@@ -180,6 +182,24 @@ public record SettingsReader(
             problems.add("sv2Acknowledge", "is of no use without sv2", "Say with sv2 where Stratum V2 is spoken");
         }
         return shares;
+    }
+
+    /**
+     * @param hasData whether the pool keeps a journal on disk, which news are read from
+     */
+    private List<NotifyTarget> news(boolean hasData) {
+        List<NotifyTarget> targets = new ArrayList<>();
+        List<?> elements = root.elements("notify", "to");
+        for (int i = 0; i < elements.size(); i++) {
+            Map<?, ?> written = elements.get(i) instanceof Map<?, ?> map ? map : Map.of("to", elements.get(i));
+            Section section = root.element("notify", i, written);
+            section.require("to", "Say where news go");
+            targets.add(section.record(NotifyTarget.webhook("http://localhost", "")));
+        }
+        if (!elements.isEmpty() && !hasData) {
+            problems.add("notify", "needs a journal on disk, which news are read from", "Name its directory with data");
+        }
+        return targets;
     }
 
     private @Nullable PayoutTerms payout() {
