@@ -2,13 +2,14 @@ package io.otedama.ledger;
 
 import io.otedama.chain.Hash256;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.ledger.PaymentBook.Transaction;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the books recall of payments that are over: the journal may lose those records. The oldest leave. One thread. */
 final class EndedPayments {
-    /** Confirmed payments that are kept whole, because a reorganisation may take them back. */
+    /** Confirmed payments that are kept whole, because a reorganisation or a correction may take them back. */
     static final int MAX_WHOLE = 256;
 
     /** Bytes that their transactions may have together. */
@@ -25,6 +26,9 @@ final class EndedPayments {
 
     /** Ids of payments, ids that were ignored, and payees by hand, each: more than a year of hourly payments. */
     static final int MAX_IDS = 10_000;
+
+    /** What a payee counts in a payment by hand, whose transaction the books do not have. */
+    private static final int OUTPUT_BYTES = 32;
 
     private final Map<Long, Confirmed> whole = new LinkedHashMap<>();
     private final Set<Hash256> sent = new LinkedHashSet<>();
@@ -36,23 +40,25 @@ final class EndedPayments {
      */
     record Confirmed(Payment payment, Hash256 txid) {
         private long bytes() {
-            return payment.transactions().stream()
-                    .mapToLong(t -> t.raw().length)
-                    .sum();
+            return payment.isByHand()
+                    ? (long) OUTPUT_BYTES * payment.outputs().size()
+                    : payment.transactions().stream()
+                            .mapToLong(t -> t.raw().length)
+                            .sum();
         }
     }
 
     void onConfirmed(Payment payment, Hash256 txid) {
+        whole.put(payment.id(), new Confirmed(payment, txid));
+        trim(whole.values(), one -> 1, MAX_WHOLE);
+        trim(whole.values(), Confirmed::bytes, MAX_WHOLE_BYTES);
         if (payment.isByHand()) {
             Map<Integer, Long> paid = byHand.computeIfAbsent(txid, id -> new TreeMap<>());
             payment.outputs().forEach(output -> paid.merge(output.account(), output.sent(), Math::addExact));
             trim(byHand.values(), Map::size, MAX_IDS);
-            return;
+        } else {
+            add(sent, txid);
         }
-        whole.put(payment.id(), new Confirmed(payment, txid));
-        trim(whole.values(), one -> 1, MAX_WHOLE);
-        trim(whole.values(), Confirmed::bytes, MAX_WHOLE_BYTES);
-        add(sent, txid);
     }
 
     void onIgnored(Hash256 id) {
@@ -78,15 +84,23 @@ final class EndedPayments {
     @Nullable
     Confirmed takeBack(long paymentId) {
         Confirmed one = whole.remove(paymentId);
-        if (one != null) {
+        if (one != null && one.payment.isByHand()) {
+            byHand.computeIfPresent(one.txid, (txid, paid) -> {
+                one.payment.outputs().forEach(output -> paid.remove(output.account()));
+                return paid.isEmpty() ? null : paid;
+            });
+        } else if (one != null) {
             sent.remove(one.txid);
         }
         return one;
     }
 
-    Map<Long, Transaction> lastConfirmed() {
-        Map<Long, Transaction> last = new LinkedHashMap<>();
-        whole.forEach((id, one) -> last.put(id, one.payment.transaction(one.txid)));
+    Map<Hash256, List<Payment>> lastConfirmed() {
+        Map<Hash256, List<Payment>> last = new LinkedHashMap<>();
+        whole.values().stream()
+                .filter(one -> !one.payment.isByHand() || !ignored.contains(one.txid))
+                .forEach(one -> last.computeIfAbsent(one.txid, txid -> new ArrayList<>())
+                        .add(one.payment));
         return last;
     }
 

@@ -133,8 +133,8 @@ public final class PaymentBook {
         return recalls.getAsBoolean();
     }
 
-    /** The last payments of a wallet that were confirmed, by id, each with the transaction that was; a copy. */
-    public Map<Long, Transaction> lastConfirmed() {
+    /** The last payments that were confirmed, by the transaction that was; without those by hand that an operator upheld. A copy. */
+    public Map<Hash256, List<Payment>> lastConfirmed() {
         return ended.lastConfirmed();
     }
 

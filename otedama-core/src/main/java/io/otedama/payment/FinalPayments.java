@@ -1,26 +1,33 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
-import io.otedama.ledger.PaymentBook.Transaction;
-import io.otedama.payment.ObstacleException.PaymentsWaitException;
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.TransactionState;
+import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletTransaction;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
- * Opens payments again that left the chain after they were final. {@link PaymentSettlement} then treats them as any other: it sends them
- * again, or holds new ones. The run's thread.
+ * Compares payments that are over with the wallet: once, and again after a reorganisation. One of the pool that left the chain is opened
+ * again, and {@link PaymentSettlement} treats it as any other. About one by hand the operator decides. The run's thread.
  */
 final class FinalPayments {
     private final PaymentContext context;
     private final Wallet wallet;
     private final PaymentLedger ledger;
 
-    /** Where each was at the last look. While the highest is in the same block, all are. */
-    private final Map<Hash256, TransactionState> places = new HashMap<>();
+    /** Where each was found to be in order, by id. While the highest is in the same block, all are. */
+    private final Map<Long, Place> places = new HashMap<>();
+
+    private record Place(Hash256 txid, List<TxOutPoint> inputs, TransactionState state) {}
 
     FinalPayments(PaymentContext context) {
         this.context = context;
@@ -29,56 +36,76 @@ final class FinalPayments {
     }
 
     /**
+     * @return payments by hand that the wallet contradicts, the oldest first
      * @throws PaymentsWaitException when the wallet misses one because it is behind its chain
      */
-    void reopen() {
-        Map<Long, Transaction> confirmed = ledger.lastConfirmed();
-        places.keySet()
-                .retainAll(confirmed.values().stream().map(Transaction::txid).toList());
-        if (hasChainChanged(confirmed)) {
-            places.clear();
+    List<WrongBooking> look() {
+        for (Payment payment : ledger.open()) {
+            if (payment.isByHand() && payment.status() == Status.UNDONE) { // a correction broke off: it is found again
+                ledger.mark(
+                        payment,
+                        Status.CONFIRMED,
+                        0,
+                        PaymentTransactions.newest(payment).txid());
+            }
         }
-        confirmed.forEach((id, transaction) -> {
-            if (!places.containsKey(transaction.txid())) {
-                look(id, transaction);
+        Map<Hash256, List<Payment>> confirmed = ledger.lastConfirmed();
+        places.values().removeIf(place -> !confirmed.containsKey(place.txid));
+        Optional<Place> highest = places.values().stream()
+                .filter(place -> place.state.height() >= 0)
+                .max(Comparator.comparingInt(place -> place.state.height()));
+        List<WrongBooking> wrong = lookAtOthers(confirmed);
+        if (highest.isPresent() && hasMoved(highest.get())) { // asked last, so that no reorganisation slips between
+            places.clear();
+            return lookAtOthers(ledger.lastConfirmed());
+        }
+        return wrong;
+    }
+
+    private boolean hasMoved(Place place) {
+        TransactionState now = wallet.state(place.txid, place.inputs);
+        return now.height() != place.state.height() || !Objects.equals(now.block(), place.state.block());
+    }
+
+    /** At those that have no place yet. */
+    private List<WrongBooking> lookAtOthers(Map<Hash256, List<Payment>> confirmed) {
+        List<WrongBooking> wrong = new ArrayList<>();
+        Map<Long, Place> foreign = new HashMap<>();
+        confirmed.forEach((txid, payments) -> {
+            if (payments.stream().allMatch(payment -> places.containsKey(payment.id()))) {
+                return;
+            }
+            Optional<WalletTransaction> known = wallet.find(txid);
+            if (known.isPresent()) {
+                look(known.get(), payments).ifPresent(wrong::add);
+            } else { // another wallet has sent it: to this one its coins only look spent
+                payments.forEach(p -> foreign.put(p.id(), new Place(txid, List.of(), TransactionState.UNKNOWN)));
             }
         });
+        if (!foreign.isEmpty() && context.lag().isEmpty()) { // else this one may still find them
+            places.putAll(foreign);
+        }
+        return wrong;
     }
 
-    private boolean hasChainChanged(Map<Long, Transaction> confirmed) {
-        return confirmed.values().stream()
-                .filter(transaction -> place(transaction).height() >= 0)
-                .max(Comparator.comparingInt(transaction -> place(transaction).height()))
-                .filter(highest -> !isSamePlace(place(highest), state(highest)))
-                .isPresent();
-    }
-
-    private TransactionState place(Transaction transaction) {
-        return places.getOrDefault(transaction.txid(), TransactionState.UNKNOWN);
-    }
-
-    private static boolean isSamePlace(TransactionState before, TransactionState now) {
-        return before.height() == now.height() && Objects.equals(before.block(), now.block());
-    }
-
-    private TransactionState state(Transaction transaction) {
-        return wallet.state(transaction.txid(), PaymentTransactions.inputs(transaction));
-    }
-
-    private void look(long paymentId, Transaction transaction) {
+    /**
+     * @param payments all that this transaction has confirmed
+     */
+    private Optional<WrongBooking> look(WalletTransaction transaction, List<Payment> payments) {
         Hash256 txid = transaction.txid();
-        if (wallet.find(txid).isEmpty()) { // another wallet has sent it: to this one its coins only look spent
-            places.put(txid, TransactionState.UNKNOWN);
-            return;
+        TransactionState state = wallet.state(txid, transaction.inputs());
+        boolean isInBlock = state.status() == TransactionState.Status.CONFIRMED;
+        if (!isInBlock) {
+            context.requireWholeHistory();
+            if (context.otherBranch().isPresent()) { // the pool's own branch may still have it
+                return Optional.empty();
+            }
+            payments.stream().filter(p -> !p.isByHand()).forEach(p -> ledger.undone(p.id(), txid));
         }
-        TransactionState state = state(transaction);
-        if (state.status() == TransactionState.Status.CONFIRMED) {
-            places.put(txid, state);
-            return;
+        Optional<WrongBooking> wrong = WrongBooking.find(context, transaction, state, payments);
+        if (isInBlock && wrong.isEmpty()) {
+            payments.forEach(p -> places.put(p.id(), new Place(txid, transaction.inputs(), state)));
         }
-        context.requireWholeHistory();
-        if (context.otherBranch().isEmpty()) { // else the pool's own branch may still have it
-            ledger.undone(paymentId, txid);
-        }
+        return wrong;
     }
 }

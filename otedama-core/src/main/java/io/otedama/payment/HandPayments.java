@@ -54,7 +54,10 @@ public final class HandPayments {
         }
         Map<String, Integer> accounts = accounts(paid.keySet());
         if (!complete(txid).containsAll(accounts.values())) {
-            ledger.mark(begin(txid, accounts, paid), Status.CONFIRMED, 0, txid);
+            List<Output> outputs = outputs(accounts, paid);
+            requireOthers(
+                    txid, accounts, ledger.transactionsSince(ledger.clock().epochMillis() - MEMORY.toMillis()));
+            ledger.paidByHand(txid, outputs);
         }
     }
 
@@ -82,17 +85,6 @@ public final class HandPayments {
             }
         }
         return accounts;
-    }
-
-    private long begin(Hash256 txid, Map<String, Integer> accounts, Map<String, Long> paid) {
-        List<Output> outputs = outputs(accounts, paid);
-        long now = ledger.clock().epochMillis();
-        requireOthers(txid, accounts, ledger.transactionsSince(now - MEMORY.toMillis()));
-        long id = ledger.lastPaymentId() + 1;
-        ledger.keep(
-                PaymentLedger.intent(now, id, txid, new byte[0], 0, List.of(), outputs),
-                "transaction " + txid + " as a payment");
-        return id;
     }
 
     private static void requireOthers(Hash256 txid, Map<String, Integer> accounts, KnownTransactions known) {

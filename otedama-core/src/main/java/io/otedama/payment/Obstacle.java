@@ -33,6 +33,9 @@ enum Obstacle {
             "a payment does not get into a block",
             "Wait for the next blocks; the detail says what keeps payout raise from making it dearer."),
     HALF_BOOKED("a payment by hand is booked by half", "Stop the pool, and repeat payout paid."),
+    WRONG_BOOKING(
+            "a payment by hand was booked for more than the chain has",
+            "Correct the books with payout book; use payout ignore if its miners got the rest in another way."),
     WALLET_BEHIND("the wallet is behind its chain", "Wait until its daemon has read all blocks."),
     WALLET_BUSY("payments wait for the wallet", "Wait: they go on by themselves."),
     WALLET_LOCKED(

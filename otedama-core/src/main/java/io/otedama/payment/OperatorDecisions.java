@@ -16,6 +16,7 @@ import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -92,7 +93,7 @@ final class OperatorDecisions {
     }
 
     /**
-     * Gives up a payment none of whose transactions can confirm, unless what spent their coins pays one of its payees.
+     * Gives up a payment none of whose transactions can confirm, unless what spent their coins pays one of its payees and is not booked.
      *
      * @throws PoolException when that is not so, or not known
      */
@@ -110,13 +111,18 @@ final class OperatorDecisions {
                         + context.policy().confirmations() + " deep");
             }
             long paid = rival == null ? 0 : context.paidBy(payment, rival);
-            if (paid > 0) {
+            if (rival != null && paid > 0 && !isExplained(rival)) {
                 throw new PoolException("payment " + paymentId + " cannot be cancelled: " + rival
                         + ", which spent its coin, pays " + paid
                         + " of its payees, and they would be paid twice; book that transaction instead");
             }
         }
         giveUp(payment);
+    }
+
+    private boolean isExplained(Hash256 txid) {
+        var unused = unknown();
+        return sends.isExplained(txid);
     }
 
     /** Its payees are owed their amounts again. */
@@ -126,7 +132,7 @@ final class OperatorDecisions {
     }
 
     /**
-     * Books sends as payments: their payees are owed that much less. What an account got beyond what the books owe it is borne by the
+     * Corrects {@link WrongBooking}s, and books sends as payments: their payees are owed that much less. What an account got beyond what the books owe it is borne by the
      * pool, whose wallet has the blocks that earned it: but only when no older block can make the books owe it more.
      *
      * @param which empty: all that are unknown
@@ -135,16 +141,55 @@ final class OperatorDecisions {
      */
     int book(List<Hash256> which) {
         later = null;
+        Set<Hash256> done = correct(which);
         List<WalletSend> unknown = unknown();
-        List<WalletSend> chosen = choose(unknown, which);
+        List<WalletSend> chosen = choose(unknown, which, done);
         for (int i = 0; i < chosen.size(); i++) {
             if (!chosen.get(i).equals(unknown.get(i))) { // the books' last payment is where the next comparison begins
                 throw new PoolException(
                         "say first what " + unknown.get(i).txid() + " is, which is older; nothing more was booked");
             }
             book(chosen.get(i));
+            done.add(chosen.get(i).txid());
         }
-        return chosen.size();
+        return done.size();
+    }
+
+    /** Wrong bookings come first: a transaction that replaced one would be taken from its miners twice. Returns their ids. */
+    private Set<Hash256> correct(List<Hash256> which) {
+        Set<Hash256> done = new HashSet<>();
+        List<WrongBooking> all = settlement.finals().look();
+        for (WrongBooking wrong : all) {
+            if (isMeant(which, wrong.txid())) {
+                requireOwnRival(wrong);
+                sends.forget(wrong.txid());
+                wrong.correct(context);
+                done.add(wrong.txid());
+            }
+        }
+        for (WrongBooking wrong : all) {
+            if (!done.contains(wrong.txid()) && !done.containsAll(which)) {
+                throw new PoolException("say first what " + wrong.txid() + " is, which " + wrong.problem()
+                        + "; nothing more was booked");
+            }
+        }
+        return done;
+    }
+
+    /** A replacement that another wallet has sent would never be booked. */
+    private void requireOwnRival(WrongBooking wrong) {
+        Hash256 rival = wrong.state().conflict();
+        if (rival != null
+                && wrong.wrong().keySet().stream().anyMatch(payment -> context.paidBy(payment, rival) > 0)
+                && unknown().stream().noneMatch(send -> send.txid().equals(rival))
+                && !sends.isExplained(rival)) {
+            throw new PoolException("transaction " + rival + " has replaced " + wrong.txid()
+                    + " and pays its miners, who would be paid twice: use payout ignore " + wrong.txid());
+        }
+    }
+
+    private static boolean isMeant(List<Hash256> which, Hash256 id) {
+        return which.isEmpty() || which.contains(id);
     }
 
     private List<WalletSend> unknown() {
@@ -152,15 +197,17 @@ final class OperatorDecisions {
         return sends.find();
     }
 
-    private static List<WalletSend> choose(List<WalletSend> unknown, List<Hash256> which) {
+    /**
+     * @param done ids that the order has dealt with already
+     */
+    private static List<WalletSend> choose(List<WalletSend> unknown, List<Hash256> which, Set<Hash256> done) {
         List<Hash256> missing = new ArrayList<>(which);
+        missing.removeAll(done);
         unknown.forEach(send -> missing.remove(send.txid()));
         if (!missing.isEmpty()) {
             throw new PoolException(missing.get(0) + " is no transaction that waits for an explanation");
         }
-        return unknown.stream()
-                .filter(send -> which.isEmpty() || which.contains(send.txid()))
-                .toList();
+        return unknown.stream().filter(send -> isMeant(which, send.txid())).toList();
     }
 
     private void book(WalletSend send) {
@@ -195,7 +242,7 @@ final class OperatorDecisions {
                         transaction.inputs(),
                         outputs),
                 "transaction " + send.txid() + " as a payment");
-        sends.explained(send);
+        sends.explained(send.txid());
     }
 
     /** What accounts are owed, without what they have earned since: the transaction did not pay for that. */
@@ -275,7 +322,7 @@ final class OperatorDecisions {
     }
 
     /**
-     * Says that sends were no payments of this pool, or that miners are paid for a lost block.
+     * Says that sends were no payments of this pool, that a booking by hand is right, or that miners are paid for a lost block.
      *
      * @param which empty: all that are unknown
      * @return how many
@@ -283,20 +330,33 @@ final class OperatorDecisions {
      */
     int ignore(List<Hash256> which, String reason) {
         List<BlockBook.Entry> lost = lostBlocks.find();
-        List<Hash256> blocks =
-                lost.stream().map(BlockBook.Entry::hash).filter(which::contains).toList();
-        blocks.forEach(block -> lostBlocks.accept(block, reason));
-        List<Hash256> rest = which.stream().filter(id -> !blocks.contains(id)).toList();
-        List<WalletSend> chosen = rest.isEmpty() && !blocks.isEmpty() ? List.of() : choose(unknown(), rest);
+        Set<Hash256> done = new HashSet<>();
+        for (BlockBook.Entry block : lost) {
+            if (which.contains(block.hash())) {
+                lostBlocks.accept(block.hash(), reason);
+                done.add(block.hash());
+            }
+        }
+        if (!done.isEmpty() && done.containsAll(which)) {
+            return done.size();
+        }
+        Set<Hash256> chosen = new LinkedHashSet<>();
+        settlement.finals().look().stream()
+                .map(WrongBooking::txid)
+                .filter(txid -> isMeant(which, txid))
+                .forEach(chosen::add);
+        done.addAll(chosen);
+        choose(unknown(), which, done).forEach(send -> chosen.add(send.txid()));
         if (which.isEmpty() && chosen.isEmpty() && !lost.isEmpty()) {
             throw new PoolException(
                     "no transaction waits for an explanation, and a lost block is ignored by its id alone: "
                             + lost.get(0).hash());
         }
-        for (WalletSend send : chosen) {
-            ledger.ignored(send.txid(), reason);
-            sends.explained(send);
+        for (Hash256 txid : chosen) {
+            ledger.ignored(txid, reason);
+            sends.explained(txid);
+            done.add(txid);
         }
-        return blocks.size() + chosen.size();
+        return done.size();
     }
 }

@@ -32,6 +32,9 @@ final class PaymentJournal {
     private final JobRecord job = new JobRecord();
     private final Set<Hash256> ignored = new HashSet<>();
 
+    /** Of payments by hand, by id. */
+    private final Map<Long, Set<Integer>> payees = new HashMap<>();
+
     PaymentJournal(JournalSource journal) {
         this.journal = journal;
     }
@@ -164,6 +167,7 @@ final class PaymentJournal {
             paid.merge(intent.output(i).account(), intent.output(i).sent(), Math::addExact);
         }
         found.addByHand(intent.txid(), paid);
+        payees.put(intent.paymentId(), paid.keySet());
     }
 
     private void onNote(KnownTransactions found) {
@@ -177,7 +181,8 @@ final class PaymentJournal {
         boolean isByHand = status.status() == Status.CONFIRMED && status.confirmations() == 0;
         if (status.status() == Status.CANCELLED) {
             found.whole().removeAll(versions);
-        } else if (!isByHand) {
+            found.removeByHand(status.txid(), payees.getOrDefault(status.paymentId(), Set.of()));
+        } else if (!isByHand && status.status() != Status.UNDONE) {
             versions.add(status.txid());
             found.whole().add(status.txid());
         }
@@ -231,6 +236,13 @@ final class PaymentJournal {
         /** A transaction is booked once for an account, so what is told twice counts once. */
         void addByHand(Hash256 txid, Map<Integer, Long> paid) {
             byHand.computeIfAbsent(txid, id -> new HashMap<>()).putAll(paid);
+        }
+
+        void removeByHand(Hash256 txid, Set<Integer> accounts) {
+            byHand.computeIfPresent(txid, (id, paid) -> {
+                paid.keySet().removeAll(accounts);
+                return paid.isEmpty() ? null : paid;
+            });
         }
     }
 

@@ -11,7 +11,6 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
-import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.payment.PaymentPlanner.Owed;
@@ -161,6 +160,19 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
                 txid);
     }
 
+    /**
+     * Writes a payment that spends no coin of the pool and is final at once.
+     *
+     * @throws JournalException when it may not have been kept
+     */
+    void paidByHand(Hash256 txid, List<Output> outputs) {
+        long id = lastPaymentId() + 1;
+        keep(
+                intent(clock.epochMillis(), id, txid, new byte[0], 0, List.of(), outputs),
+                "transaction " + txid + " as a payment");
+        mark(id, Status.CONFIRMED, 0, txid);
+    }
+
     /** A node refuses every payment to this account. A note that is lost costs one more try. */
     void payeeRefused(int account, String why) {
         publish(new PaymentNoteRecord().encodeRefused(note(), clock.epochMillis(), account, why));
@@ -288,7 +300,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
     }
 
     /** As {@link io.otedama.ledger.PaymentBook#lastConfirmed}. */
-    Map<Long, Transaction> lastConfirmed() {
+    Map<Hash256, List<Payment>> lastConfirmed() {
         return ask(books -> books.payments().lastConfirmed());
     }
 
@@ -365,6 +377,10 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
                 .stream()
                 .map(name -> PaymentPlanner.script(name, network))
                 .toList();
+    }
+
+    String name(int account) {
+        return ask(books -> books.accounts().name(account));
     }
 
     MinerScripts minerScripts() {

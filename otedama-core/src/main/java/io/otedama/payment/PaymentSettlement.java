@@ -36,7 +36,7 @@ final class PaymentSettlement {
     private final PaymentLedger ledger;
     private final BroadcastCheck broadcasts;
     private final PaymentVersions versions;
-    private final FinalPayments lost;
+    private final FinalPayments finals;
 
     /** Newest versions that were offered once more since the start, while an older one waits. */
     private final Set<Hash256> offered = new HashSet<>();
@@ -50,7 +50,7 @@ final class PaymentSettlement {
         this.ledger = context.ledger();
         this.broadcasts = broadcasts;
         this.versions = new PaymentVersions(context, broadcasts);
-        this.lost = new FinalPayments(context);
+        this.finals = new FinalPayments(context);
     }
 
     /** A transaction that nobody has. */
@@ -65,13 +65,14 @@ final class PaymentSettlement {
     Optional<Found> settle() {
         troubles.clear();
         unsent.clear();
-        lost.reopen();
+        Optional<Found> hold =
+                finals.look().stream().findFirst().map(wrong -> Obstacle.WRONG_BOOKING.found(wrong.explain()));
         List<Payment> open = ledger.open();
         Set<TxOutPoint> inputs = PaymentTransactions.inputs(open);
         if (!inputs.isEmpty()) {
             wallet.lock(List.copyOf(inputs));
         }
-        Optional<Found> hold = Optional.empty();
+
         for (Payment payment : open) {
             Optional<Found> found = settle(payment, open);
             hold = hold.isPresent() ? hold : found;
@@ -81,6 +82,10 @@ final class PaymentSettlement {
             hold = hold.isPresent() ? hold : found;
         }
         return hold;
+    }
+
+    FinalPayments finals() {
+        return finals;
     }
 
     /** What keeps single payments from moving on, as of the last look; new ones are made all the same. */
@@ -251,7 +256,7 @@ final class PaymentSettlement {
         boolean pays = rival.isPresent() && context.paidBy(payment, rival.get()) > 0;
         String remedy = pays
                 ? "that pays some of the same payees; book it when it is "
-                        + context.policy().confirmations() + " deep"
+                        + context.policy().confirmations() + " deep, or cancel the payment if it is booked already"
                 : "find out who has the wallet's keys, then cancel the payment";
         return hold(
                 Obstacle.SPENT_ELSEWHERE,

@@ -226,7 +226,7 @@ public final class PayoutRun implements PoolComponent {
     /**
      * Gives up a payment whose coins somebody else spent; its payees are owed their amounts again.
      *
-     * @return fails when one of its transactions may still confirm, or what spent its coins pays one of its payees
+     * @return fails when one of its transactions may still confirm, or what spent its coins pays one of its payees and is not booked
      */
     public CompletableFuture<PayoutStatus> cancel(long paymentId) {
         return order(() -> decisions.cancel(paymentId));
@@ -234,7 +234,8 @@ public final class PayoutRun implements PoolComponent {
 
     /**
      * Counts transactions of the wallet that the journal does not know as payments: their payees are owed that much less. After a
-     * data directory was restored from a copy, these are the payments that the copy has forgotten.
+     * data directory was restored from a copy, these are the payments that the copy has forgotten. Of one that was booked by hand for more
+     * than the chain has, the payees are owed the difference again.
      *
      * @param transactions empty: all that hold payments at the moment
      * @return fails when one does not wait for this, or cannot be booked yet
@@ -244,7 +245,8 @@ public final class PayoutRun implements PoolComponent {
     }
 
     /**
-     * Says that transactions of the wallet were no payments of this pool; their payees are owed what they were.
+     * Says that transactions of the wallet were no payments of this pool; their payees are owed what they were. One that was booked by hand stays as
+     * it was booked.
      *
      * @param transactions empty: all that hold payments at the moment
      * @param reason for whoever reads the journal later

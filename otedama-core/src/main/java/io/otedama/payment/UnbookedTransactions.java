@@ -170,8 +170,20 @@ final class UnbookedTransactions {
     }
 
     /** A transaction is a payment, or none, from now on. */
-    void explained(WalletSend send) {
-        journaled.add(send.txid());
+    void explained(Hash256 txid) {
+        journaled.add(txid);
+    }
+
+    /** Whether the last look found all of it in the journal. */
+    boolean isExplained(Hash256 txid) {
+        return journaled.contains(txid);
+    }
+
+    /** The journal is about to say something else of it. */
+    void forget(Hash256 txid) {
+        journaled.remove(txid);
+        missing.remove(txid);
+        inPart.remove(txid);
     }
 
     /** Why nothing is paid while there are such sends, and what ends it. */

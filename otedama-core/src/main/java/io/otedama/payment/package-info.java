@@ -27,7 +27,8 @@
  * send the very same bytes, which the chain takes once. A payment is over when the wallet counts enough blocks, and the pool's nodes
  * have that branch.
  *
- * <p>{@code HandPayments} books what an operator paid without a wallet, for a pool that does not run.
+ * <p>{@code HandPayments} books what an operator paid without a wallet, for a pool that does not run. Where a wallet later
+ * shows less, that is a {@code WrongBooking}.
  */
 @NullMarked
 package io.otedama.payment;

@@ -12,7 +12,6 @@ import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
-import io.otedama.spi.BootRecord;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.JournalCursor;
@@ -26,8 +25,6 @@ import io.otedama.testkit.FakeAddresses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,28 +40,6 @@ class EndedPaymentsTest {
     @AfterEach
     void close() {
         rig.close();
-    }
-
-    private void beginNewestRules() throws Exception {
-        rig.publish(new BootRecord()
-                .encode(PayoutRig.bytes(), rig.clock.epochMillis(), 1, Hash256.ZERO, "test")
-                .withNewestRules());
-    }
-
-    /** As a command does it. */
-    private PayoutStatus order(Function<PayoutRun, CompletableFuture<PayoutStatus>> order) {
-        rig.run.start();
-        try {
-            return order.apply(rig.run).join();
-        } finally {
-            rig.run.close();
-            rig.reboot();
-        }
-    }
-
-    private void paidByHand(Hash256 txid, int miner, long amount) {
-        new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock)
-                .book(txid, Map.of(FakeAddresses.of(miner), amount));
     }
 
     private Hash256 payBothByHand() throws Exception {
@@ -102,36 +77,29 @@ class EndedPaymentsTest {
         }
     }
 
-    private void settle(int miners) {
-        rig.dueRound();
-        rig.wallet.mine(3);
-        assertThat(rig.round().state()).isEqualTo(State.IDLE);
-        rig.assertSettled(miners);
-    }
-
     /** A line of the list is missing, or has too little. */
     @ParameterizedTest
     @ValueSource(longs = {0, 6_000})
     void whatAnOrderLeftOutOfATransactionIsNotPaidAgain(long booked) throws Exception {
         Hash256 txid = payBothByHand();
-        paidByHand(txid, 1, 50_000);
+        rig.paidByHand(txid, 1, 50_000);
         if (booked > 0) {
-            paidByHand(txid, 2, booked);
+            rig.paidByHand(txid, 2, booked);
         }
         assertThat(rig.dueRound().reason()).contains(txid.toString(), "payout book");
         assertThat(rig.received(2)).isEqualTo(60_000);
-        assertThat(order(run -> run.bookSends(List.of())).explained()).isEqualTo(1);
-        settle(2);
+        assertThat(rig.order(run -> run.bookSends(List.of())).explained()).isEqualTo(1);
+        rig.settle(2);
         rig.owe(2, 60_000);
-        assertThatThrownBy(() -> paidByHand(txid, 2, 60_000)).hasMessageContaining("in the journal already");
+        assertThatThrownBy(() -> rig.paidByHand(txid, 2, 60_000)).hasMessageContaining("in the journal already");
     }
 
     @Test
     void aTransactionThatWasBookedInTwoOrdersHoldsNothing() throws Exception {
         Hash256 txid = payBothByHand();
-        paidByHand(txid, 1, 50_000);
-        paidByHand(txid, 2, 60_000);
-        settle(2);
+        rig.paidByHand(txid, 1, 50_000);
+        rig.paidByHand(txid, 2, 60_000);
+        rig.settle(2);
     }
 
     @Test
@@ -146,29 +114,29 @@ class EndedPaymentsTest {
         Hash256 txid = rig.wallet.pay(coins, both);
         rig.wallet.mine(3);
         assertThat(rig.dueRound().state()).isEqualTo(State.HELD);
-        order(run -> run.bookSends(List.of(txid)));
-        settle(2);
+        rig.order(run -> run.bookSends(List.of(txid)));
+        rig.settle(2);
     }
 
     @Test
     void whatWasPaidByHandStaysKnownWhenItsRecordsAreDeleted() throws Exception {
-        beginNewestRules();
+        rig.beginNewestRules();
         rig.wallet.tellsHeights = true;
         rig.owe(1, 100_000);
         Hash256 txid = rig.sendElsewhere(1, 50_000); // it waits for a block all the time
-        paidByHand(txid, 1, 50_000);
+        rig.paidByHand(txid, 1, 50_000);
         rig.deleteRecords();
-        assertThatThrownBy(() -> paidByHand(txid, 1, 50_000)).hasMessageContaining("in the journal already");
-        settle(1);
+        assertThatThrownBy(() -> rig.paidByHand(txid, 1, 50_000)).hasMessageContaining("in the journal already");
+        rig.settle(1);
     }
 
     @Test
     void anIgnoredTransactionStaysSoWhenItsRecordIsDeleted() throws Exception {
-        beginNewestRules();
+        rig.beginNewestRules();
         rig.wallet.tellsHeights = true;
         rig.owe(1, 50_000);
         rig.sendElsewhere(1, 7_000);
-        order(run -> run.ignoreSends(List.of(), "a present"));
+        rig.order(run -> run.ignoreSends(List.of(), "a present"));
         rig.deleteRecords();
         assertThat(rig.dueRound().state()).isEqualTo(State.IDLE);
         assertThat(rig.received(1)).isEqualTo(57_000);
@@ -178,7 +146,7 @@ class EndedPaymentsTest {
     @ValueSource(booleans = {true, false})
     void anIgnoredBlockStaysSoWhenItsRecordIsDeleted(boolean byAnOlderVersion) throws Exception {
         if (!byAnOlderVersion) {
-            beginNewestRules();
+            rig.beginNewestRules();
         }
         String miner = FakeAddresses.of(1);
         long now = rig.clock.epochMillis();
@@ -187,12 +155,12 @@ class EndedPaymentsTest {
         rig.publish(
                 new BlockRecord().encode(PayoutRig.bytes(), now, Status.MATURE, 7, Hash256.ZERO, 1, 1, 0, 50_000, 0));
         rig.chain = block -> BlockPosition.STALE;
-        assertThatThrownBy(() -> order(run -> run.ignoreSends(List.of(), "our loss")))
+        assertThatThrownBy(() -> rig.order(run -> run.ignoreSends(List.of(), "our loss")))
                 .as("all are transactions")
                 .hasMessageContaining("no transaction waits");
-        order(run -> run.ignoreSends(List.of(Hash256.ZERO), "our loss"));
+        rig.order(run -> run.ignoreSends(List.of(Hash256.ZERO), "our loss"));
         if (byAnOlderVersion) {
-            beginNewestRules();
+            rig.beginNewestRules();
             rig.round();
         }
         rig.deleteRecords();
@@ -203,19 +171,19 @@ class EndedPaymentsTest {
     @Test
     void anOrderWithNothingToDoSaysSo() throws Exception {
         rig.owe(1, 50_000);
-        assertThat(order(run -> run.bookSends(List.of())).reason()).startsWith("nothing was done");
+        assertThat(rig.order(run -> run.bookSends(List.of())).reason()).startsWith("nothing was done");
         assertThatThrownBy(() ->
                         new HandPayments(rig.pipeline, Network.BITCOIN_REGTEST, rig.clock).book(Hash256.ZERO, Map.of()))
                 .hasMessageContaining("names no miner");
         rig.wallet.lag = "the wallet is behind its chain";
-        assertThatThrownBy(() -> order(run -> run.bookSends(List.of()))).hasMessageContaining(rig.wallet.lag);
+        assertThatThrownBy(() -> rig.order(run -> run.bookSends(List.of()))).hasMessageContaining(rig.wallet.lag);
     }
 
     /** A later one is in the new branch again. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aConfirmedPaymentWhoseCoinIsGoneIsHeldAndOwedAgain(boolean afterAStart) throws Exception {
-        beginNewestRules();
+        rig.beginNewestRules();
         Transaction first = payAndConfirm(1, 50_000);
         Transaction second = payAndConfirm(2, 60_000);
         rig.round();
@@ -231,13 +199,13 @@ class EndedPaymentsTest {
         assertThat(held.reason()).contains("reorganisation", "payout cancel 1");
         assertThat(rig.balance(1, Bucket.PAID)).isZero();
         assertThat(rig.balance(1, Bucket.PAYING)).isEqualTo(50_000);
-        order(run -> run.cancel(1));
-        settle(2);
+        rig.order(run -> run.cancel(1));
+        rig.settle(2);
     }
 
     @Test
     void aConfirmedPaymentThatLeftTheChainIsSentAgainAndCountsOnce() throws Exception {
-        beginNewestRules();
+        rig.beginNewestRules();
         Transaction sent = payAndConfirm(1, 50_000);
         rig.wallet.takeBack(sent.txid(), false);
         rig.wallet.lag = "the wallet reads its blocks again";
@@ -246,7 +214,7 @@ class EndedPaymentsTest {
         rig.wallet.lag = null;
         assertThat(rig.round().openPayments()).isEqualTo(1);
         assertThat(rows()).extracting(StoredPayment::status).containsExactly(StoredPayment.Status.BROADCAST);
-        settle(1);
+        rig.settle(1);
         assertThat(rig.<Long>ask(books -> books.payments().confirmed())).isEqualTo(1);
     }
 
@@ -269,7 +237,7 @@ class EndedPaymentsTest {
             rig.owe(2, since);
         }
         rig.clock.advance(Duration.ofMinutes(1));
-        order(run -> run.bookSends(List.of()));
+        rig.order(run -> run.bookSends(List.of()));
         assertThat(rig.balance(1, Bucket.PAYABLE)).isZero();
         assertThat(rig.balance(2, Bucket.PAYABLE)).isEqualTo(since);
     }

@@ -10,12 +10,14 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.payment.PayoutStatus.State;
 import io.otedama.pipeline.JournalReplay;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.session.WorkerTable;
 import io.otedama.share.DuplicateFilter;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.CorrectionRecord;
@@ -32,7 +34,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
@@ -185,6 +189,34 @@ final class PayoutRig implements AutoCloseable {
     long received(int miner) {
         return wallet.received(
                 Address.parse(FakeAddresses.of(miner), Network.BITCOIN_REGTEST).script());
+    }
+
+    void beginNewestRules() throws Exception {
+        publish(new BootRecord()
+                .encode(bytes(), clock.epochMillis(), 1, Hash256.ZERO, "test")
+                .withNewestRules());
+    }
+
+    /** As a command does it. */
+    PayoutStatus order(Function<PayoutRun, CompletableFuture<PayoutStatus>> order) {
+        run.start();
+        try {
+            return order.apply(run).join();
+        } finally {
+            run.close();
+            reboot();
+        }
+    }
+
+    void paidByHand(Hash256 txid, int miner, long amount) {
+        new HandPayments(pipeline, Network.BITCOIN_REGTEST, clock).book(txid, Map.of(FakeAddresses.of(miner), amount));
+    }
+
+    void settle(int miners) {
+        dueRound();
+        wallet.mine(3);
+        assertThat(round().state()).isEqualTo(State.IDLE);
+        assertSettled(miners);
     }
 
     /** All that was owed was sent, once, and the books say the same as the chain. */

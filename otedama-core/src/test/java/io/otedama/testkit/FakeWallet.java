@@ -155,6 +155,13 @@ public final class FakeWallet implements Wallet {
         return other.txid();
     }
 
+    /** As {@link #pay}, out of a coin of that amount: the payee bears the fee. */
+    public synchronized Hash256 payLessFee(PaymentOutput output, long fee) {
+        fund(output.amount());
+        TxOutPoint coin = List.copyOf(coins.keySet()).get(coins.size() - 1);
+        return pay(List.of(coin), List.of(new PaymentOutput(output.script(), output.amount() - fee)));
+    }
+
     /** What a script got, waiting transactions included. */
     public synchronized long received(byte[] script) {
         return known.keySet().stream()

@@ -70,6 +70,11 @@ final class PaymentTable {
     private void add(int line, String text) {
         String plain = String.join(" ", split(text, " \t"));
         boolean names = ADDRESS.matcher(plain).find();
+        if (!names && !plain.isEmpty() && ADDRESS.matcher(text).find()) { // as a heading it would be passed over
+            lines.add(new Unclear(
+                    line, "has a # before its miner, which begins a comment", "Put that cell in double quotes"));
+            return;
+        }
         if (LEFT_OUT.matcher(plain).find() || (!names && isHeading(text, plain))) {
             return;
         }

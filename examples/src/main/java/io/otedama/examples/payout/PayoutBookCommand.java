@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
             "After a data directory was restored from a copy, payments that the copy has forgotten hold all new ones:"
                     + " 'book all' is the way on. Their payees are owed that much less. Begin with the oldest when you"
                     + " book them one by one. It is refused while older blocks are not mature: let the pool run, then"
-                    + " repeat it."
+                    + " repeat it. Where 'payout paid' has booked more than the chain has, it owes the difference again."
         })
 public final class PayoutBookCommand extends PayingCommand {
     @Parameters(paramLabel = "TXID", description = "The transaction, or 'all' for every one that holds payments.")

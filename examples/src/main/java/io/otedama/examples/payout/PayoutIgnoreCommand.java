@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "For what you sent yourself to an address that also mines here. Its payees are owed what they were."
+                    + " What 'payout paid' has booked stays so."
         })
 public final class PayoutIgnoreCommand extends PayingCommand {
     @Parameters(paramLabel = "TXID", description = "The transaction, or 'all' for every one that holds payments.")

@@ -73,7 +73,8 @@ class PaymentListTest {
                 "ALICE,1.5 mBTC -> line 1 -> in BTC",
                 "address,amount (USD)/ALICE,1.5 -> line 2 -> in BTC",
                 "ALICE,1/ALICE,2 -> line 2 -> sum once",
-                "ALICE,1/Total,1.5 -> line 2 -> missing"
+                "ALICE,1/Total,1.5 -> line 2 -> missing",
+                "rig 1,ALICE,1/rig #2,BOB,0.5 -> line 2 -> double quotes"
             })
     void whatIsNotClearIsRefusedWithLineAndRemedy(String text, String where, String remedy) {
         assertThatThrownBy(() -> read(text.replace('/', '\n')))
