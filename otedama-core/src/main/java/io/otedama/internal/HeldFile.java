@@ -63,6 +63,11 @@ public final class HeldFile implements AutoCloseable {
         }
     }
 
+    /** To read and write it: closing another channel of this file would end the lock. Closed with this. */
+    public FileChannel channel() {
+        return channel;
+    }
+
     /** Whether somebody has it, here or in another process. */
     public static boolean isHeld(Path file) throws IOException {
         if (!Files.exists(file)) {

@@ -1,17 +1,27 @@
 package io.otedama.storage.chronicle;
 
 import io.otedama.error.SessionStoreException;
+import io.otedama.internal.CheckedFile;
+import io.otedama.internal.HeldFile;
+import io.otedama.internal.WholeFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import net.openhft.chronicle.map.ChronicleMap;
+import net.openhft.chronicle.map.ChronicleMapBuilder;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Workers outside the heap, in a Chronicle Map: every save is in the mapped file at once and survives a killed process
@@ -24,14 +34,16 @@ import org.jspecify.annotations.Nullable;
 public final class ChronicleSessionStore implements SessionStore {
     private final Path path;
     private final int maxWorkers;
+    private final MapFile file;
     private final ChronicleMap<byte[], byte[]> map;
     private int size;
     private boolean closed;
 
-    private ChronicleSessionStore(Path path, int maxWorkers, ChronicleMap<byte[], byte[]> map) {
+    private ChronicleSessionStore(Path path, int maxWorkers, MapFile file) {
         this.path = path;
         this.maxWorkers = maxWorkers;
-        this.map = map;
+        this.file = file;
+        this.map = file.map();
         this.size = (int) map.longSize();
     }
 
@@ -55,10 +67,7 @@ public final class ChronicleSessionStore implements SessionStore {
         ChronicleFlags.require();
         ChronicleFlags.silence();
         try {
-            Path directory = file.toAbsolutePath().resolveSibling("");
-            if (!Files.isDirectory(directory)) { // Java before 17.0.14 refuses a link to one
-                Files.createDirectories(directory);
-            }
+            WholeFile.makeDirectory(file.toAbsolutePath().resolveSibling(""));
             return new ChronicleSessionStore(file, maxWorkers, MapFile.open(file, maxWorkers));
         } catch (IOException e) {
             throw new SessionStoreException(
@@ -78,7 +87,7 @@ public final class ChronicleSessionStore implements SessionStore {
     public synchronized @Nullable WorkerState load(String worker) {
         requireOpen();
         byte[] value = map.get(key(worker));
-        return value == null ? null : new TwoCopies(value).newest();
+        return value == null ? null : new WorkerEntry(value).newest();
     }
 
     @Override
@@ -90,7 +99,7 @@ public final class ChronicleSessionStore implements SessionStore {
         if (value == null && size >= maxWorkers) {
             return false;
         }
-        TwoCopies copies = value == null ? new TwoCopies() : new TwoCopies(value);
+        WorkerEntry copies = value == null ? new WorkerEntry() : new WorkerEntry(value);
         try {
             map.put(key, copies.with(state));
         } catch (IllegalStateException e) {
@@ -108,7 +117,7 @@ public final class ChronicleSessionStore implements SessionStore {
         requireOpen();
         List<byte[]> old = new ArrayList<>();
         map.forEach((name, value) -> {
-            WorkerState state = new TwoCopies(value).newest();
+            WorkerState state = new WorkerEntry(value).newest();
             if (state == null || state.lastSeenMillis() < seenBeforeMillis) {
                 old.add(name.clone()); // the map reuses the array
             }
@@ -128,7 +137,7 @@ public final class ChronicleSessionStore implements SessionStore {
     public synchronized void forEach(BiConsumer<String, WorkerState> action) {
         requireOpen();
         map.forEach((name, value) -> {
-            WorkerState state = new TwoCopies(value).newest();
+            WorkerState state = new WorkerEntry(value).newest();
             if (state != null) {
                 action.accept(new String(name, StandardCharsets.US_ASCII), state);
             }
@@ -151,12 +160,126 @@ public final class ChronicleSessionStore implements SessionStore {
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            MapFile.close(path, map);
+            try {
+                file.close();
+            } catch (IOException e) {
+                throw new SessionStoreException("session store " + path + " did not close: " + e, e);
+            }
         }
     }
 
     @Override
     public String toString() {
         return "session store " + path;
+    }
+
+    /** What Chronicle Map wants of the virtual machine, checked before its first class is loaded. */
+    private static final class ChronicleFlags {
+        private static final List<String> OPENS = List.of("java.lang", "java.lang.reflect", "sun.nio.ch");
+        private static final String JAVAC = "com.sun.tools.javac.file";
+
+        private ChronicleFlags() {}
+
+        /**
+         * @throws SessionStoreException naming the first flag that is missing
+         */
+        static void require() {
+            Module here = ChronicleFlags.class.getModule();
+            for (String name : OPENS) {
+                check("java.base", "--add-opens java.base/" + name, module -> module.isOpen(name, here));
+            }
+            check("jdk.compiler", "--add-exports jdk.compiler/" + JAVAC, module -> module.isExported(JAVAC, here));
+        }
+
+        private static void check(String moduleName, String flag, Predicate<Module> holds) {
+            Optional<Module> module = ModuleLayer.boot().findModule(moduleName);
+            if (module.isEmpty()) {
+                throw new SessionStoreException("ChronicleSessionStore needs the module " + moduleName
+                        + ": run on a JDK instead of a JRE, or use FileSessionStore");
+            }
+            if (!holds.test(module.get())) {
+                throw new SessionStoreException("ChronicleSessionStore needs the flag " + flag
+                        + "=ALL-UNNAMED: add it to the java command line, or use FileSessionStore");
+            }
+        }
+
+        /** Its announcer prints at start; a setting of the operator stays. */
+        static void silence() {
+            if (System.getProperty("chronicle.announcer.disable") == null) {
+                System.setProperty("chronicle.announcer.disable", "true");
+            }
+        }
+    }
+
+    /**
+     * The file of a map, and beside it {@code (file).open}, locked by the operating system for one store at a time: recovery wants the
+     * map for itself, and a second process is refused at once.
+     *
+     * @param mark not empty while the map is open: one that is found so and unlocked was left by a process that was killed
+     */
+    private record MapFile(ChronicleMap<byte[], byte[]> map, HeldFile mark) {
+        private static final int AVERAGE_NAME_BYTES = 48;
+
+        /** How far the map may grow when names are longer than expected. */
+        private static final double BLOAT = 8;
+
+        private static final Logger LOG = LoggerFactory.getLogger(ChronicleSessionStore.class);
+
+        static MapFile open(Path file, int maxWorkers) throws IOException {
+            HeldFile mark = HeldFile.take(
+                    file.resolveSibling(file.getFileName() + ".open"),
+                    who -> new SessionStoreException("session store " + file + " is in use: " + who
+                            + "; one pool per file, stop the other one or give this one its own file"));
+            try {
+                return new MapFile(build(file, maxWorkers, mark.channel()), mark);
+            } catch (IOException | RuntimeException | LinkageError e) {
+                mark.close();
+                throw e;
+            }
+        }
+
+        private static ChronicleMap<byte[], byte[]> build(Path file, int maxWorkers, FileChannel mark)
+                throws IOException {
+            ChronicleMapBuilder<byte[], byte[]> builder = ChronicleMapBuilder.of(byte[].class, byte[].class)
+                    .name("otedama-sessions")
+                    .entries(maxWorkers)
+                    .averageKeySize(AVERAGE_NAME_BYTES)
+                    .constantValueSizeBySample(new byte[WorkerEntry.BYTES])
+                    .maxBloatFactor(BLOAT)
+                    .checksumEntries(false); // a torn value would cost the copy that is whole
+            boolean unclean = Files.exists(file) && mark.size() > 0;
+            mark.write(ByteBuffer.wrap(new byte[] {1}), 0);
+            try {
+                return unclean
+                        ? builder.recoverPersistedTo(
+                                file.toFile(),
+                                true,
+                                repair -> LOG.warn("session store {} was repaired: {}", file, repair.message()))
+                        : builder.createPersistedTo(file.toFile());
+            } catch (IOException | RuntimeException e) {
+                if (!Files.exists(file)) {
+                    throw e; // nothing was there to be damaged: the directory is at fault
+                }
+                setAside(file, e);
+                return builder.createPersistedTo(file.toFile());
+            }
+        }
+
+        private static void setAside(Path file, Exception why) throws IOException {
+            Path aside = CheckedFile.setAside(file);
+            LOG.warn(
+                    "session store {} is damaged; it is {} now and the pool begins without it: workers start at the"
+                            + " policy's difficulty",
+                    file,
+                    aside.getFileName(),
+                    why);
+        }
+
+        void close() throws IOException {
+            try (mark) {
+                map.close();
+                mark.channel().truncate(0);
+            }
+        }
     }
 }

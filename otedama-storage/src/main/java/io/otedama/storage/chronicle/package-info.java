@@ -1,6 +1,6 @@
 /**
  * Workers over a restart in a Chronicle Map: memory outside the heap, mapped to a file. Optional; needs {@code
- * net.openhft:chronicle-map}, a JDK and the flags of {@link io.otedama.storage.chronicle.ChronicleFlags}.
+ * net.openhft:chronicle-map}, a JDK and the flags of {@code ChronicleFlags}.
  *
  * <pre>
  *   map:   user name, ASCII -> two copies of the worker's state, little endian

@@ -1,6 +1,7 @@
 package io.otedama.storage.guard;
 
 import io.otedama.error.GuardStoreException;
+import io.otedama.internal.CheckedFile;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.GuardStore;
 import io.otedama.storage.journal.JournalDisk;
@@ -72,7 +73,7 @@ public final class FileGuardStore implements GuardStore {
         try {
             return records(disk);
         } catch (IllegalArgumentException e) {
-            String aside = FILE + ".damaged-" + System.currentTimeMillis();
+            String aside = CheckedFile.damagedName(FILE);
             disk.rename(FILE, aside);
             LOG.warn(
                     "guard store {} is damaged: {}; it is {} now and the pool begins without it: earlier bans and"
@@ -88,9 +89,9 @@ public final class FileGuardStore implements GuardStore {
     public synchronized void replace(List<GuardRecord> records) {
         requireOpen();
         GuardStore.check(records);
-        byte[] bytes = GuardFileFormat.encode(records);
+        ByteBuffer bytes = GuardFileFormat.encode(records);
         try {
-            disk.replace(FILE, UNFINISHED, ByteBuffer.wrap(bytes));
+            disk.replace(FILE, UNFINISHED, bytes);
         } catch (IOException e) {
             throw new GuardStoreException(
                     "guard store " + disk.describe(FILE) + " cannot be written: " + e

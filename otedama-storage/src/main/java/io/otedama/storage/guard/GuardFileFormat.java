@@ -1,5 +1,8 @@
 package io.otedama.storage.guard;
 
+import static io.otedama.internal.CheckedFile.require;
+
+import io.otedama.internal.CheckedFile;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.GuardStore;
 import io.otedama.spi.PoolControl.Ban;
@@ -7,26 +10,18 @@ import io.otedama.spi.PoolControl.StandingEvent;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** Bytes of a guard's file, as the package draws them. */
 final class GuardFileFormat {
-    /** The only format so far. */
-    static final int VERSION = 1;
-
-    static final int HEADER_BYTES = 16;
-    static final int CRC_BYTES = 4;
-
     /** Longest text, bytes. */
     static final int MAX_TEXT_BYTES = 1_024;
 
-    private static final byte[] MAGIC = "OTEDGARD".getBytes(StandardCharsets.US_ASCII);
+    private static final CheckedFile FILE = new CheckedFile("OTEDGARD", 1, Integer.BYTES);
 
     private GuardFileFormat() {}
 
@@ -35,10 +30,9 @@ final class GuardFileFormat {
      *
      * @throws IllegalArgumentException when a text is too long
      */
-    static byte[] encode(List<GuardRecord> records) {
+    static ByteBuffer encode(List<GuardRecord> records) {
         Output out = new Output();
-        out.bytes.writeBytes(MAGIC);
-        out.number(VERSION, 4);
+
         out.number(records.size(), 4);
         for (GuardRecord record : records) {
             out.text(record.subject());
@@ -50,14 +44,8 @@ final class GuardFileFormat {
             record.events().forEach(out::event);
             out.ban(record.ban());
         }
-        out.number(crc(out.bytes.toByteArray(), out.bytes.size()), 4);
-        return out.bytes.toByteArray();
-    }
-
-    private static int crc(byte[] file, int end) {
-        CRC32C crc = new CRC32C();
-        crc.update(file, 0, end);
-        return (int) crc.getValue();
+        return CheckedFile.finish(
+                FILE.begin(FILE.newestFormat(), out.bytes.size()).put(out.bytes.toByteArray()));
     }
 
     private static final class Output {
@@ -104,16 +92,7 @@ final class GuardFileFormat {
      * @throws IllegalArgumentException when the bytes are no undamaged file of this format; the message says what is wrong
      */
     static List<GuardRecord> decode(byte[] file) {
-        int end = file.length - CRC_BYTES;
-        require(end >= HEADER_BYTES, "it has only " + file.length + " bytes");
-        ByteBuffer in = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
-        for (byte letter : MAGIC) {
-            require(in.get() == letter, "it does not begin with OTEDGARD");
-        }
-        int version = in.getInt();
-        require(version == VERSION, "it has format " + version + ", this Otedama knows " + VERSION);
-        require(in.getInt(end) == crc(file, end), "its checksum does not match");
-        in.limit(end);
+        ByteBuffer in = FILE.open(file);
         int count = in.getInt();
         require(count >= 0 && count <= GuardStore.MAX_RECORDS, "it claims " + count + " records");
         try {
@@ -156,11 +135,5 @@ final class GuardFileFormat {
                 .newDecoder()
                 .decode(ByteBuffer.wrap(bytes))
                 .toString();
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
-        }
     }
 }

@@ -1,37 +1,69 @@
 package io.otedama.storage.session;
 
 import io.otedama.error.SessionStoreException;
+import io.otedama.internal.CheckedFile;
 import io.otedama.internal.HeldFile;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Workers in memory, and in one file that every sync replaces as a whole: about 90 bytes for each worker. What was synced
  * survives a killed process and a power loss. A damaged file is set aside under another name and reported. Thread-safe.
  */
 public final class FileSessionStore implements SessionStore {
+    /** Longest file that is read; more than 6 million workers with the longest names. */
+    private static final long MAX_BYTES = 1L << 30;
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileSessionStore.class);
+
     private final Path path;
     private final int maxWorkers;
     private final HeldFile hold;
-    private final SnapshotFile file;
     private final Map<String, WorkerState> workers;
+    private @Nullable Path damaged;
     private boolean changed;
     private boolean closed;
 
-    private FileSessionStore(
-            Path path, int maxWorkers, HeldFile hold, SnapshotFile file, Map<String, WorkerState> workers) {
+    private FileSessionStore(Path path, int maxWorkers, HeldFile hold) throws IOException {
         this.path = path;
         this.maxWorkers = maxWorkers;
         this.hold = hold;
-        this.file = file;
-        this.workers = workers;
+        this.workers = Files.exists(path) ? read() : new LinkedHashMap<>();
+    }
+
+    /** Nothing when the file is damaged: it is set aside then. */
+    private Map<String, WorkerState> read() throws IOException {
+        try {
+            long bytes = Files.size(path);
+            CheckedFile.require(bytes <= MAX_BYTES, "it has " + bytes + " bytes, more than " + MAX_BYTES);
+            return WorkerFileFormat.read(Files.readAllBytes(path));
+        } catch (CheckedFile.UnknownFormatException e) {
+            throw new SessionStoreException(
+                    "session store " + path + " cannot be read: " + e.getMessage()
+                            + "; start the newer Otedama again or give this one its own file",
+                    e);
+        } catch (IllegalArgumentException e) {
+            Path aside = CheckedFile.setAside(path);
+            damaged = aside;
+            LOG.warn(
+                    "session store {} is damaged: {}; it is {} now and the pool begins without it: workers start at the"
+                            + " policy's difficulty",
+                    path,
+                    e.getMessage(),
+                    aside.getFileName());
+            return new LinkedHashMap<>();
+        }
     }
 
     /** Opens with room for {@link SessionStore#DEFAULT_MAX_WORKERS}. */
@@ -57,9 +89,7 @@ public final class FileSessionStore implements SessionStore {
                     who -> new SessionStoreException("session store " + file + " is in use: " + who
                             + "; one pool per file, stop the other one or give this one its own file"));
             try {
-                SnapshotFile snapshot = new SnapshotFile(file);
-                Map<String, WorkerState> workers = snapshot.read(System.currentTimeMillis());
-                return new FileSessionStore(file, maxWorkers, hold, snapshot, workers);
+                return new FileSessionStore(file, maxWorkers, hold);
             } catch (IOException | RuntimeException e) {
                 hold.close();
                 throw e;
@@ -72,7 +102,7 @@ public final class FileSessionStore implements SessionStore {
 
     /** Where the damaged file is that this store found when it was opened. */
     public Optional<Path> damagedFile() {
-        return Optional.ofNullable(file.damaged());
+        return Optional.ofNullable(damaged);
     }
 
     @Override
@@ -113,7 +143,8 @@ public final class FileSessionStore implements SessionStore {
             return;
         }
         try {
-            file.write(workers);
+            WholeFile.write(path, out -> WorkerFileFormat.write(workers, out));
+            WholeFile.forceNames(path.toAbsolutePath().resolveSibling(""));
             changed = false;
         } catch (IOException e) {
             throw new SessionStoreException(

@@ -1,17 +1,18 @@
 package io.otedama.storage.snapshot;
 
+import static io.otedama.internal.CheckedFile.require;
+
 import io.otedama.chain.Hash256;
+import io.otedama.internal.CheckedFile;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.CoinState;
 import io.otedama.spi.LedgerSnapshot;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /** Bytes of a snapshot file, as the package draws them. */
 final class SnapshotFileFormat {
@@ -21,17 +22,16 @@ final class SnapshotFileFormat {
     /** With such coins. Versions that know nothing of their books here must not start from it. */
     static final int VERSION_WITH_COINS = 2;
 
-    static final int HEADER_BYTES = 112;
-    static final int CRC_BYTES = 4;
+    /** Of the content before the name. */
+    private static final int FIXED_BYTES = 100;
 
     private static final int GENESIS = 40;
     private static final int DIGEST = 72;
     private static final int NAME_LENGTH = 104;
     private static final int STATE_LENGTH = 108;
+    private static final int NAME = 112;
 
-    private static final long MAGIC = ByteBuffer.wrap("OTEDBOOK".getBytes(StandardCharsets.US_ASCII))
-            .order(ByteOrder.LITTLE_ENDIAN)
-            .getLong();
+    private static final CheckedFile FILE = new CheckedFile("OTEDBOOK", VERSION_WITH_COINS, FIXED_BYTES);
 
     private SnapshotFileFormat() {}
 
@@ -40,15 +40,13 @@ final class SnapshotFileFormat {
         byte[] name = snapshot.poolName().getBytes(StandardCharsets.US_ASCII);
         byte[] state = snapshot.state();
         byte[] coins = coins(snapshot.coins());
-        int end = Math.addExact(Math.addExact(HEADER_BYTES + name.length, state.length), coins.length);
-        ByteBuffer file = ByteBuffer.allocate(Math.addExact(end, CRC_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
-        file.putLong(MAGIC).putInt(coins.length == 0 ? VERSION : VERSION_WITH_COINS);
+        int content = Math.addExact(Math.addExact(FIXED_BYTES + name.length, state.length), coins.length);
+        ByteBuffer file = FILE.begin(coins.length == 0 ? VERSION : VERSION_WITH_COINS, content);
         file.putInt(snapshot.format());
         file.putLong(snapshot.sequence()).putLong(snapshot.replayFrom()).putLong(snapshot.retainFrom());
         file.put(snapshot.genesis().toBytes()).put(snapshot.digest().toBytes());
         file.putInt(name.length).putInt(state.length).put(name).put(state).put(coins);
-        file.putInt(crc(file.array(), end)).flip();
-        return file;
+        return CheckedFile.finish(file);
     }
 
     private static byte[] coins(List<CoinState> coins) {
@@ -75,12 +73,6 @@ final class SnapshotFileFormat {
         }
     }
 
-    private static int crc(byte[] file, int end) {
-        CRC32C crc = new CRC32C();
-        crc.update(file, 0, end);
-        return (int) crc.getValue();
-    }
-
     /**
      * Reads all of it.
      *
@@ -88,28 +80,23 @@ final class SnapshotFileFormat {
      *     message says what is wrong
      */
     static LedgerSnapshot decode(byte[] file, long sequence) {
-        int end = file.length - CRC_BYTES;
-        require(end >= HEADER_BYTES, "it has only " + file.length + " bytes");
-        ByteBuffer bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
-        require(bytes.getLong(0) == MAGIC, "it does not begin with OTEDBOOK");
-        int version = bytes.getInt(8);
-        require(
-                version == VERSION || version == VERSION_WITH_COINS,
-                "it has format " + version + ", this Otedama knows " + VERSION_WITH_COINS);
-        require(bytes.getInt(end) == crc(file, end), "its checksum does not match");
+        ByteBuffer bytes = FILE.open(file);
+        int end = bytes.limit();
         int nameLength = bytes.getInt(NAME_LENGTH);
         int stateLength = bytes.getInt(STATE_LENGTH);
-        long coins = (long) HEADER_BYTES + nameLength + stateLength;
+        long coins = (long) NAME + nameLength + stateLength;
         require(
-                nameLength >= 0 && stateLength >= 0 && (version == VERSION ? coins == end : coins < end),
+                nameLength >= 0
+                        && stateLength >= 0
+                        && (CheckedFile.format(bytes) == VERSION ? coins == end : coins < end),
                 "its lengths do not add up");
         require(bytes.getLong(16) == sequence, "it is of record " + bytes.getLong(16));
         byte[] state = new byte[stateLength];
-        bytes.position(HEADER_BYTES + nameLength).get(state);
+        bytes.position(NAME + nameLength).get(state);
         LedgerSnapshot snapshot = new LedgerSnapshot(
                 sequence,
                 bytes.getInt(12),
-                new String(file, HEADER_BYTES, nameLength, StandardCharsets.US_ASCII),
+                new String(file, NAME, nameLength, StandardCharsets.US_ASCII),
                 Hash256.ofInternal(file, GENESIS),
                 Hash256.ofInternal(file, DIGEST),
                 bytes.getLong(24),
@@ -118,11 +105,5 @@ final class SnapshotFileFormat {
                 coins(Arrays.copyOfRange(file, (int) coins, end)));
         require(snapshot.isIntact(), "its books do not have the digest that it names");
         return snapshot;
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
-        }
     }
 }

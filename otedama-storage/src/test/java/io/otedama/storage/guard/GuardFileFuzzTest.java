@@ -3,8 +3,10 @@ package io.otedama.storage.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.otedama.internal.CheckedFile;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.GuardStoreContract;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -23,7 +25,7 @@ class GuardFileFuzzTest {
     @FuzzTest
     void whatIsReadIsRefusedOrWrittenTheSame(byte[] input) {
         check(input);
-        byte[] file = GuardFileFormat.encode(RECORDS);
+        byte[] file = encode(RECORDS);
         for (int i = 0; i + 2 < input.length; i += 3) {
             file[((input[i] & 0xff) << 8 | (input[i + 1] & 0xff)) % file.length] = input[i + 2];
         }
@@ -35,7 +37,7 @@ class GuardFileFuzzTest {
         Random random = new Random(7);
         int refused = 0;
         for (int i = 0; i < 4_000; i++) {
-            byte[] file = GuardFileFormat.encode(RECORDS.subList(0, random.nextInt(RECORDS.size())));
+            byte[] file = encode(RECORDS.subList(0, random.nextInt(RECORDS.size())));
             byte[] changed = random.nextBoolean() ? Arrays.copyOf(file, random.nextInt(file.length)) : file;
             for (int j = random.nextInt(4); j > 0 && changed.length > 0; j--) {
                 changed[random.nextInt(changed.length)] = (byte) random.nextInt();
@@ -46,13 +48,13 @@ class GuardFileFuzzTest {
     }
 
     private static byte[] withChecksum(byte[] file) {
-        int end = file.length - GuardFileFormat.CRC_BYTES;
+        int end = file.length - CheckedFile.CRC_BYTES;
         if (end < 0) {
             return file;
         }
         CRC32C crc = new CRC32C();
         crc.update(file, 0, end);
-        for (int i = 0; i < GuardFileFormat.CRC_BYTES; i++) {
+        for (int i = 0; i < CheckedFile.CRC_BYTES; i++) {
             file[end + i] = (byte) (crc.getValue() >>> (8 * i));
         }
         return file;
@@ -67,7 +69,14 @@ class GuardFileFuzzTest {
             assertThat(e).hasMessageMatching("(?s).+");
             return false;
         }
-        assertThat(GuardFileFormat.encode(records)).isEqualTo(file);
+        assertThat(encode(records)).isEqualTo(file);
         return true;
+    }
+
+    private static byte[] encode(List<GuardRecord> records) {
+        ByteBuffer file = GuardFileFormat.encode(records);
+        byte[] bytes = new byte[file.remaining()];
+        file.get(bytes);
+        return bytes;
     }
 }

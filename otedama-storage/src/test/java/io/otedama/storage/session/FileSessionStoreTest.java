@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.error.SessionStoreException;
+import io.otedama.internal.CheckedFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.SessionStoreContract;
 import io.otedama.spi.WorkerState;
@@ -73,10 +74,10 @@ class FileSessionStoreTest extends SessionStoreContract {
     void aFileOfANewerOtedamaIsRefusedAndLeftAlone() throws Exception {
         byte[] bytes = written();
         ByteBuffer newer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        newer.putInt(8, SnapshotFormat.VERSION + 1);
+        newer.putInt(8, WorkerFileFormat.FILE.newestFormat() + 1);
         CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, bytes.length - SnapshotFormat.CRC_BYTES);
-        newer.putInt(bytes.length - SnapshotFormat.CRC_BYTES, (int) crc.getValue());
+        crc.update(bytes, 0, bytes.length - CheckedFile.CRC_BYTES);
+        newer.putInt(bytes.length - CheckedFile.CRC_BYTES, (int) crc.getValue());
         Files.write(file(), bytes);
         assertThatThrownBy(() -> FileSessionStore.open(file(), 100))
                 .isInstanceOf(SessionStoreException.class)

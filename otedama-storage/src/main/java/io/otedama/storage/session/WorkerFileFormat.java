@@ -1,41 +1,33 @@
 package io.otedama.storage.session;
 
-import io.otedama.error.SessionStoreException;
+import static io.otedama.internal.CheckedFile.require;
+
+import io.otedama.internal.CheckedFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
-/** Bytes of a snapshot, as the package draws them. */
-final class SnapshotFormat {
-    /** The only format so far. */
-    static final int VERSION = 1;
-
-    static final int HEADER_BYTES = 16;
-    static final int CRC_BYTES = 4;
+/** Bytes of the file of workers, as the package draws them. */
+final class WorkerFileFormat {
+    static final CheckedFile FILE = new CheckedFile("OTEDSESS", 1, Integer.BYTES);
 
     /** The longest entry: length, name, state. */
     static final int MAX_ENTRY_BYTES = 1 + SessionStore.MAX_NAME_CHARS + WorkerState.BYTES;
 
-    private static final long MAGIC = ByteBuffer.wrap("OTEDSESS".getBytes(StandardCharsets.US_ASCII))
-            .order(ByteOrder.LITTLE_ENDIAN)
-            .getLong();
-
     private static final int CHUNK_BYTES = 1 << 16;
 
-    private SnapshotFormat() {}
+    private WorkerFileFormat() {}
 
-    /** Writes all of it in pieces of {@value #CHUNK_BYTES} bytes. */
+    /** Writes all of it in pieces of about {@value #CHUNK_BYTES} bytes. */
     static void write(Map<String, WorkerState> workers, WritableByteChannel channel) throws IOException {
         CRC32C crc = new CRC32C();
-        ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        chunk.putLong(MAGIC).putInt(VERSION).putInt(workers.size());
+        ByteBuffer chunk = FILE.begin(FILE.newestFormat(), CHUNK_BYTES).putInt(workers.size());
         for (Map.Entry<String, WorkerState> entry : workers.entrySet()) {
             if (chunk.remaining() < MAX_ENTRY_BYTES) {
                 drain(chunk, crc, channel);
@@ -66,23 +58,11 @@ final class SnapshotFormat {
     /**
      * Reads all of it.
      *
-     * @throws IllegalArgumentException when the bytes are no undamaged snapshot; the message says what is wrong
-     * @throws SessionStoreException when a newer Otedama wrote them
+     * @throws IllegalArgumentException as {@link CheckedFile#open}
      */
     static Map<String, WorkerState> read(byte[] file) {
-        ByteBuffer bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
-        int end = file.length - CRC_BYTES;
-        require(end >= HEADER_BYTES, "it has only " + file.length + " bytes");
-        require(bytes.getLong(0) == MAGIC, "it does not begin with OTEDSESS");
-        CRC32C crc = new CRC32C();
-        crc.update(file, 0, end);
-        require((int) crc.getValue() == bytes.getInt(end), "its checksum does not match");
-        if (bytes.getInt(8) != VERSION) {
-            throw new SessionStoreException("has format " + bytes.getInt(8) + ", this Otedama knows " + VERSION
-                    + "; start the newer Otedama again or give this one its own file");
-        }
-        bytes.limit(end).position(HEADER_BYTES);
-        int count = bytes.getInt(12);
+        ByteBuffer bytes = FILE.open(file);
+        int count = bytes.getInt();
         Map<String, WorkerState> workers = new LinkedHashMap<>();
         while (bytes.hasRemaining()) {
             readEntry(bytes, workers);
@@ -99,11 +79,5 @@ final class SnapshotFormat {
         String name = new String(ascii, StandardCharsets.US_ASCII);
         workers.put(name, WorkerState.decode(bytes, bytes.position()));
         bytes.position(bytes.position() + WorkerState.BYTES);
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
-        }
     }
 }

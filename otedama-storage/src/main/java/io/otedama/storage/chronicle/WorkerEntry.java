@@ -7,7 +7,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The value of one worker, as the package draws it. */
-final class TwoCopies {
+final class WorkerEntry {
     static final int BYTES = 112;
 
     private static final int COPY_BYTES = 56;
@@ -17,11 +17,11 @@ final class TwoCopies {
     private final ByteBuffer bytes;
 
     /** Of a new worker. */
-    TwoCopies() {
+    WorkerEntry() {
         this(new byte[BYTES]);
     }
 
-    TwoCopies(byte[] value) {
+    WorkerEntry(byte[] value) {
         this.bytes = ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN);
     }
 

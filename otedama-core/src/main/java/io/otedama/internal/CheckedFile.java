@@ -1,0 +1,102 @@
+package io.otedama.internal;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+
+/**
+ * A kind of file that is written and read as a whole, and shows when it is damaged.
+ *
+ * <pre>
+ *   little endian:  0 magic 8 | 8 format 4 | 12 content | CRC-32C of everything before 4
+ * </pre>
+ *
+ * @param magic eight ASCII letters
+ * @param newestFormat all from 1 up to it are read
+ * @param leastContent bytes that the content has at least
+ */
+public record CheckedFile(String magic, int newestFormat, int leastContent) {
+    public static final int CRC_BYTES = 4;
+
+    private static final int FORMAT = 8;
+    private static final int CONTENT = 12;
+
+    /** The file is whole, but of a format that this version does not know. */
+    public static final class UnknownFormatException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        private UnknownFormatException(String message) {
+            super(message);
+        }
+    }
+
+    /** Room for a file with so much content, which the caller puts next. */
+    public ByteBuffer begin(int format, int contentBytes) {
+        return LittleEndian.bytes(Math.addExact(contentBytes, CONTENT + CRC_BYTES))
+                .put(magic.getBytes(StandardCharsets.US_ASCII))
+                .putInt(format);
+    }
+
+    /** Ends what {@link #begin} has made: it is ready to be written. */
+    public static ByteBuffer finish(ByteBuffer file) {
+        return file.putInt(crc(file.slice(0, file.position()))).flip();
+    }
+
+    /**
+     * @return the file, from its content up to its checksum
+     * @throws IllegalArgumentException when it is damaged or of an unknown format; the message says what is wrong
+     */
+    public ByteBuffer open(byte[] file) {
+        int end = file.length - CRC_BYTES;
+        require(end >= CONTENT + leastContent, "it has only " + file.length + " bytes");
+        require(
+                Arrays.equals(file, 0, FORMAT, magic.getBytes(StandardCharsets.US_ASCII), 0, FORMAT),
+                "it does not begin with " + magic);
+        ByteBuffer bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
+        boolean isWhole = bytes.getInt(end) == crc(bytes.slice(0, end));
+        if (format(bytes) < 1 || format(bytes) > newestFormat) {
+            String unknown = "it has format " + format(bytes) + ", this Otedama knows " + newestFormat;
+            throw isWhole ? new UnknownFormatException(unknown) : new IllegalArgumentException(unknown);
+        }
+        require(isWhole, "its checksum does not match");
+        return bytes.limit(end).position(CONTENT);
+    }
+
+    public static int format(ByteBuffer file) {
+        return file.getInt(FORMAT);
+    }
+
+    private static int crc(ByteBuffer bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        return (int) crc.getValue();
+    }
+
+    /**
+     * @throws IllegalArgumentException which says that a file is damaged, and how
+     */
+    public static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    /** Under which name a file is kept that is found damaged now. */
+    public static String damagedName(String name) {
+        return name + ".damaged-" + System.currentTimeMillis();
+    }
+
+    /** Gives a file its {@link #damagedName}, and returns where it is. */
+    public static Path setAside(Path file) throws IOException {
+        return Files.move(
+                file,
+                file.resolveSibling(damagedName(String.valueOf(file.getFileName()))),
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+}
