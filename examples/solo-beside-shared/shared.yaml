@@ -7,7 +7,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 
 # What differs between the two:
 payout: pplns:window=2,fee=100
-data: data-shared
+data: /var/lib/otedama/shared
 coinbaseTag: /shared/
 listen: 0.0.0.0:3333
 http: 0.0.0.0:8080

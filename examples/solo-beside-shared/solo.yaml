@@ -7,7 +7,7 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 
 # What differs between the two:
 payout: solo:fee=100
-data: data-solo
+data: /var/lib/otedama/solo
 coinbaseTag: /solo/
 listen: 0.0.0.0:3334
 http: 0.0.0.0:8081

@@ -61,7 +61,7 @@ class GuessingTest {
             try (GatewayRig rig = GatewayRig.open(
                     builder -> builder.clock(clock).limits(limits).proxies(proxies))) {
                 assertThat(rig.get("/api/v1/pool", first).statusCode()).isEqualTo(200);
-                assertThat(rig.get("/", first).statusCode()).isEqualTo(200);
+                assertThat(rig.get("/api/v1/backups", first).statusCode()).isEqualTo(200);
                 assertThat(rig.get("/api/v1/pool", first).statusCode()).isEqualTo(429);
                 assertThat(rig.get("/api/v1/pool", second).statusCode())
                         .as("nobody else's word counts")

@@ -172,7 +172,7 @@ public final class LiveHub {
             if (account != null) {
                 return views.coin()
                         .miner(terms.access().known(account))
-                        .map(view -> LiveMessage.update(events.lastId(), topic, "miner", view))
+                        .map(miner -> LiveMessage.update(events.lastId(), topic, "miner", miner))
                         .orElse("");
             }
             return topic.equals(LiveTopic.POOL) ? LiveMessage.update(events.lastId(), topic, "pool", views.pool()) : "";
