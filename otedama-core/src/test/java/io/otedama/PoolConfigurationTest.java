@@ -146,6 +146,23 @@ class PoolConfigurationTest {
     }
 
     @Test
+    void aPolicyThatWaitsForTheChainIsJudgedBeforeTheWalletIsOpened() {
+        List<Network> asked = new ArrayList<>();
+        PoolBuilder late = builder()
+                .payout(PayoutTerms.of("prop"))
+                .paymentsByChain(
+                        chain -> {
+                            throw new AssertionError("opened");
+                        },
+                        chain -> {
+                            asked.add(chain);
+                            return PaymentPolicy.defaults(chain).withConfirmations(0);
+                        });
+        failsToStart(late, ConfigurationException.class, "payments.confirmations");
+        assertThat(asked).containsExactly(Network.BITCOIN_REGTEST);
+    }
+
+    @Test
     void tagsUpToTheLimitAreTaken() {
         builder().coinbaseTag("x".repeat(40)).build().close();
         assertThatThrownBy(() -> builder().coinbaseTag("x".repeat(41)).build())
