@@ -154,6 +154,7 @@ final class RunningPool {
                 errors,
                 outcomes);
         submission = solved;
+        health.add(solved::health);
         return solved;
     }
 

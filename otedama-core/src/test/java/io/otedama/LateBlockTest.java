@@ -292,11 +292,11 @@ class LateBlockTest extends TwoMachines {
         shares(BOB, 1);
         journal.failAppend = n -> true;
         block(ALICE);
-        until(() -> !left("merged", ".auxpow").isEmpty());
+        until(() -> !left("merged/1", ".block").isEmpty());
         start("b", "prop");
         shares(CAROL, 4);
-        String proof = left("merged", ".auxpow").get(0).getFileName().toString();
-        mergedChain.add(Hash256.ofDisplay(proof.substring(2, 66)));
+        String proof = left("merged/1", ".block").get(0).getFileName().toString();
+        mergedChain.add(Hash256.ofDisplay(proof.substring(proof.indexOf('-') + 1, proof.indexOf('.'))));
         start("a", "prop");
         until(() -> pool.merged().get(0).blocks().stream().anyMatch(one -> one.status() == Status.MATURE));
         pool.close();

@@ -4,6 +4,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.WholeFile;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FoundBlock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -21,20 +25,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raw blocks on disk: the last resort when every node is away and the pool dies. Disk thread only, but for the constructor.
+ * The found blocks of one chain on disk: the last resort when every node is away and the pool dies. Disk thread only, but for the
+ * constructor and its health.
  *
  * <pre>
- *   blocks/HEIGHT-HASH.block        on its way to nodes or journal; the next start submits and records it again
- *   blocks/HEIGHT-HASH.block.claim  what the journal has to know of it
- *   blocks/reserve/                 room for claims when the disk is full
- *   blocks/HEIGHT-HASH.block.done   the journal has it, and a node holds it or all have refused it; the newest stay for a while
+ *   HEIGHT-HASH.block        on its way to nodes or journal; the next start submits and records it again
+ *   HEIGHT-HASH.block.claim  what the journal has to know of it
+ *   HEIGHT-HASH.block.done   the journal has it, and a node holds it or all have refused it; the newest stay for a while
+ *   reserve/                 room when the disk is full
  * </pre>
  *
  * A file is written beside its final name, forced, then renamed, so that a file with that name is whole.
- *
- * @param directory where to, or null to keep nothing
  */
-record BlockArchive(@Nullable Path directory, ErrorHandler errors) {
+final class BlockArchive {
     /** Blocks of an earlier start that are taken up again; more than that were never under way at one time. */
     static final int MAX_PENDING = 1024;
 
@@ -43,38 +46,106 @@ record BlockArchive(@Nullable Path directory, ErrorHandler errors) {
 
     private static final Pattern PENDING_NAME = Pattern.compile("([0-9]{1,10})-([0-9a-f]{64})\\.block");
     private static final Pattern DONE_NAME = Pattern.compile("([0-9]{1,9})-[0-9a-f]{64}\\.block\\.done");
+    private static final String NAME = "block archive";
+    private static final String PROBE = "probe";
     private static final String DONE = ".done";
     private static final String CLAIM = ".claim";
     private static final String PART = WholeFile.PART;
     private static final Logger LOG = LoggerFactory.getLogger(BlockArchive.class);
+
+    private final @Nullable Path directory;
+    private final Content content;
+    private final ErrorHandler errors;
+
+    /** Why, by file. */
+    private final Map<Path, String> unreadable = new ConcurrentHashMap<>();
+
+    private volatile @Nullable String unwritable;
+
+    /** What the nodes of a chain get. */
+    enum Content {
+        /** Megabytes, which would make the journal's small record wait; it gets many times what its force takes. */
+        BLOCKS(5, ClaimReserve.FILES, 8_192),
+
+        /** They fit the reserve, also with the largest coinbase. */
+        PROOFS(0, ClaimReserve.MAX_FILES, 32_768);
+
+        private final long journalFirstMs;
+        private final int reservedFiles;
+
+        /** Of each; more than a claim has without its payees. */
+        private final int reservedBytes;
+
+        Content(long journalFirstMs, int reservedFiles, int reservedBytes) {
+            this.journalFirstMs = journalFirstMs;
+            this.reservedFiles = reservedFiles;
+            this.reservedBytes = reservedBytes;
+        }
+    }
+
+    /**
+     * @param directory where to, or null to keep nothing
+     */
+    BlockArchive(@Nullable Path directory, Content content, ErrorHandler errors) {
+        this.directory = directory;
+        this.content = content;
+        this.errors = errors;
+    }
 
     /** Whether blocks are kept at all. */
     boolean isKeeping() {
         return directory != null;
     }
 
-    /**
-     * Saves a block. A disk that fails is reported; it never stops the submission.
-     *
-     * @return true when it survives kill and power loss now
-     */
-    boolean save(BlockClaim claim, byte[] rawBlock) {
+    /** Head start of the journal before a block is saved. */
+    long journalFirstNs() {
+        return TimeUnit.MILLISECONDS.toNanos(content.journalFirstMs);
+    }
+
+    private interface Change {
+        void makeIn(Path directory) throws IOException;
+    }
+
+    /** Returns whether it was made. A disk that fails is reported; it never stops the submission. */
+    private boolean make(Change change) {
         if (directory == null) {
             return false;
         }
-        String name = name(claim.block().height(), claim.block().hash());
         try {
-            WholeFile.makeDirectory(directory);
-            if (saveClaim(directory.resolve(name + CLAIM), claim)) {
-                WholeFile.forceNames(directory); // there may be no room for the block
-            }
-            WholeFile.write(directory.resolve(name), rawBlock);
-            WholeFile.forceNames(directory);
+            change.makeIn(directory);
             return true;
         } catch (IOException e) {
-            errors.onError("block archive " + directory, e, false);
+            unwritable = directory + " cannot be written: " + e;
+            errors.onError(NAME + " " + directory, e, false);
             return false;
         }
+    }
+
+    private void notRead(Path file, Exception e) {
+        unreadable.put(file, file + " cannot be read: " + e);
+        errors.onError(NAME + " " + file, e, false);
+    }
+
+    /**
+     * Saves a block.
+     *
+     * @param rawBlock null: its claim alone
+     * @return true when it survives kill and power loss now
+     */
+    boolean save(BlockClaim claim, byte @Nullable [] rawBlock) {
+        String name = name(claim.block().height(), claim.block().hash());
+        return make(place -> {
+            WholeFile.makeDirectory(place);
+            if (saveClaim(place.resolve(name + CLAIM), claim)) {
+                WholeFile.forceNames(place); // there may be no room for the block
+            }
+            if (rawBlock != null && content == Content.PROOFS) {
+                ClaimReserve.write(place.resolve(name), rawBlock);
+            } else if (rawBlock != null) {
+                WholeFile.write(place.resolve(name), rawBlock);
+            }
+            WholeFile.forceNames(place);
+        });
     }
 
     /** Returns whether the disk is full. Then a claim with many payees may not fit the room that is reserved. */
@@ -91,32 +162,24 @@ record BlockArchive(@Nullable Path directory, ErrorHandler errors) {
 
     /** Makes room for claims, on a disk that may be full when a block is found. */
     void reserve() {
-        if (directory == null) {
-            return;
-        }
-        try {
-            ClaimReserve.fill(directory);
-        } catch (IOException e) {
-            errors.onError("block archive " + directory, e, false);
-        }
+        make(this::fillReserve);
+    }
+
+    private void fillReserve(Path place) throws IOException {
+        ClaimReserve.fill(place, content.reservedFiles, content.reservedBytes);
     }
 
     /** Nodes and journal have it: the next start leaves it alone. */
     void settle(int height, Hash256 hash) {
-        if (directory == null) {
-            return;
-        }
-        Path pending = directory.resolve(name(height, hash));
-        try {
-            if (Files.exists(pending)) {
-                Files.move(pending, directory.resolve(name(height, hash) + DONE), StandardCopyOption.ATOMIC_MOVE);
-                Files.deleteIfExists(directory.resolve(name(height, hash) + CLAIM));
-                deleteOldest(directory);
-                ClaimReserve.fill(directory);
+        String name = name(height, hash);
+        make(place -> {
+            if (Files.exists(place.resolve(name))) {
+                Files.move(place.resolve(name), place.resolve(name + DONE), StandardCopyOption.ATOMIC_MOVE);
+                Files.deleteIfExists(place.resolve(name + CLAIM));
+                deleteOldest(place);
+                fillReserve(place);
             }
-        } catch (IOException e) {
-            errors.onError("block archive " + directory, e, false);
-        }
+        });
     }
 
     private static void deleteOldest(Path directory) throws IOException {
@@ -143,24 +206,29 @@ record BlockArchive(@Nullable Path directory, ErrorHandler errors) {
     /** What an earlier start could not hand over, the oldest first. */
     List<StoredBlock> pending() {
         List<StoredBlock> blocks = new ArrayList<>();
-        if (directory == null || !Files.isDirectory(directory)) {
-            return blocks;
-        }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.block")) {
-            for (Path file : files) {
-                Matcher name = PENDING_NAME.matcher(file.getFileName().toString());
-                if (name.matches() && blocks.size() < MAX_PENDING) {
-                    read(file, name, blocks);
-                }
+        for (Path file : list("*.block")) {
+            Matcher name = PENDING_NAME.matcher(file.getFileName().toString());
+            if (name.matches() && blocks.size() < MAX_PENDING) {
+                read(file, name, blocks);
             }
-        } catch (IOException e) {
-            errors.onError("block archive " + directory, e, false);
         }
         blocks.sort(Comparator.comparingInt(StoredBlock::height));
         return blocks;
     }
 
-    /** The same for other pools, without those of which a node has the transactions. */
+    private List<Path> list(String names) {
+        List<Path> found = new ArrayList<>();
+        if (directory != null && Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, names)) {
+                files.forEach(found::add);
+            } catch (IOException e) {
+                notRead(directory, e);
+            }
+        }
+        return found;
+    }
+
+    /** Those that are pending for other pools, without those of which a node has the transactions. */
     List<FoundBlock> pendingWhole() {
         List<FoundBlock> blocks = new ArrayList<>();
         for (StoredBlock stored : pending()) {
@@ -186,7 +254,7 @@ record BlockArchive(@Nullable Path directory, ErrorHandler errors) {
                     Files.readAllBytes(file),
                     claim(file)));
         } catch (IOException | NumberFormatException e) {
-            errors.onError("block archive " + file, e, false);
+            notRead(file, e);
         }
     }
 
@@ -196,16 +264,7 @@ record BlockArchive(@Nullable Path directory, ErrorHandler errors) {
      */
     List<BlockClaim> claimsAlone() {
         List<BlockClaim> claims = new ArrayList<>();
-        if (directory == null || !Files.isDirectory(directory)) {
-            return claims;
-        }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*{" + CLAIM + "," + PART + "}")) {
-            for (Path file : files) {
-                readAlone(file, claims);
-            }
-        } catch (IOException e) {
-            errors.onError("block archive " + directory, e, false);
-        }
+        list("*{" + CLAIM + "," + PART + "}").forEach(file -> readAlone(file, claims));
         return claims;
     }
 
@@ -222,20 +281,47 @@ record BlockArchive(@Nullable Path directory, ErrorHandler errors) {
                 claims.add(claim);
             }
         } catch (IOException e) {
-            errors.onError("block archive " + file, e, false);
+            notRead(file, e);
         }
     }
 
     /** The journal has what it says. */
     void forget(BlockClaim claim) {
-        if (directory == null) {
-            return;
+        make(place -> Files.deleteIfExists(
+                place.resolve(name(claim.block().height(), claim.block().hash()) + CLAIM)));
+    }
+
+    /** Null while there is nothing to say. */
+    @Nullable
+    ComponentHealth health() {
+        String why = unwritable;
+        if (why != null) {
+            return ComponentHealth.degraded(NAME, why)
+                    .because(
+                            "found blocks cannot be kept on disk",
+                            "Make room in the data directory, and let the pool write to all of it.");
         }
-        try {
-            Files.deleteIfExists(
-                    directory.resolve(name(claim.block().height(), claim.block().hash()) + CLAIM));
-        } catch (IOException e) {
-            errors.onError("block archive " + directory, e, false);
+        return unreadable.values().stream()
+                .findFirst()
+                .map(file -> ComponentHealth.degraded(NAME, file)
+                        .because(
+                                "the file of a found block cannot be read",
+                                "Mend it and restart, or move it away if the books have that block."))
+                .orElse(null);
+    }
+
+    /** Ends the troubles that are over: the next block may be months away. */
+    void lookAgain() {
+        unreadable.keySet().removeIf(Files::notExists);
+        if (directory != null && unwritable != null) {
+            try {
+                fillReserve(directory);
+                WholeFile.write(directory.resolve(PROBE), new byte[content.reservedBytes]);
+                Files.delete(directory.resolve(PROBE));
+                unwritable = null;
+            } catch (IOException e) {
+                LOG.debug("{} still cannot be written", directory, e);
+            }
         }
     }
 
@@ -247,7 +333,7 @@ record BlockArchive(@Nullable Path directory, ErrorHandler errors) {
         try {
             return BlockClaim.parse(Files.readString(file));
         } catch (IllegalArgumentException e) {
-            errors.onError("block archive " + file, e, false);
+            notRead(file, e);
             return null;
         }
     }

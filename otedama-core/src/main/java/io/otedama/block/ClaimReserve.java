@@ -17,17 +17,12 @@ public final class ClaimReserve {
     /** Blocks that may be found on a full disk. */
     static final int FILES = 16;
 
+    /** For a claim and a proof of each. */
+    static final int MAX_FILES = 2 * FILES;
+
     private static final String NAME = "reserve";
 
-    /** More than a claim has without its payees. */
-    private static final int BYTES = 8_192;
-
     private ClaimReserve() {}
-
-    /** Makes what is missing, for claims. */
-    static void fill(Path blocks) throws IOException {
-        fill(blocks, BYTES);
-    }
 
     /**
      * Makes what is missing.
@@ -35,9 +30,13 @@ public final class ClaimReserve {
      * @param bytes that one file has room for
      */
     public static void fill(Path directory, int bytes) throws IOException {
+        fill(directory, FILES, bytes);
+    }
+
+    static void fill(Path directory, int files, int bytes) throws IOException {
         Path reserve = directory.resolve(NAME);
         WholeFile.makeDirectory(reserve);
-        for (int i = 0; i < FILES; i++) {
+        for (int i = 0; i < files; i++) {
             Path file = reserve.resolve(Integer.toString(i));
             if (!Files.exists(file)) {
                 WholeFile.write(file, new byte[bytes]);
@@ -66,7 +65,7 @@ public final class ClaimReserve {
 
     private static boolean become(Path wanted, byte[] content) throws IOException {
         Path reserve = wanted.resolveSibling(NAME);
-        for (int i = 0; i < FILES; i++) {
+        for (int i = 0; i < MAX_FILES; i++) {
             Path file = reserve.resolve(Integer.toString(i));
             if (Files.exists(file)) {
                 overwrite(file, content);

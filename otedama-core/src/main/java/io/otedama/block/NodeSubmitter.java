@@ -9,13 +9,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Hands blocks to one node, in the order found, on a thread of its own. A node that cannot be asked, or cannot tell yet, is
+ * Hands blocks to one node, the pool's own or those of other pools, in the order found, on a thread of its own. A node that cannot be asked, or cannot tell yet, is
  * asked again, with growing pauses, until it answers or is given up after a while. Neither other nodes nor later blocks
  * wait for that: a block without an answer lines up behind them.
  */
@@ -37,16 +38,17 @@ public final class NodeSubmitter {
     private String told = ""; // why not, last time; that thread's
 
     public NodeSubmitter(BlockSubmitter node) {
-        this(node, GIVE_UP_NS);
+        this(node, GIVE_UP_NS, MAX_WAITING);
     }
 
     /**
      * @param giveUpNs how long a silent node is tried
+     * @param maxWaiting blocks that may wait for it
      */
-    NodeSubmitter(BlockSubmitter node, long giveUpNs) {
+    public NodeSubmitter(BlockSubmitter node, long giveUpNs, int maxWaiting) {
         this.node = node;
         this.giveUpNs = giveUpNs;
-        this.thread = Threads.ready("otedama-submit", MAX_WAITING); // no address: recordings of threads are handed on
+        this.thread = Threads.ready("otedama-submit", maxWaiting); // no address: recordings of threads are handed on
     }
 
     String name() {
@@ -60,78 +62,96 @@ public final class NodeSubmitter {
      * @throws RejectedExecutionException when {@value #MAX_WAITING} blocks wait already
      */
     public void submit(Hash256 hash, byte[] rawBlock, Consumer<SubmitResult> answer) {
-        submit(new PendingBlock(hash, () -> rawBlock, 1, () -> {}, answer, report -> {}));
+        submit(hash, submitter -> submitter.submit(rawBlock, hash), answer, why -> {});
     }
 
     /**
-     * @throws RejectedExecutionException when {@value #MAX_WAITING} blocks wait already
+     * Hands over a block. One of the two listeners is told, on this node's thread.
+     *
+     * @param attempt gives it to the node; repeated while it throws
+     * @param gaveUp told what the last attempt has thrown, in words
+     * @throws RejectedExecutionException when too many blocks wait already
      */
-    void submit(PendingBlock block) {
-        long endNs = System.nanoTime() + giveUpNs;
-        thread.execute(() -> run(block, endNs, FIRST_PAUSE_MS));
+    public <T> void submit(
+            Hash256 hash, Function<BlockSubmitter, T> attempt, Consumer<T> answered, Consumer<String> gaveUp) {
+        thread.execute(new Attempts<>(hash, attempt, answered, gaveUp));
     }
 
-    private void run(PendingBlock block, long endNs, long firstPauseMs) {
-        long pauseMs = firstPauseMs;
-        while (!Thread.currentThread().isInterrupted()) {
-            if (isAnswered(block)) {
-                return;
+    /** Those of one block. */
+    private final class Attempts<T> implements Runnable {
+        private final Hash256 hash;
+        private final Function<BlockSubmitter, T> attempt;
+        private final Consumer<T> answered;
+        private final Consumer<String> gaveUp;
+        private final long endNs = System.nanoTime() + giveUpNs;
+        private long pauseMs = FIRST_PAUSE_MS;
+        private String why = "the pool ends";
+
+        private Attempts(
+                Hash256 hash, Function<BlockSubmitter, T> attempt, Consumer<T> answered, Consumer<String> gaveUp) {
+            this.hash = hash;
+            this.attempt = attempt;
+            this.answered = answered;
+            this.gaveUp = gaveUp;
+        }
+
+        @Override
+        public void run() {
+            while (!Thread.currentThread().isInterrupted()) {
+                if (isAnswered()) {
+                    return;
+                }
+                if (System.nanoTime() - endNs > 0 || !Threads.sleep(pauseMs)) {
+                    break;
+                }
+                pauseMs = Math.min(pauseMs * 2, LONGEST_PAUSE_MS);
+                if (linesUpAgain()) {
+                    return;
+                }
             }
-            if (System.nanoTime() - endNs > 0 || !Threads.sleep(pauseMs)) {
-                break;
+            gaveUp.accept(why);
+        }
+
+        private boolean isAnswered() {
+            T answer = ask();
+            if (answer == null) {
+                return false;
             }
-            pauseMs = Math.min(pauseMs * 2, LONGEST_PAUSE_MS);
-            if (linesUpAgain(block, endNs, pauseMs)) {
-                return;
+            try {
+                answered.accept(answer);
+            } catch (RuntimeException | Error e) { // the node has the block all the same
+                LOG.error("what {} said about block {} could not be passed on", node.name(), hash, e);
             }
-        }
-        block.gaveUp(node.name());
-    }
-
-    private boolean isAnswered(PendingBlock block) {
-        SubmitResult result = ask(block);
-        if (result == null) {
-            return false;
-        }
-        LOG.atInfo()
-                .addKeyValue("block", block.hash())
-                .addKeyValue("node", node.name())
-                .addKeyValue("outcome", result.outcome())
-                .addKeyValue("reason", result.reason())
-                .log("a node has answered about a block");
-        try {
-            block.answered(node.name(), result);
-        } catch (RuntimeException | Error e) { // the node has the block all the same
-            LOG.error("what {} said about block {} could not be passed on", node.name(), block.hash(), e);
-        }
-        return true;
-    }
-
-    /** Null without an answer, whatever was thrown: a block is worth another try even after an {@link Error}. */
-    private @Nullable SubmitResult ask(PendingBlock block) {
-        try {
-            return block.submitTo(node);
-        } catch (NodeException e) {
-            String why = String.valueOf(e.getMessage());
-            LOG.atLevel(why.equals(told) ? Level.DEBUG : Level.WARN)
-                    .log("block {} not submitted to {} yet: {}", block.hash(), node.name(), why);
-            told = why;
-        } catch (RuntimeException | Error e) {
-            LOG.error("block {} not submitted to {}", block.hash(), node.name(), e);
-        }
-        return null;
-    }
-
-    /** Lets those behind it try first; false when there are none, or none may line up any more. */
-    private boolean linesUpAgain(PendingBlock block, long endNs, long pauseMs) {
-        if (thread.getQueue().isEmpty()) {
-            return false;
-        }
-        try {
-            thread.execute(() -> run(block, endNs, pauseMs));
             return true;
-        } catch (RejectedExecutionException e) {
-            return false;
+        }
+
+        /** Null without an answer, whatever was thrown: a block is worth another try even after an {@link Error}. */
+        private @Nullable T ask() {
+            try {
+                return attempt.apply(node);
+            } catch (NodeException e) {
+                why = String.valueOf(e.getMessage());
+                LOG.atLevel(why.equals(told) ? Level.DEBUG : Level.WARN)
+                        .log("block {} not submitted to {} yet: {}", hash, node.name(), why);
+                told = why;
+            } catch (RuntimeException | Error e) {
+                why = String.valueOf(e.getMessage());
+                LOG.error("block {} not submitted to {}", hash, node.name(), e);
+            }
+            return null;
+        }
+
+        /** Lets those behind it try first; false when there are none, or none may line up any more. */
+        private boolean linesUpAgain() {
+            if (thread.getQueue().isEmpty()) {
+                return false;
+            }
+            try {
+                thread.execute(this);
+                return true;
+            } catch (RejectedExecutionException e) {
+                return false;
+            }
         }
     }
 

@@ -1,10 +1,9 @@
 package io.otedama.merged;
 
 import io.otedama.block.BlockClaim;
-import io.otedama.block.NodeSubmitter;
+import io.otedama.block.BlockSender;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
-import io.otedama.internal.BlockKeeping;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
@@ -13,28 +12,30 @@ import io.otedama.spi.MergedWork;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings solved blocks of one chain to its daemon, each once, on a thread of its own; tries again while there is no answer. */
+/** Gives the solved blocks of one chain to its {@link BlockSender}, and counts those that its daemon does not take. */
 final class ChildBlocks {
     private static final Logger LOG = LoggerFactory.getLogger(ChildBlocks.class);
 
     private final int number;
     private final String name;
     private final int chainId;
-    private final ProofArchive archive;
+    private final @Nullable Path directory;
     private final MergedListener listener;
-    private final Executor notices;
     private final ErrorHandler errors;
-    private final NodeSubmitter submitter;
+    private final BlockSender sender;
     private final MetricsSink.Counter refused;
     private volatile String last = "none";
 
@@ -44,30 +45,26 @@ final class ChildBlocks {
     /** Blocks found since the daemon last took one. */
     private final AtomicInteger untaken = new AtomicInteger();
 
-    /** Completes when no block waits for the books any more. The solver's thread writes it. */
-    private volatile CompletableFuture<?> handedOver = CompletableFuture.completedFuture(null);
-
     /**
-     * @param notices tells the listener of blocks: it may wait, submission may not
+     * @param directory of all merged chains, where each has a folder by its id; null: nothing is kept
      * @param refused counts blocks, those of other chains too
      */
     ChildBlocks(
             int number,
             MergedChain chain,
             MergedListener listener,
-            Executor notices,
-            ProofArchive archive,
+            @Nullable Path directory,
             MetricsSink.Counter refused,
             ErrorHandler errors) {
         this.number = number;
         this.chainId = chain.chainId();
-        this.archive = archive;
+        this.directory = directory;
         this.refused = refused;
         this.name = chain.name();
         this.listener = listener;
-        this.notices = notices;
-        this.errors = errors;
-        this.submitter = new NodeSubmitter(submitter(chain.node()));
+        this.errors = (where, error, fatal) -> errors.onError(name + " " + where, error, fatal);
+        Path its = directory == null ? null : directory.resolve(Integer.toString(chainId));
+        this.sender = BlockSender.ofProofs(submitter(chain.node()), its, this.errors);
     }
 
     private static BlockSubmitter submitter(MergedNode node) {
@@ -88,13 +85,7 @@ final class ChildBlocks {
     void submit(MergedWork work, byte[] proof, long jobNumber, int workerId) {
         last = work.height() + " on its way";
         untaken.incrementAndGet();
-        BlockClaim claim = listener.claim(number, work, jobNumber, workerId);
-        BlockKeeping keeping = new BlockKeeping().by(archive.save(chainId, claim, proof));
-        CompletableFuture<?> recorded = recorded(work.hash(), () -> listener.onFound(number, claim));
-        CompletableFuture<?> handed = keeping.by(recorded)
-                .over()
-                .thenRun(() -> hand(work.hash(), proof, recorded, answer -> answered(work, answer)));
-        handedOver = CompletableFuture.allOf(handedOver, handed);
+        sender.send(new Solved(work, proof, listener.claim(number, work, jobNumber, workerId)));
     }
 
     /** A block that its daemon would refuse, by our own check of the proof: it is not sent. */
@@ -105,53 +96,34 @@ final class ChildBlocks {
 
     /** Sends what an earlier start could not, or of which its books may not know. */
     void resume() {
-        archive.pending(chainId).forEach((claim, proof) -> {
-            Hash256 block = claim.block().hash();
-            LOG.warn("{} block {} is left from an earlier start: submitting it", name, block);
-            hand(block, proof, recorded(block, () -> listener.onRecovered(number, claim)), answer -> {});
-        });
-    }
-
-    private CompletableFuture<?> recorded(Hash256 block, Supplier<CompletableFuture<?>> books) {
-        CompletableFuture<Boolean> recorded = new CompletableFuture<>();
-        try {
-            notices.execute(() -> {
-                var unused = told(block, books).whenComplete((kept, lost) -> {
-                    if (lost == null) {
-                        recorded.complete(true);
-                    } else {
-                        recorded.completeExceptionally(lost);
-                    }
-                });
-            });
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(failed(block, e));
-        }
-        return recorded;
-    }
-
-    private CompletableFuture<?> told(Hash256 block, Supplier<CompletableFuture<?>> books) {
-        try {
-            return books.get();
-        } catch (RuntimeException | Error e) {
-            return CompletableFuture.failedFuture(failed(block, e));
+        sender.resume(claim -> listener.onRecovered(number, claim), block -> true);
+        if (directory != null && Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, chainId + "-*.auxpow")) {
+                files.forEach(this::resumeOlder);
+            } catch (IOException e) {
+                errors.onError("proofs in " + directory, e, false);
+            }
         }
     }
 
-    private Throwable failed(Hash256 block, Throwable e) {
-        errors.onError(name + " block " + block, e, false);
-        return e;
+    /** Older versions kept a proof and its claim in one file. One that is damaged does not hide the others. */
+    private void resumeOlder(Path file) {
+        try {
+            byte[] whole = Files.readAllBytes(file);
+            int end = AuxPowRules.length(whole, 0);
+            BlockClaim claim = BlockClaim.parse(new String(whole, end, whole.length - end, StandardCharsets.UTF_8));
+            CompletableFuture<?> recorded = listener.onRecovered(number, claim);
+            sender.resend(claim.block().hash(), Arrays.copyOf(whole, end), recorded, () -> delete(file));
+        } catch (IOException | RuntimeException e) {
+            errors.onError("proof " + file, e, false);
+        }
     }
 
-    /** The proof stays on disk until daemon and books have the block. */
-    private void hand(Hash256 block, byte[] proof, CompletableFuture<?> recorded, Consumer<SubmitResult> listening) {
+    private void delete(Path file) {
         try {
-            submitter.submit(block, proof, answer -> {
-                var unused = recorded.thenRun(() -> archive.settle(chainId, block));
-                listening.accept(answer);
-            });
-        } catch (RejectedExecutionException e) {
-            failed(block, e);
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            errors.onError("proof " + file, e, false);
         }
     }
 
@@ -163,32 +135,68 @@ final class ChildBlocks {
         } else {
             untaken.set(0);
         }
-        try {
-            listener.onSubmitted(number, work, answer);
-        } catch (RuntimeException | Error e) {
-            failed(work.hash(), e);
-        }
+        errors.guard("block " + work.hash(), () -> listener.onSubmitted(number, work, answer));
     }
 
     ComponentHealth addTo(ComponentHealth health) {
         int lost = untaken.get();
-        ComponentHealth all = lost < MAX_UNTAKEN || health.status() != Status.UP
-                ? health
-                : health.saying(Status.DEGRADED, "the last " + lost + " blocks were not taken: " + last.strip())
-                        .because(
-                                "a merged chain does not take the pool's blocks",
-                                "See that no other program asks that daemon for merged work, and that it allows submitauxblock.");
+        ComponentHealth archive = sender.health();
+        ComponentHealth all = health;
+        if (health.status() == Status.UP && lost >= MAX_UNTAKEN) {
+            all = health.saying(Status.DEGRADED, "the last " + lost + " blocks were not taken: " + last.strip())
+                    .because(
+                            "a merged chain does not take the pool's blocks",
+                            "See that no other program asks that daemon for merged work, and that it allows submitauxblock.");
+        } else if (health.status() == Status.UP && archive != null) {
+            all = health.saying(archive.status(), archive.detail()).because(archive.cause(), archive.remedy());
+        }
         return all.with("lastBlock", last.strip()).with("untakenBlocks", lost);
     }
 
-    /** Takes no more than what is on its way from the books. */
-    void shutdown() {
-        handedOver.handle((all, failure) -> true).join();
-        submitter.shutdown();
+    BlockSender sender() {
+        return sender;
     }
 
-    /** Lets what is under way finish for a while. */
-    void close(long waitMs) {
-        submitter.close(waitMs);
+    /** One block on its way. */
+    private final class Solved implements BlockSender.Found {
+        private final MergedWork work;
+        private final byte[] proof;
+        private final BlockClaim claim;
+
+        private Solved(MergedWork work, byte[] proof, BlockClaim claim) {
+            this.work = work;
+            this.proof = proof;
+            this.claim = claim;
+        }
+
+        @Override
+        public Hash256 hash() {
+            return work.hash();
+        }
+
+        @Override
+        public int height() {
+            return work.height();
+        }
+
+        @Override
+        public byte[] bytes() {
+            return proof;
+        }
+
+        @Override
+        public BlockClaim claim() {
+            return claim;
+        }
+
+        @Override
+        public CompletableFuture<?> record() {
+            return listener.onFound(number, claim);
+        }
+
+        @Override
+        public void onAnswer(SubmitResult answer) {
+            answered(work, answer);
+        }
     }
 }

@@ -34,14 +34,12 @@ public final class MergedMining implements AutoCloseable {
     private final List<MergedChain> chains;
     private final List<ChildWatch> watches = new ArrayList<>();
     private final List<ChildBlocks> blocks = new ArrayList<>();
-    private final ProofArchive archive;
     private final PowHasher hasher;
     private final ErrorHandler errors;
     private final MetricsSink.Counter found;
     private final RecentSet<Hash256> headers = new RecentSet<>(REMEMBERED);
     private final RecentSet<Hash256> solved = new RecentSet<>(REMEMBERED);
     private final ThreadPoolExecutor solver = Threads.pool("otedama-merged", 1, REMEMBERED);
-    private final ThreadPoolExecutor notices = Threads.pool("otedama-merged-notices", 1, REMEMBERED);
     private volatile Runnable changed = () -> {};
 
     /**
@@ -60,13 +58,12 @@ public final class MergedMining implements AutoCloseable {
         this.chains = List.copyOf(chains);
         this.hasher = algorithm.newHasher();
         this.errors = errors;
-        this.archive = new ProofArchive(directory, errors);
         this.found = metrics.counter("merged.blocks.found", "blocks of merged chains that were solved, each once");
         MetricsSink.Counter refused =
                 metrics.counter("merged.blocks.refused", "blocks of merged chains that their daemons refused");
         for (MergedChain chain : chains) {
             int number = blocks.size();
-            blocks.add(new ChildBlocks(number, chain, listener, notices, archive, refused, errors));
+            blocks.add(new ChildBlocks(number, chain, listener, directory, refused, errors));
             watches.add(new ChildWatch(
                     chain,
                     work -> {
@@ -85,7 +82,6 @@ public final class MergedMining implements AutoCloseable {
      */
     public void start(Runnable otherWork) {
         changed = otherWork;
-        archive.reserve();
         blocks.forEach(ChildBlocks::resume);
         watches.forEach(ChildWatch::start);
     }
@@ -178,10 +174,8 @@ public final class MergedMining implements AutoCloseable {
     @Override
     public void close() {
         Threads.finish(solver, CLOSE_WAIT_MS);
-        blocks.forEach(ChildBlocks::shutdown); // together: the slow ones share one waiting time
-        blocks.forEach(one -> one.close(CLOSE_WAIT_MS));
-        Threads.finish(notices, CLOSE_WAIT_MS);
-        archive.close();
+        blocks.forEach(one -> one.sender().shutdown());
+        blocks.forEach(one -> one.sender().close());
         watches.forEach(ChildWatch::close);
     }
 }

@@ -5,8 +5,7 @@
  *   MergedNode -> ChildWatch, a thread per chain -> the newest MergedWork, or none while its daemon is away
  *                     \-- another previous block: TemplateFollower makes a job for everybody
  *   MergedMining -> MergedJob: tree, commitment, slots and branches of one job, kept with it
- *                     \-- a share that meets the easiest target -> AuxPow -> AuxPowRules -> a thread per chain -> MergedNode
- *                     \\-- ProofArchive: on disk until daemon and books have the block
+ *                     \-- a share that meets the easiest target -> AuxPow -> AuxPowRules -> ChildBlocks -> the chain's BlockSender
  *   MergedListener    hears of each block once before its proof goes out, and of each answer
  * </pre>
  */

@@ -2,6 +2,7 @@ package io.otedama.block;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.block.BlockArchive.Content;
 import io.otedama.block.BlockArchive.StoredBlock;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
@@ -21,7 +22,11 @@ class BlockArchiveTest {
     private final List<Throwable> errors = new ArrayList<>();
 
     private BlockArchive archive() {
-        return new BlockArchive(directory, (where, error, fatal) -> errors.add(error));
+        return archive(Content.BLOCKS);
+    }
+
+    private BlockArchive archive(Content content) {
+        return new BlockArchive(directory, content, (where, error, fatal) -> errors.add(error));
     }
 
     private static BlockClaim claim(int height) {
@@ -42,6 +47,39 @@ class BlockArchiveTest {
         }
         List<BlockClaim> kept = archive().claimsAlone();
         assertThat(kept).hasSize(ClaimReserve.FILES).contains(claim(1), claim(ClaimReserve.FILES));
+    }
+
+    @Test
+    void aDiskThatTakesNoNewFileStillTakesProofs() throws IOException {
+        BlockArchive archive = archive(Content.PROOFS);
+        archive.reserve();
+
+        for (int height = 1; height <= ClaimReserve.FILES; height++) {
+            Files.createDirectories(file(height, ".claim.part").resolve("in the way"));
+            Files.createDirectories(file(height, ".part").resolve("in the way"));
+            assertThat(archive.save(claim(height), new byte[16_000])).isTrue();
+        }
+
+        assertThat(errors).isEmpty();
+        assertThat(archive.pending())
+                .hasSize(ClaimReserve.FILES)
+                .allMatch(block -> block.rawBlock().length == 16_000
+                        && claim(block.height()).equals(block.claim()));
+    }
+
+    @Test
+    void aFileThatCannotBeReadIsATroubleUntilItIsGone() throws IOException {
+        BlockArchive archive = archive();
+        Files.writeString(file(1, ".claim"), "hash=half");
+
+        assertThat(archive.claimsAlone()).isEmpty();
+        archive.lookAgain();
+
+        assertThat(archive.health().cause()).isEqualTo("the file of a found block cannot be read");
+        assertThat(archive.health().detail()).contains(file(1, ".claim").toString());
+        Files.delete(file(1, ".claim"));
+        archive.lookAgain();
+        assertThat(archive.health()).isNull();
     }
 
     @Test

@@ -307,6 +307,9 @@ class BlockSubmissionIT {
         await().until(() -> recorder.submitted.size() == 1 && errors.size() == 1);
         assertThat(good.taken).hasSize(1);
         assertThat(errors.get(0)).isInstanceOf(IOException.class);
+        assertThat(submission.health().cause()).isEqualTo("found blocks cannot be kept on disk");
+        Files.delete(file);
+        await().until(() -> submission.health() == null);
     }
 
     @Test
@@ -367,6 +370,32 @@ class BlockSubmissionIT {
         submission.resume();
         await().until(() -> names().isEmpty());
         assertThat(recorder.recovered).containsExactly(recorder.claim(solution(1)));
+    }
+
+    /** His node sends it, so it may be in the chain while the journal here takes nothing. */
+    @Test
+    void aBlockOfAMinersOwnWorkIsKeptUntilTheJournalHasIt() throws IOException {
+        Node good = node("good");
+        Solution whole = solution(1);
+        Job his = Job.builder()
+                .number(1)
+                .header(0x20000000, Hash256.ZERO, 0x207fffff, 77)
+                .merkleBranch(List.of(Hash256.ZERO))
+                .variants(whole.job().variants())
+                .solutions(s -> {})
+                .build();
+        Solution solved = new Solution(his, whole.variant(), whole.blockHash(), whole.header(), whole.coinbase(), 3);
+        recorder.journal = new CompletableFuture<>();
+        open(directory, recorder);
+        submission.onSolution(solved);
+        submission.close();
+
+        open(directory, recorder);
+        submission.resume();
+        submission.close();
+
+        assertThat(recorder.recovered).containsExactly(recorder.claim(solved));
+        assertThat(good.taken).isEmpty();
     }
 
     private List<String> names() throws IOException {

@@ -11,6 +11,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.chain.Vectors;
 import io.otedama.error.JournalException;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.Job;
@@ -34,6 +35,7 @@ import io.otedama.testkit.FakeNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -184,14 +186,16 @@ class MergedMiningTest {
     @Test
     void aBlockThatTheJournalRefusesWaitsForTheArchiveOrUntilItsTimeIsOver() throws Exception {
         books = CompletableFuture.failedFuture(new JournalException("the disk is full"));
+        AtomicInteger height = new AtomicInteger();
         List<Hash256> early = new CopyOnWriteArrayList<>();
         easy.onSubmit = block -> {
-            boolean isKept = Files.exists(directory.resolve("98-" + block + ".auxpow"));
+            boolean isKept = Files.exists(directory.resolve("98/" + height.get() + "-" + block + ".block"));
             if (!isKept && System.nanoTime() - claimedNs < TimeUnit.MILLISECONDS.toNanos(25)) {
                 early.add(block);
             }
         };
         for (int i = 1; i <= 10; i++) {
+            height.set(i);
             solve(job(), i);
             assertThat(proof().block()).isEqualTo(easy.work("e").hash());
             int before = changes.get();
@@ -297,7 +301,7 @@ class MergedMiningTest {
         Hash256 block = easy.work("e").hash();
         easy.away(true);
         solve(job, 1);
-        Path file = directory.resolve("98-" + block + ".auxpow");
+        Path file = directory.resolve("98/1-" + block + ".block");
         await().atMost(SOON).until(() -> Files.exists(file));
         mining.close();
         assertThat(file).exists();
@@ -313,7 +317,7 @@ class MergedMiningTest {
     @Test
     void aProofStaysUntilTheBooksHaveItsBlock() throws Exception {
         books = new CompletableFuture<>();
-        Path file = directory.resolve("98-" + easy.work("e").hash() + ".auxpow");
+        Path file = directory.resolve("98/1-" + easy.work("e").hash() + ".block");
         solve(job(), 1);
         await().atMost(SOON).until(() -> told.contains("submitted 1 1 ACCEPTED") && Files.exists(file));
         mining.close();
@@ -323,6 +327,37 @@ class MergedMiningTest {
         mining = open();
         await().atMost(SOON).until(() -> !Files.exists(file));
         assertThat(told).endsWith("recovered a.rig 1 1 job 1 worker 7");
+    }
+
+    @Test
+    void aProofThatAnOlderVersionLeftIsSentAndRecorded() throws Exception {
+        mining.close();
+        byte[] proof = Vectors.of("merged_block.txt").bytes("auxpow");
+        BlockClaim claim = listener().claim(1, easy.work("e"), 5, 7);
+        Path file = Files.write(directory.resolve("98-" + claim.block().hash() + ".auxpow"), proof);
+        Files.writeString(file, claim.toText(), StandardOpenOption.APPEND);
+
+        mining = open();
+
+        assertThat(proof().bytes()).isEqualTo(proof);
+        await().atMost(SOON).until(() -> !Files.exists(file));
+        assertThat(told).containsExactly("recovered a.rig 1 1 job 5 worker 7");
+    }
+
+    @Test
+    void aFolderThatTakesNoProofsIsATroubleUntilItDoes() throws Exception {
+        mining.close();
+        directory = directory.resolve("other");
+        Files.writeString(directory, "a file, no directory");
+
+        mining = open();
+
+        await().atMost(SOON)
+                .until(() -> mining.health().parts().stream()
+                        .allMatch(part -> part.cause().equals("found blocks cannot be kept on disk")));
+        Files.delete(directory);
+        await().atMost(SOON).until(() -> mining.health().status() == Status.UP);
+        errors.clear();
     }
 
     @Test

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes other pools' blocks to the pool's daemons, one after the other: the pool's own blocks have threads of theirs and never
- * wait for these. Each daemon has a thread here, so that none waits for one that hangs. The first that takes a block is enough for
+ * wait for these. Each daemon has a {@link io.otedama.block.NodeSubmitter} here, so that none waits for one that hangs. The first that takes a block is enough for
  * the answer, the others get it too.
  */
 final class MemberBlockSubmission implements OwnNodes, AutoCloseable {
@@ -43,9 +43,6 @@ final class MemberBlockSubmission implements OwnNodes, AutoCloseable {
 
     /** Blocks that members ask for: a new block neither waits for them nor is refused for them. */
     private static final int MAX_FETCHES = 8;
-
-    /** Blocks that wait for one daemon; it finds later ones by itself. */
-    private static final int MAX_WAITING_EACH = 8;
 
     /** When one daemon has refused a block, another has so long to take it. A Template Provider refuses all that are not its own. */
     private static final long OTHERS_MS = 15_000;
@@ -81,13 +78,7 @@ final class MemberBlockSubmission implements OwnNodes, AutoCloseable {
 
     private List<OwnDaemon> daemons() {
         return submitters.get().stream()
-                .map(submitter -> daemons.computeIfAbsent(
-                        submitter,
-                        s -> new OwnDaemon(
-                                s,
-                                Threads.ready("otedama-federation-submit", MAX_WAITING_EACH),
-                                chain,
-                                System::nanoTime)))
+                .map(submitter -> daemons.computeIfAbsent(submitter, s -> new OwnDaemon(s, chain, System::nanoTime)))
                 .toList();
     }
 
@@ -113,23 +104,13 @@ final class MemberBlockSubmission implements OwnNodes, AutoCloseable {
 
     private Answer judge(byte[] rawBlock, Hash256 hash, Hash256 parent) {
         List<OwnDaemon> all = daemons();
-        Answer answer = best(askAll(all, rawBlock, hash, parent), all.size());
+        BlockingQueue<Reply> replies = new LinkedBlockingQueue<>(Math.max(1, all.size()));
+        all.forEach(daemon -> daemon.submit(rawBlock, hash, parent, replies::add));
+        Answer answer = best(replies, all.size());
         if (answer instanceof Answer.Judged judged && judged.result().isSuccess()) {
             taken.run();
         }
         return answer;
-    }
-
-    private static BlockingQueue<Reply> askAll(List<OwnDaemon> all, byte[] rawBlock, Hash256 hash, Hash256 parent) {
-        BlockingQueue<Reply> replies = new LinkedBlockingQueue<>(Math.max(1, all.size()));
-        for (OwnDaemon daemon : all) {
-            try {
-                daemon.thread.execute(() -> replies.add(daemon.submit(rawBlock, hash, parent)));
-            } catch (RejectedExecutionException e) {
-                replies.add(Reply.silent(daemon.name() + " is busy with earlier blocks"));
-            }
-        }
-        return replies;
     }
 
     private static Answer best(BlockingQueue<Reply> replies, int daemons) {
@@ -248,7 +229,7 @@ final class MemberBlockSubmission implements OwnNodes, AutoCloseable {
         thread.shutdownNow();
         reads.shutdownNow();
         looks.shutdownNow();
-        daemons.values().forEach(daemon -> daemon.thread.shutdownNow());
+        daemons.values().forEach(OwnDaemon::close);
         if (!Threads.finish(thread, CLOSE_WAIT_MS)) {
             LOG.warn("a node is still busy with another pool's block");
         }

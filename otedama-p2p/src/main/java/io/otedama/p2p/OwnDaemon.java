@@ -1,9 +1,9 @@
 package io.otedama.p2p;
 
+import io.otedama.block.NodeSubmitter;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.internal.RecentMap;
-import io.otedama.internal.Threads;
 import io.otedama.spi.BlockHolding;
 import io.otedama.spi.BlockHolding.Part;
 import io.otedama.spi.BlockSubmitter;
@@ -12,8 +12,9 @@ import io.otedama.spi.SubmitResult;
 import java.math.BigInteger;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,17 +31,18 @@ final class OwnDaemon {
     /** A chain may stay as it is when the daemon is told to think again. */
     static final long REFUSED_NS = TimeUnit.MINUTES.toNanos(10);
 
-    /** A daemon that is busy with the block before is asked again. */
-    private static final int ATTEMPTS = 5;
+    /** A daemon that is busy with the block before is asked again for so long. */
+    private static final long GIVE_UP_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long PAUSE_MS = 100;
+    /** Blocks that wait for it; it finds later ones by itself. */
+    private static final int MAX_WAITING = 8;
 
     /** What a daemon has is not asked again so soon after it did not answer: others wait. */
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberBlockSubmission.class);
 
-    final ExecutorService thread;
+    private final NodeSubmitter sender;
     private final BlockSubmitter submitter;
     private final ChainView chain;
     private final LongSupplier clock;
@@ -50,13 +52,12 @@ final class OwnDaemon {
     private volatile @Nullable Long silentNs;
 
     /**
-     * @param thread for what is submitted, so that no daemon waits for one that hangs
      * @param chain answers for a daemon that cannot tell what it has
      * @param clock monotonic nanoseconds
      */
-    OwnDaemon(BlockSubmitter submitter, ExecutorService thread, ChainView chain, LongSupplier clock) {
+    OwnDaemon(BlockSubmitter submitter, ChainView chain, LongSupplier clock) {
         this.submitter = submitter;
-        this.thread = thread;
+        this.sender = new NodeSubmitter(submitter, GIVE_UP_NS, MAX_WAITING);
         this.chain = chain;
         this.clock = clock;
     }
@@ -73,38 +74,33 @@ final class OwnDaemon {
         }
     }
 
-    String name() {
-        return submitter.name();
-    }
-
-    Reply submit(byte[] rawBlock, Hash256 hash, Hash256 parent) {
+    /** Returns at once. One reply follows, whatever is thrown: without it the next block would wait for ever. */
+    void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Reply> then) {
         try {
-            return submitPatiently(rawBlock, hash, parent);
-        } catch (RuntimeException | Error e) { // without a reply the next block would wait for ever
-            if (!(e instanceof NodeException)) {
-                LOG.error("block {} not submitted to {}", hash, name(), e);
-            }
-            return Reply.silent(String.valueOf(e.getMessage()));
+            sender.submit(hash, node -> attempt(rawBlock, hash, parent), then, why -> then.accept(Reply.silent(why)));
+        } catch (RejectedExecutionException e) {
+            then.accept(Reply.silent(submitter.name() + " is busy with earlier blocks"));
         }
     }
 
-    private Reply submitPatiently(byte[] rawBlock, Hash256 hash, Hash256 parent) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                SubmitResult result = submitter.submit(rawBlock, hash);
-                if (result.outcome() == SubmitResult.Outcome.REJECTED) {
-                    refuse(hash);
-                }
-                return new Reply(result, false, "");
-            } catch (NodeException e) {
-                if (lacks(parent)) {
-                    return new Reply(null, true, String.valueOf(e.getMessage()));
-                }
-                if (attempt == ATTEMPTS || !Threads.sleep(PAUSE_MS * attempt)) {
-                    throw e;
-                }
+    private Reply attempt(byte[] rawBlock, Hash256 hash, Hash256 parent) {
+        try {
+            SubmitResult result = submitter.submit(rawBlock, hash);
+            if (result.outcome() == SubmitResult.Outcome.REJECTED) {
+                refuse(hash);
             }
+            return new Reply(result, false, "");
+        } catch (NodeException e) {
+            if (lacks(parent)) {
+                return new Reply(null, true, String.valueOf(e.getMessage()));
+            }
+            throw e;
         }
+    }
+
+    /** Breaks off what is under way. */
+    void close() {
+        sender.close(0);
     }
 
     private boolean lacks(Hash256 block) {

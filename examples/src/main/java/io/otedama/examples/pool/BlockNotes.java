@@ -17,7 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class BlockNotes {
+    private static final String CLAIMS = "*.claim";
     private static final Pattern MERGED = Pattern.compile("merged ([0-9]{1,9}) (\\S+)");
     private static final Logger LOG = LoggerFactory.getLogger(BlockNotes.class);
 
@@ -39,36 +40,46 @@ public final class BlockNotes {
 
     /** Of blocks that nodes or journal did not get. */
     public static List<String> left(Path data) {
-        List<String> notes =
-                read(DataDirectory.blocks(data), "*.claim", (name, bytes) -> new String(bytes, StandardCharsets.UTF_8));
-        notes.addAll(read(DataDirectory.merged(data), "*-*.auxpow", BlockNotes::merged));
+        List<String> notes = new ArrayList<>();
+        for (Path file : list(DataDirectory.blocks(data), CLAIMS)) {
+            add(notes, file, claim -> new String(claim, StandardCharsets.UTF_8));
+        }
+        for (Path file : list(DataDirectory.merged(data), "[0-9]*")) {
+            String chainId = file.getFileName().toString().split("-", 2)[0];
+            list(file, CLAIMS).forEach(each -> add(notes, each, claim -> merged(chainId, claim)));
+            if (file.toString().endsWith(".auxpow")) { // older versions kept the claim behind its proof
+                add(
+                        notes,
+                        file,
+                        both -> merged(chainId, Arrays.copyOfRange(both, AuxPowRules.length(both, 0), both.length)));
+            }
+        }
         return notes;
     }
 
-    private static String merged(String name, byte[] proof) {
-        byte[] claim = Arrays.copyOfRange(proof, AuxPowRules.length(proof, 0), proof.length);
-        return "merged " + name.substring(0, name.indexOf('-')) + " "
-                + Base64.getEncoder().encodeToString(claim);
+    private static String merged(String chainId, byte[] claim) {
+        return "merged " + chainId + " " + Base64.getEncoder().encodeToString(claim);
     }
 
     /** One that cannot be read hides no other. */
-    private static List<String> read(Path directory, String names, BiFunction<String, byte[], String> note) {
-        List<String> notes = new ArrayList<>();
-        if (!Files.isDirectory(directory)) {
-            return notes;
+    private static void add(List<String> notes, Path file, Function<byte[], String> note) {
+        try {
+            notes.add(note.apply(Files.readAllBytes(file)));
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.debug("{} is gone, or the next pool here names it", file, e);
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, names)) {
-            for (Path file : files) {
-                try {
-                    notes.add(note.apply(file.getFileName().toString(), Files.readAllBytes(file)));
-                } catch (IOException | IllegalArgumentException e) {
-                    LOG.debug("{} is gone, or the next pool here names it", file, e);
-                }
+    }
+
+    private static List<Path> list(Path directory, String names) {
+        List<Path> found = new ArrayList<>();
+        if (Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, names)) {
+                files.forEach(found::add);
+            } catch (IOException | DirectoryIteratorException e) {
+                throw new PoolException(directory + " cannot be read: " + e.getMessage(), e);
             }
-        } catch (IOException | DirectoryIteratorException e) {
-            throw new PoolException(directory + " cannot be read: " + e.getMessage(), e);
         }
-        return notes;
+        return found;
     }
 
     /** Completes when the journal has the block. */

@@ -1,0 +1,358 @@
+package io.otedama.block;
+
+import io.otedama.chain.Hash256;
+import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Threads;
+import io.otedama.spi.BlockSubmitter;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.SubmitResult;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the found blocks of one chain and sends them to its nodes; the pool's own chain has one, and so has each merged one. The caller
+ * only wakes the nodes' threads. Books and archive follow on threads of their own: they may wait, the next block does not. Any thread.
+ *
+ * <p>A node gets the end of a block once journal or archive has it, or after {@value #MAX_WAIT_MS} ms. One that refuses it does not end
+ * the wait. Without it a process that dies could leave a block in the chain of which nothing is left here.
+ */
+public final class BlockSender implements AutoCloseable {
+    /** A force of a disk takes a few milliseconds; a block that is this late loses against a rival once in 24,000 times. */
+    private static final long MAX_WAIT_MS = 25;
+
+    /** What is under way at the end has so long. */
+    private static final long CLOSE_WAIT_MS = 3_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(BlockSender.class);
+
+    private final List<NodeSubmitter> nodes;
+    private final BlockArchive archive;
+    private final ErrorHandler errors;
+    private final BiConsumer<byte[], Runnable> undecided;
+    private final ThreadPoolExecutor afterwards = Threads.ready("otedama-block-follow-up", NodeSubmitter.MAX_WAITING);
+    private final ThreadPoolExecutor notices = Threads.ready("otedama-block-notices", NodeSubmitter.MAX_WAITING);
+    private final ThreadPoolExecutor disk = Threads.ready("otedama-block-archive", NodeSubmitter.MAX_WAITING);
+
+    /** A found block, and who hears what becomes of it. */
+    public interface Found {
+        Hash256 hash();
+
+        int height();
+
+        /** What a node gets: the block, or on a merged chain its proof. */
+        byte[] bytes();
+
+        /** What the archive keeps beside it. */
+        BlockClaim claim();
+
+        /** Tells the books; may wait for them. The answer completes when the journal has it. */
+        CompletableFuture<?> record();
+
+        /** Nodes, books and archive have been woken: time for what is not urgent. */
+        default void onSent() {}
+
+        /** On the thread of the node that has answered. */
+        default void onAnswer(SubmitResult answer) {}
+
+        /** Every node has answered or was given up. On the thread of the last one; returns at once. */
+        default void onEnd(SubmissionReport report) {}
+
+        /** The same behind {@link #record}, on its thread. */
+        default void report(SubmissionReport report) {}
+    }
+
+    /**
+     * @param undecided gets each block that some node may still take after all were given up, and what sends it again
+     */
+    BlockSender(
+            List<NodeSubmitter> nodes,
+            BlockArchive archive,
+            ErrorHandler errors,
+            BiConsumer<byte[], Runnable> undecided) {
+        this.nodes = nodes;
+        this.archive = archive;
+        this.errors = errors;
+        this.undecided = undecided;
+    }
+
+    /** For a merged chain. Keeps proofs in {@code directory}, unless that is null. */
+    public static BlockSender ofProofs(BlockSubmitter node, @Nullable Path directory, ErrorHandler errors) {
+        BlockArchive archive = new BlockArchive(directory, BlockArchive.Content.PROOFS, errors);
+        return new BlockSender(List.of(new NodeSubmitter(node)), archive, errors, (proof, again) -> {});
+    }
+
+    /** Wakes the nodes' threads before it does anything else, and returns at once. */
+    public void send(Found block) {
+        Keeping keeping = new Keeping();
+        handToAll(block.hash(), block::bytes, keeping::await, block::onAnswer, report -> {
+            block.onEnd(report);
+            notice(block, () -> block.report(report));
+            settle(report, keeping.recorded, () -> archive.settle(block.height(), block.hash()));
+        });
+        Runnable rest = () -> {
+            try {
+                record(block, keeping.recorded);
+                onDisk(() -> save(block, keeping));
+            } finally {
+                keeping.begun.complete(block);
+            }
+            block.onSent();
+        };
+        try {
+            afterwards.execute(() -> errors.guard("block " + block.hash(), rest));
+        } catch (RejectedExecutionException e) {
+            rest.run(); // the block is out already
+        }
+    }
+
+    /** A block that somebody else sends, since only they have its transactions: its claim is kept until the journal has it. */
+    void keep(Found block) {
+        CompletableFuture<Object> recorded = new CompletableFuture<>();
+        record(block, recorded);
+        onDisk(() -> {
+            if (archive.isKeeping()) {
+                BlockClaim claim = block.claim();
+                archive.save(claim, null);
+                afterRecord(recorded, () -> archive.forget(claim));
+            }
+        });
+    }
+
+    /** Sends a block that is neither kept nor recorded. */
+    void forward(Hash256 hash, Supplier<byte[]> bytes) {
+        handToAll(hash, bytes, () -> {}, answer -> {}, report -> {});
+    }
+
+    private void record(Found block, CompletableFuture<Object> recorded) {
+        notice(block, () -> {
+            var unused = block.record().thenRun(() -> recorded.complete(block));
+        });
+    }
+
+    private void save(Found block, Keeping keeping) {
+        if (archive.isKeeping()) {
+            await(keeping.recorded, System.nanoTime() + archive.journalFirstNs());
+            if (archive.save(block.claim(), block.bytes())) {
+                keeping.safe.complete(block);
+            }
+        }
+    }
+
+    /**
+     * Takes up the blocks that an earlier start found and that no node took, or no journal: its process died, or every node was away.
+     * Call once, when the nodes can be asked.
+     *
+     * @param books take a claim; the answer completes when the journal has it
+     * @param isNew asked once for each block: false when this start has found it, and it is on its way
+     */
+    public void resume(Function<BlockClaim, CompletableFuture<?>> books, Predicate<Hash256> isNew) {
+        onDisk(() ->
+                archive.claimsAlone().forEach(claim -> afterRecord(books.apply(claim), () -> archive.forget(claim))));
+        onDisk(() -> archive.pending().stream()
+                .filter(block -> isNew.test(block.hash()))
+                .forEach(block -> {
+                    BlockClaim claim = block.claim();
+                    CompletableFuture<?> recorded =
+                            claim == null ? CompletableFuture.completedFuture(null) : books.apply(claim);
+                    resend(
+                            block.hash(),
+                            block.rawBlock(),
+                            recorded,
+                            () -> archive.settle(block.height(), block.hash()));
+                }));
+        onDisk(archive::reserve);
+    }
+
+    /**
+     * Sends a block of an earlier start.
+     *
+     * @param recorded completes when the journal has it
+     * @param settled run when nodes and journal have it
+     */
+    public void resend(Hash256 hash, byte[] bytes, CompletableFuture<?> recorded, Runnable settled) {
+        LOG.warn("block {} is left from an earlier start: submitting it", hash);
+        handToAll(hash, () -> bytes, () -> {}, answer -> {}, report -> {
+            LOG.warn("block {} of an earlier start: {}", hash, report.answers());
+            settle(report, recorded, settled);
+        });
+    }
+
+    /** The next start has nothing to do with a block that nodes and journal have. */
+    private void settle(SubmissionReport report, CompletableFuture<?> recorded, Runnable settled) {
+        if (report.isSettled()) {
+            afterRecord(recorded, settled); // behind the saving of the same block
+        }
+    }
+
+    private void afterRecord(CompletableFuture<?> recorded, Runnable task) {
+        var unused = recorded.thenRun(() -> {
+            if (!disk.isShutdown()) { // else the next start finds out that there is nothing to do
+                onDisk(task);
+            }
+        });
+    }
+
+    /** On the archive's thread, which no new block waits for. */
+    void onDisk(Runnable task) {
+        try {
+            disk.execute(() -> errors.guard("block archive", task));
+        } catch (RejectedExecutionException e) {
+            errors.onError("block archive: too many blocks wait for the disk", e, false);
+        }
+    }
+
+    private void notice(Found block, Runnable notice) {
+        try {
+            notices.execute(() -> errors.guard("listener of block " + block.hash(), notice));
+        } catch (RejectedExecutionException e) {
+            errors.onError("block " + block.hash() + ": too many notices wait", e, false);
+        }
+    }
+
+    /**
+     * @param awaitSafe returns when a node may have the whole block
+     */
+    private void handToAll(
+            Hash256 hash,
+            Supplier<byte[]> bytes,
+            Runnable awaitSafe,
+            Consumer<SubmitResult> anAnswer,
+            Consumer<SubmissionReport> done) {
+        Answers answers = new Answers(hash, nodes.size(), anAnswer, report -> {
+            if (!report.isSettled()) {
+                undecided.accept(bytes.get(), () -> handToAll(hash, bytes, awaitSafe, anAnswer, done));
+            }
+            done.accept(report);
+        });
+        for (NodeSubmitter node : nodes) {
+            try {
+                node.submit(
+                        hash,
+                        submitter -> submitter.submit(bytes.get(), hash, awaitSafe),
+                        answer -> answers.add(node.name(), answer),
+                        why -> answers.oneLess());
+            } catch (RejectedExecutionException e) {
+                errors.onError("block " + hash + ": too many blocks wait for " + node.name(), e, false);
+                answers.oneLess();
+            }
+        }
+    }
+
+    private static void await(Future<?> safe, long latestNs) {
+        try {
+            safe.get(latestNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            LOG.debug("a found block does not wait longer to be safe: {}", e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Of the archive; null while there is nothing to say. */
+    public @Nullable ComponentHealth health() {
+        ComponentHealth trouble = archive.health();
+        if (trouble != null && disk.getQueue().isEmpty() && !disk.isShutdown()) {
+            onDisk(archive::lookAgain);
+        }
+        return trouble;
+    }
+
+    boolean isClosed() {
+        return afterwards.isShutdown();
+    }
+
+    /** Takes no more blocks. Of several senders call this on all first: their slow nodes share one waiting time. */
+    public void shutdown() {
+        Threads.end(afterwards, CLOSE_WAIT_MS);
+        nodes.forEach(NodeSubmitter::shutdown);
+    }
+
+    /** Gives what is under way {@value #CLOSE_WAIT_MS} ms to reach the nodes. */
+    @Override
+    public void close() {
+        shutdown();
+        nodes.forEach(node -> node.close(CLOSE_WAIT_MS));
+        Threads.end(notices, CLOSE_WAIT_MS);
+        Threads.end(disk, CLOSE_WAIT_MS);
+    }
+
+    /** What has to happen to a found block here before a node may have its last bytes. The rest goes at once: it is no block. */
+    private static final class Keeping {
+        private final long latestNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_WAIT_MS);
+
+        /** The notice of the books and the saving are queued: both precede what follows from the nodes' answers. */
+        private final CompletableFuture<Object> begun = new CompletableFuture<>();
+
+        private final CompletableFuture<Object> recorded = new CompletableFuture<>();
+
+        /** It is recorded, or the archive has it. */
+        private final CompletableFuture<Object> safe = recorded.copy();
+
+        private void await() {
+            BlockSender.await(begun, System.nanoTime() + NodeSubmitter.GIVE_UP_NS);
+            BlockSender.await(safe, latestNs);
+        }
+    }
+
+    /** Collects what the nodes say about a block, and reports once: when the last has answered or been given up. */
+    private static final class Answers {
+        private final Hash256 hash;
+        private final int nodes;
+        private final Consumer<SubmitResult> anAnswer;
+        private final Consumer<SubmissionReport> done;
+        private final Map<String, SubmitResult> byNode = new LinkedHashMap<>();
+        private int ended;
+
+        private Answers(Hash256 hash, int nodes, Consumer<SubmitResult> anAnswer, Consumer<SubmissionReport> done) {
+            this.hash = hash;
+            this.nodes = nodes;
+            this.anAnswer = anAnswer;
+            this.done = done;
+        }
+
+        private void add(String node, SubmitResult answer) {
+            LOG.atInfo()
+                    .addKeyValue("block", hash)
+                    .addKeyValue("node", node)
+                    .addKeyValue("outcome", answer.outcome())
+                    .addKeyValue("reason", answer.reason())
+                    .log("a node has answered about a block");
+            synchronized (this) {
+                byNode.put(node, answer);
+            }
+            try {
+                anAnswer.accept(answer);
+            } finally {
+                oneLess();
+            }
+        }
+
+        private void oneLess() {
+            SubmissionReport report;
+            synchronized (this) {
+                if (++ended < nodes) {
+                    return;
+                }
+                report = new SubmissionReport(byNode, nodes);
+            }
+            done.accept(report);
+        }
+    }
+}
