@@ -79,17 +79,9 @@ record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
             ChainCheck.addAge(
                     DaemonAge.doubt(new CoinRpc(client), coin.chain()), coin.key(), endpoint.name(), problems, hints);
             List<String> forbidden = new RpcRights(client).forbiddenMergedMethods();
-            if (forbidden.size() == RpcRights.neededMergedMethods().size()) {
-                problems.add(
-                        coin.key(),
-                        endpoint.name() + " refuses every call (HTTP 403)",
-                        "Allow this machine with rpcallowip");
-            } else if (!forbidden.isEmpty()) {
-                problems.add(
-                        coin.key(),
-                        endpoint.name() + " does not let its user call " + String.join(", ", forbidden),
-                        "Add to its rpcwhitelist what is missing of "
-                                + String.join(",", RpcRights.neededMergedMethods()));
+            if (!forbidden.isEmpty()) {
+                NodeReport.Failure failure = NodeReport.Failure.ofRights(forbidden, RpcRights.neededMergedMethods());
+                problems.add(coin.key(), endpoint.name() + ": " + failure.problem(), failure.remedy());
             }
         }
     }

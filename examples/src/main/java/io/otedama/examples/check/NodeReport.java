@@ -17,6 +17,7 @@ import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.node.rpc.RpcRights;
 import io.otedama.node.rpc.UnauthorizedException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,16 @@ record NodeReport(
                     + " whole chain stands still (docs/chains.md)";
 
     /** Why a daemon cannot be used, and what to do about it. */
-    record Failure(String problem, String remedy) {}
+    record Failure(String problem, String remedy) {
+        /** Of a user that may not call some of the methods that the pool needs. */
+        static Failure ofRights(List<String> forbidden, Collection<String> needed) {
+            return forbidden.size() == needed.size()
+                    ? new Failure("the node refuses every call (HTTP 403)", "Allow this machine with rpcallowip")
+                    : new Failure(
+                            "its user may not call " + String.join(", ", forbidden),
+                            "Add to its rpcwhitelist what is missing of " + String.join(",", needed));
+        }
+    }
 
     /**
      * @param rules of its block template, empty when it gives none
@@ -68,21 +78,14 @@ record NodeReport(
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
             CoinRpc rpc = new CoinRpc(client);
             List<String> forbidden = new RpcRights(client).forbiddenMethods();
-            return forbidden.isEmpty() ? ask(endpoint.name(), client, rpc, algorithm) : forbidden(endpoint, forbidden);
+            return forbidden.isEmpty()
+                    ? ask(endpoint.name(), client, rpc, algorithm)
+                    : unusable(endpoint.name(), Failure.ofRights(forbidden, RpcRights.neededMethods()));
         } catch (UnauthorizedException e) {
             return failed(endpoint, "the node refuses the user and password or cookie", e.remedy());
         } catch (NodeException e) {
             return failed(endpoint, e.problem(), e.remedy());
         }
-    }
-
-    private static NodeReport forbidden(NodeEndpoint endpoint, List<String> methods) {
-        return methods.size() == RpcRights.neededMethods().size()
-                ? failed(endpoint, "the node refuses every call (HTTP 403)", "Allow this machine with rpcallowip")
-                : failed(
-                        endpoint,
-                        "its user may not call " + String.join(", ", methods),
-                        "Add to its rpcwhitelist what is missing of " + String.join(",", RpcRights.neededMethods()));
     }
 
     private static NodeReport failed(NodeEndpoint endpoint, String problem, String remedy) {

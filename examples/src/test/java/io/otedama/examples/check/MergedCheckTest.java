@@ -74,7 +74,7 @@ class MergedCheckTest {
         try {
             child.forbid(Set.of("submitauxblock"));
             assertThat(check(coin).err())
-                    .contains("does not let its user call submitauxblock. Add to its rpcwhitelist what is missing of")
+                    .contains("its user may not call submitauxblock. Add to its rpcwhitelist what is missing of")
                     .contains(",createauxblock,submitauxblock");
             child.forbid(Set.of("createauxblock", "submitauxblock"));
             assertThat(check(coin).err()).contains("call createauxblock, submitauxblock. ");
