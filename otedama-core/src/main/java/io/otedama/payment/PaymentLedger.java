@@ -224,9 +224,12 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
                 : firstDebtMillis() - BEGIN_SLACK.toMillis();
         int firstHeight = hasJobs() ? journal().firstDebtHeight() : firstBlockHeight();
         boolean hasNoBlock = !hasJobs() && firstHeight == 0;
-        return send -> (send.height() == WalletSend.UNTOLD || hasNoBlock)
-                ? send.epochMillis() < firstMillis
-                : send.height() > 0 && send.height() < firstHeight;
+        Predicate<WalletSend> byTime = send -> send.epochMillis() < firstMillis;
+        Predicate<WalletSend> byHeight = send -> send.height() > 0 && send.height() < firstHeight;
+        // the first block of a shortened journal may have come long after its begin, and after payments that a copy has
+        // forgotten
+        Predicate<WalletSend> inBlock = !hasJobs() && isShortened() ? byHeight.and(byTime) : byHeight;
+        return send -> (send.height() == WalletSend.UNTOLD || hasNoBlock) ? byTime.test(send) : inBlock.test(send);
     }
 
     private long firstDebtMillis() {

@@ -147,6 +147,20 @@ class MergedSendsTest {
         assertThat(next.status().reason()).as("what is newer").contains("sent 1 transactions");
     }
 
+    /** A restored copy whose short journal had no block of that coin, and has one by the next start. */
+    @Test
+    void whatItSentAfterTheJournalBeginsIsNotOldBecauseOfALaterBlock() throws Exception {
+        wallet.tellsHeights = true;
+        mergeAndOwe();
+        journal.first = journal.durableSequence();
+        clock.advance(Duration.ofDays(1));
+        sendElsewhere();
+        wallet.mine(10);
+        publishBlock(Status.IN_CHAIN, 10, 1);
+        assertThat(dueRound()).isEqualTo(State.HELD);
+        assertThat(wallet.received(MINER)).isEqualTo(500_000);
+    }
+
     /** So does a restored copy that never paid. */
     @Test
     void whatItSentSinceThenHoldsTheFirstPayment() throws Exception {
