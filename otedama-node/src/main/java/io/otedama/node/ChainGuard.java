@@ -20,6 +20,7 @@ final class ChainGuard {
     private final @Nullable Network forced;
     private final @Nullable String algorithm;
     private volatile @Nullable Network network;
+    private volatile String outage = "";
 
     /**
      * @param forced the chain the embedder insists on, or null to recognise a known one
@@ -34,6 +35,11 @@ final class ChainGuard {
     @Nullable
     Network known() {
         return network;
+    }
+
+    /** Why no node has told the chain; empty before one was asked, and once it is known. */
+    String outage() {
+        return network == null ? outage : "";
     }
 
     /**
@@ -77,8 +83,8 @@ final class ChainGuard {
             throw new ConfigurationException(strangers);
         }
         if (network == null && !(soon && tolerant)) {
-            String message = "no node tells which chain it is on: " + String.join("; ", outages);
-            throw soon ? new StartingException(message) : new NodeException(message);
+            outage = "no node tells which chain it is on: " + String.join("; ", outages);
+            throw soon ? new StartingException(outage) : new NodeException(outage);
         }
         return network;
     }

@@ -146,7 +146,7 @@ public final class CoreNode implements CoinNode {
         if (now == Stage.STARTED) {
             return NodeHealth.of(NAME, daemons, feed.state(), clock.nanoTime());
         }
-        return ComponentHealth.down(NAME, now == Stage.NEW ? "not started" : "closed");
+        return now == Stage.NEW ? NodeHealth.beforeStart(NAME, guard.outage()) : ComponentHealth.down(NAME, "closed");
     }
 
     /** Breaks every call under way, so that it takes a moment even while a node hangs. */

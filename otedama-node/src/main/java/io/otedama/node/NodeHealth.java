@@ -37,6 +37,16 @@ final class NodeHealth {
         return health;
     }
 
+    /**
+     * @param outage why no node answers; empty when nothing is known against them
+     */
+    static ComponentHealth beforeStart(String component, String outage) {
+        return outage.isEmpty()
+                ? ComponentHealth.down(component, "not started")
+                        .because("the pool is still starting", "Wait until it has read its journal.")
+                : withoutWork(ComponentHealth.down(component, outage));
+    }
+
     private static ComponentHealth summary(String component, List<CoinDaemon> daemons, FeedState feed, long nowNs) {
         CoinDaemon active = feed.active();
         String troubles = daemons.stream()

@@ -95,11 +95,14 @@ class CoreNodeStartTest {
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST);
                 CoreNode node = TestNodes.builder(fake).build()) {
             fake.stop();
+            assertThat(node.health().cause()).isEqualTo("the pool is still starting");
 
             assertThatThrownBy(node::network)
                     .isInstanceOf(NodeException.class)
                     .hasMessageContaining(fake.name())
                     .hasMessageContaining("connection refused");
+            assertThat(node.health().cause()).isEqualTo("no node gives work");
+            assertThat(node.health().detail()).contains("connection refused");
             assertThatThrownBy(node::start).isInstanceOf(NodeException.class);
             assertThat(TestNodes.ourThreads()).isEmpty();
         }
