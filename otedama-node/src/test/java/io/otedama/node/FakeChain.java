@@ -21,7 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The chain of a {@link FakeNode}: hashes by height, blocks left behind, a fee that stands for the mempool. */
 public final class FakeChain {
     private static final AtomicLong UNIQUE = new AtomicLong();
-    private static final long TIME = 1_800_000_000L;
+    /** In the past, so that the calendar never overtakes it. */
+    static final long TIME = 1_700_000_000L;
+
     private static final long LONG_POLL_MS = 30_000;
 
     private final Network network;

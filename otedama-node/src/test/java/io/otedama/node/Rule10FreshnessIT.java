@@ -169,7 +169,7 @@ class Rule10FreshnessIT {
 
     @Test
     void rule10_theEasyBlockOfATestNetworkIsFetchedWhenItsTimeHasCome() {
-        long templateTime = 1_800_000_000L + first.chain().height();
+        long templateTime = FakeChain.TIME + first.chain().height();
         first.chain().tipTime(templateTime + 60 - Duration.ofMinutes(20).toSeconds());
         start(TestNodes.builder(first));
         first.chain().addFee(1_000); // so that the next template differs; nobody tells of it

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -23,6 +24,9 @@ public final class PoolProcess extends RunningCommand {
             "-XX:+UseSerialGC",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote");
+
+    /** The build sets it, so that the files of chains do not grow old in tests. */
+    private static final String LAST_DAY = "otedama.lastDay";
 
     private final Process process;
     private final List<CompletableFuture<Void>> readers;
@@ -60,6 +64,7 @@ public final class PoolProcess extends RunningCommand {
     private static List<String> quickJava() {
         List<String> command = new ArrayList<>(List.of(JAVA));
         command.addAll(QUICK_START);
+        Optional.ofNullable(System.getProperty(LAST_DAY)).ifPresent(day -> command.add("-D" + LAST_DAY + "=" + day));
         return command;
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.examples.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,6 +16,7 @@ import java.util.List;
  */
 public final class SmallDisk {
     private static final int MIB = 1 << 20;
+    private static final String NO_COMPILER = "no C compiler works as cc (Debian: apt-get install gcc libc6-dev)";
 
     /** Forcing a file does not return while the switch is there, as on a network volume that has stalled. */
     private static final String LIBRARY = """
@@ -43,6 +45,8 @@ public final class SmallDisk {
     private final boolean isOwn;
 
     /**
+     * Without a C compiler the calling test is skipped, or fails when the environment says {@code CI=true}.
+     *
      * @param data a directory that is there; the disk takes its place, with what it has
      */
     public SmallDisk(Path data) throws IOException, InterruptedException {
@@ -50,9 +54,9 @@ public final class SmallDisk {
         this.stalled = Path.of(data + ".stalled");
         this.library = Path.of(data + ".so");
         Path source = Files.writeString(Path.of(data + ".c"), "#define DATA \"" + data + "\"\n" + LIBRARY);
-        assertThat(works("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl"))
-                .as("cc compiles (Debian: apt-get install gcc libc6-dev)")
-                .isTrue();
+        boolean compiled = works("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl");
+        assumeTrue(compiled || "true".equals(System.getenv("CI")), NO_COMPILER);
+        assertThat(compiled).as(NO_COMPILER).isTrue();
         this.isOwn = works("unshare", "-rm", "mount", "-t", "tmpfs", "t", data.toString());
     }
 
