@@ -71,6 +71,7 @@ class ReplicaTroubleIT {
             }
             a.awaitErr("member a no longer leads: b does not answer");
             awaitPage("a", "/api/v1/pool", "nobody runs the pool: no member leads");
+            assertThat(page("a", "/health/live")).containsPattern("\"sinceAt\":\\d");
             assertThat(a.err()).doesNotContain("ERROR", "no snapshot", "without a mark");
             removeB(settings("b", node.url(), "pplns:fee=100,window=2.0", members));
         }

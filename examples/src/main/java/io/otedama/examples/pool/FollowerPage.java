@@ -9,6 +9,7 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
+import io.otedama.watch.TroubleTimes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -19,8 +20,10 @@ import java.util.function.Supplier;
  *
  * @param member who leads
  * @param follows whether another machine does
+ * @param times since when its trouble lasts, as far as somebody has looked
  */
-record FollowerPage(Supplier<ComponentHealth> member, BooleanSupplier follows) implements PoolSource {
+record FollowerPage(Supplier<ComponentHealth> member, BooleanSupplier follows, TroubleTimes times)
+        implements PoolSource {
     @Override
     public PoolState state() {
         return PoolState.NEW;
@@ -30,7 +33,13 @@ record FollowerPage(Supplier<ComponentHealth> member, BooleanSupplier follows) i
     @Override
     public PoolHealth health() {
         ComponentHealth health = member.get();
-        return new PoolHealth(state(), true, true, false, List.of(health.detail()), List.of(health));
+        return new PoolHealth(
+                state(),
+                true,
+                true,
+                false,
+                List.of(health.detail()),
+                times.stamp(List.of(health), System.currentTimeMillis()));
     }
 
     @Override

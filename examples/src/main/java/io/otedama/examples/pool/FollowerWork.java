@@ -6,6 +6,7 @@ import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.store.CoinStore;
+import io.otedama.gateway.notify.FollowerNotifier;
 import io.otedama.internal.Threads;
 import io.otedama.snapshot.FollowedSnapshots;
 import io.otedama.spi.QueryStore;
@@ -13,6 +14,7 @@ import io.otedama.spi.ShareJournal;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.snapshot.FileLedgerStore;
+import io.otedama.watch.TroubleTimes;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What a machine does while another one runs the pool: it shows who does, and gets ready to take over: with snapshots of the books and a
- * query store that is up to date. It says so when its settings could not start a pool.
+ * query store that is up to date. It says so when its settings could not start a pool, and tells the receivers of news when nobody leads.
  */
 @SuppressWarnings("removal")
 final class FollowerWork implements AutoCloseable {
@@ -36,6 +38,8 @@ final class FollowerWork implements AutoCloseable {
     private final @Nullable QueryStore store;
     private final @Nullable StoreProjector projector;
     private final GatewayRun http;
+    private final FollowerPage page;
+    private final @Nullable FollowerNotifier news;
     private final CountDownLatch end = new CountDownLatch(1);
     private final Runnable startCheck;
     private boolean couldStart;
@@ -52,6 +56,10 @@ final class FollowerWork implements AutoCloseable {
         store = settings.store() == null ? CoinStore.ofPool(data, null).open() : null; // a server has one for all
         projector = store == null ? null : new StoreProjector(journal, store);
         http = new GatewayRun(settings);
+        page = new FollowerPage(member::health, this::follows, new TroubleTimes());
+        news = settings.news().isEmpty()
+                ? null
+                : new FollowerNotifier(page::health, this::follows, journal, settings.news(), DataDirectory.news(data));
     }
 
     /**
@@ -61,7 +69,10 @@ final class FollowerWork implements AutoCloseable {
         if (projector != null) {
             projector.start();
         }
-        http.open(new FollowerPage(member::health, this::follows), output);
+        if (news != null) {
+            news.start();
+        }
+        http.open(page, output);
         http.announce(output);
         Threads.of("otedama-follower", this::getReady).start();
     }
@@ -74,6 +85,7 @@ final class FollowerWork implements AutoCloseable {
         try {
             while (!end.await(wait, TimeUnit.SECONDS)) {
                 wait = LOOK_S;
+                var unusedHealth = page.health(); // notes when a trouble begins
                 if (follows()) { // before that, this one may have to begin at once
                     try {
                         var unused = snapshots.take();
@@ -106,6 +118,9 @@ final class FollowerWork implements AutoCloseable {
     @Override
     public void close() {
         end.countDown();
+        if (news != null) {
+            news.close();
+        }
         try {
             http.close();
         } catch (PoolException e) {

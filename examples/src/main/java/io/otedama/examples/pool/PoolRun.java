@@ -83,10 +83,13 @@ public final class PoolRun implements AutoCloseable {
         }
     }
 
-    /** Miners that wait for a restart come first. A pool that waits itself, for its node, can be asked for its health meanwhile. */
+    /** Miners that wait for a restart come first. A pool that waits itself, for its node, shows and tells its health meanwhile. */
     private CompletableFuture<Void> openHttpSoon(Runnable failed) {
         CompletableFuture<Void> open = CompletableFuture.runAsync(
-                () -> assembly.http().open(PoolSource.of(pool()), output),
+                () -> {
+                    assembly.http().open(PoolSource.of(pool()), output);
+                    startNews();
+                },
                 CompletableFuture.delayedExecutor(
                         HTTP_SECONDS, TimeUnit.SECONDS, task -> new Thread(task, "otedama-http").start()));
         return open.whenComplete((none, failure) -> {
@@ -113,14 +116,18 @@ public final class PoolRun implements AutoCloseable {
         if (assembly.federation() != null) {
             assembly.federation().start();
         }
-        if (assembly.notifier() != null) {
-            assembly.notifier().start();
-        }
+        startNews();
         if (assembly.settings().store() != null && assembly.journal() != null) {
             reports = assembly.settings().store().open();
             reports.belongTo(assembly.journal());
             reporter = new PoolReporter(PoolSource.of(pool()), reports, assembly.http()::about);
             reporter.start();
+        }
+    }
+
+    private void startNews() {
+        if (assembly.notifier() != null) {
+            assembly.notifier().start();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.gateway.notify;
 
 import io.otedama.Pool;
+import io.otedama.PoolState;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
@@ -30,16 +31,16 @@ public final class Notifier implements AutoCloseable {
     /** News of one kind that come within it are one message. */
     static final Duration PAUSE = Duration.ofMinutes(1);
 
+    static final long LOOK_MS = 1_000;
+    static final long CLOSE_MS = 5_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
     private static final String NAME = "news";
-    private static final long LOOK_MS = 1_000;
-    private static final long CLOSE_MS = 5_000;
 
     private final Pool pool;
     private final ShareJournal journal;
     private final List<NotifyTarget> targets;
     private final Path file;
-    private final Duration pause;
     private final RepeatLog repeats = new RepeatLog(LOG);
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-news");
 
@@ -56,29 +57,27 @@ public final class Notifier implements AutoCloseable {
      * @param file for what is not delivered yet
      */
     public Notifier(Pool pool, ShareJournal journal, List<NotifyTarget> targets, Path file) {
-        this(pool, journal, targets, file, PAUSE);
-    }
-
-    Notifier(Pool pool, ShareJournal journal, List<NotifyTarget> targets, Path file, Duration pause) {
         this.pool = pool;
         this.journal = journal;
         this.targets = targets.stream().distinct().toList();
         this.file = file;
-        this.pause = pause;
     }
 
-    /** Begins once the pool runs. */
-    public void start() {
+    /** Begins, unless it has begun or is closed. Until the pool runs it tells only troubles, such as a node that is away. Any thread. */
+    public synchronized void start() {
+        if (outbox != null || watcher.isShutdown()) {
+            return;
+        }
         Outbox box = new Outbox(file, targets, journal.durableSequence());
         outbox = box;
         List<Duration> silences = targets.stream()
                 .map(NotifyTarget::workerSilence)
                 .filter(silence -> !silence.isZero())
                 .toList();
-        PoolNews said = new PoolNews(pool, silences, System.currentTimeMillis());
+        PoolNews said = new PoolNews(pool, box, silences, System.currentTimeMillis());
         conduct = said;
         for (NotifyTarget target : targets) {
-            TargetQueue queue = new TargetQueue(target, box, pause, PoolClock.system());
+            TargetQueue queue = new TargetQueue(target, box, PAUSE, PoolClock.system());
             queues.add(queue);
             queue.start();
         }
@@ -86,7 +85,9 @@ public final class Notifier implements AutoCloseable {
         repeat(thread, () -> {
             box.saveChanges(); // also while the journal cannot be read
             try {
-                readJournal(box);
+                if (pool.state() == PoolState.RUNNING) {
+                    readJournal(box);
+                }
             } catch (PoolException e) {
                 if (!pool.health().isJournalDown()) { // else that is the trouble
                     throw e;
@@ -152,7 +153,7 @@ public final class Notifier implements AutoCloseable {
 
     /** What is under way is sent again by the next start. */
     @Override
-    public void close() {
+    public synchronized void close() {
         Threads.end(watcher, CLOSE_MS);
         if (!Threads.end(thread, CLOSE_MS)) {
             LOG.warn("news are still being read");

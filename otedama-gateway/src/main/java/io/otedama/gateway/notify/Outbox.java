@@ -3,6 +3,7 @@ package io.otedama.gateway.notify;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.gateway.notify.News.Kind;
+import io.otedama.gateway.notify.TroubleNews.Told;
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ final class Outbox {
     private final Path file;
     private final Map<String, Map<Kind, Digest>> waiting = new HashMap<>();
     private Set<String> sentPayments = Set.of();
+    private List<Told> toldTroubles = List.of();
     private long sequence;
     private long savedSequence;
     private boolean changed;
@@ -43,8 +45,10 @@ final class Outbox {
 
     /** As it is on disk. */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    private record Content(long sequence, Map<String, List<Digest>> waiting, Set<String> sentPayments) {
+    private record Content(
+            long sequence, Map<String, List<Digest>> waiting, Set<String> sentPayments, List<Told> toldTroubles) {
         private Content {
+            toldTroubles = Objects.requireNonNullElse(toldTroubles, List.of());
             waiting = Objects.requireNonNullElse(waiting, Map.of());
             sentPayments = Objects.requireNonNullElse(sentPayments, Set.of());
         }
@@ -60,6 +64,7 @@ final class Outbox {
         if (content != null) {
             this.sequence = Math.min(sequence, content.sequence()); // an older journal may have been restored
             this.sentPayments = content.sentPayments();
+            this.toldTroubles = content.toldTroubles();
         }
         for (NotifyTarget target : targets) {
             Map<Kind, Digest> digests = new EnumMap<>(Kind.class);
@@ -98,6 +103,16 @@ final class Outbox {
     /** Payments under way that were told of, up to that record. */
     synchronized Set<String> sentPayments() {
         return sentPayments;
+    }
+
+    /** Troubles that were told, and their end not yet. */
+    synchronized List<Told> toldTroubles() {
+        return toldTroubles;
+    }
+
+    /** Saved with the news that tell of the change. */
+    synchronized void toldTroubles(List<Told> now) {
+        toldTroubles = List.copyOf(now);
     }
 
     /** Takes news of the journal and how far it was read for them, both or none. */
@@ -184,6 +199,6 @@ final class Outbox {
         changed = false;
         Map<String, List<Digest>> lists = new HashMap<>();
         waiting.forEach((target, digests) -> lists.put(target, List.copyOf(digests.values())));
-        return new Content(sequence, lists, sentPayments);
+        return new Content(sequence, lists, sentPayments, toldTroubles);
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.gateway.notify;
 
 import io.otedama.Pool;
+import io.otedama.PoolHealth;
 import io.otedama.WorkerSnapshot;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * What a running pool says of itself and the journal does not: alarms, components that are in trouble for a while, workers that have
+ * What a pool says of itself and the journal does not: alarms, components that are in trouble for a while, workers that have
  * fallen silent. Events come on the pool's thread, all else is one thread's.
  */
 final class PoolNews implements PoolListener, AutoCloseable {
@@ -30,15 +31,16 @@ final class PoolNews implements PoolListener, AutoCloseable {
     private final Pool pool;
     private final TreeSet<Duration> silences;
     private final List<News> alarms = new ArrayList<>(); // guarded by itself
-    private final TroubleNews troubles = new TroubleNews();
-    private final long startMillis;
+    private final TroubleNews troubles;
+    private long startMillis;
     private long lookedMillis;
 
     /**
      * @param silences after which workers are news, in each length that somebody asked for
      */
-    PoolNews(Pool pool, Collection<Duration> silences, long nowMillis) {
+    PoolNews(Pool pool, Outbox outbox, Collection<Duration> silences, long nowMillis) {
         this.pool = pool;
+        this.troubles = new TroubleNews(outbox, nowMillis);
         this.silences = new TreeSet<>(silences);
         this.startMillis = nowMillis;
         this.lookedMillis = nowMillis;
@@ -64,8 +66,13 @@ final class PoolNews implements PoolListener, AutoCloseable {
             news.addAll(alarms);
             alarms.clear();
         }
-        news.addAll(troubles.look(pool.health(), nowMillis));
-        if (!silences.isEmpty() && nowMillis - lookedMillis >= WORKERS_MS) {
+        PoolHealth health = pool.health();
+        if (health.live() || health.started()) { // a start that has failed has closed every part
+            news.addAll(troubles.look(health, nowMillis));
+        }
+        if (!health.started()) {
+            startMillis = nowMillis;
+        } else if (!silences.isEmpty() && nowMillis - lookedMillis >= WORKERS_MS) {
             pool.snapshot().workers().forEach(worker -> look(worker, nowMillis, news));
             lookedMillis = nowMillis;
         }

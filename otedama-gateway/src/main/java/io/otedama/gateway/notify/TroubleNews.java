@@ -1,6 +1,7 @@
 package io.otedama.gateway.notify;
 
 import io.otedama.PoolHealth;
+import io.otedama.PoolState;
 import io.otedama.Trouble;
 import io.otedama.gateway.notify.News.Kind;
 import io.otedama.spi.ComponentHealth;
@@ -11,43 +12,77 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
-/** Tells each trouble that lasts once, and its component's recovery. One thread. */
+/** Tells each trouble that lasts once, and its component's recovery, also across a restart or a change of role. One thread. */
 final class TroubleNews {
     /** Trouble that ends sooner is none. */
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    /** What was told longer before a start may have ended unseen since, and is told again. */
+    static final Duration MEMORY = Duration.ofHours(1);
+
+    private final Outbox outbox;
+    private final long startMillis;
     private final Map<String, Long> troubledSince = new HashMap<>();
 
-    /** By component, until it is well: causes that take turns are not told again. */
-    private final Map<String, Set<String>> toldCauses = new TreeMap<>();
+    /** Until the component is well: causes that take turns are not told again. */
+    private final List<Told> told = new ArrayList<>();
+
+    /** A trouble of which the receivers know. */
+    record Told(String component, String cause, long atMillis) {}
+
+    TroubleNews(Outbox outbox, long nowMillis) {
+        this.outbox = outbox;
+        this.startMillis = nowMillis;
+        told.addAll(outbox.toldTroubles());
+        told.removeIf(one -> nowMillis - one.atMillis > MEMORY.toMillis());
+    }
 
     List<News> look(PoolHealth health, long nowMillis) {
+        return look(health, health.troubles(), nowMillis);
+    }
+
+    /**
+     * @param troubles those of that health that nobody else tells
+     */
+    List<News> look(PoolHealth health, List<Trouble> troubles, long nowMillis) {
         List<News> news = new ArrayList<>();
-        List<Trouble> troubles = health.troubles();
         troubledSince
                 .keySet()
                 .retainAll(troubles.stream().map(Trouble::component).toList());
         for (Trouble trouble : troubles) {
             long since = troubledSince.computeIfAbsent(trouble.component(), first -> nowMillis);
             if (nowMillis - since >= PATIENCE.toMillis()
-                    && toldCauses
-                            .computeIfAbsent(trouble.component(), first -> new TreeSet<>())
-                            .add(trouble.cause())) {
+                    && !causesOf(trouble.component()).contains(trouble.cause())) {
+                told.add(new Told(trouble.component(), trouble.cause(), nowMillis));
                 news.add(begun(trouble, nowMillis));
             }
         }
-        for (String name : List.copyOf(toldCauses.keySet())) {
-            Set<String> causes = toldCauses.getOrDefault(name, Set.of());
-            if (!troubledSince.containsKey(name) && troubles.stream().noneMatch(one -> causes.contains(one.cause()))) {
-                toldCauses.remove(name);
+        for (String name : told.stream().map(Told::component).distinct().toList()) {
+            if (canJudge(name, health, nowMillis)
+                    && !troubledSince.containsKey(name)
+                    && troubles.stream().map(Trouble::cause).noneMatch(causesOf(name)::contains)) {
+                told.removeIf(one -> one.component.equals(name));
                 news.add(ended(name, health, nowMillis));
             }
         }
+        outbox.toldTroubles(told);
         return news;
+    }
+
+    private List<String> causesOf(String component) {
+        return told.stream()
+                .filter(one -> one.component.equals(component))
+                .map(Told::cause)
+                .toList();
+    }
+
+    /** After a start a trouble takes a while to show again, and only a pool that runs has all of its components. */
+    private boolean canJudge(String name, PoolHealth health, long nowMillis) {
+        return nowMillis - startMillis >= PATIENCE.toMillis()
+                && (health.state() == PoolState.RUNNING
+                        || health.components().stream()
+                                .anyMatch(one -> one.component().equals(name)));
     }
 
     /** The detail comes last: some receivers take only the begin of a text. */

@@ -47,7 +47,7 @@ class JournalNewsTest {
         pool.close();
     }
 
-    private static BlockRecord block(Status status, int number) {
+    static BlockRecord block(Status status, int number) {
         return new BlockRecord()
                 .encode(
                         LittleEndian.bytes(BlockRecord.BYTES),

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
 import io.otedama.spi.ComponentHealth;
+import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class TroubleNewsTest {
     private static final ComponentHealth SLOW =
@@ -14,7 +17,26 @@ class TroubleNewsTest {
     private static final ComponentHealth DEAD =
             ComponentHealth.down("node", "b").because("dead", "Start it.");
 
-    private final TroubleNews news = new TroubleNews();
+    private Outbox outbox;
+    private TroubleNews news;
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void start() {
+        startAt(0);
+    }
+
+    private void startAt(long seconds) {
+        outbox = new Outbox(directory.resolve("notify.json"), List.of(), 0);
+        news = new TroubleNews(outbox, seconds * 1_000);
+    }
+
+    private void restartAt(long seconds) {
+        outbox.save();
+        startAt(seconds);
+    }
 
     private List<String> at(int seconds, ComponentHealth... components) {
         PoolHealth health = new PoolHealth(PoolState.RUNNING, true, true, true, List.of(), List.of(components));
@@ -29,6 +51,30 @@ class TroubleNewsTest {
         assertThat(at(32, SLOW)).isEmpty();
         assertThat(at(33, ComponentHealth.up("node", "back"))).containsExactly("node: back");
         assertThat(at(34)).isEmpty();
+    }
+
+    @Test
+    void aPoolThatIsStartedAgainAndAgainTellsItsTroubleOnceAndThenItsEnd() {
+        assertThat(at(0, DEAD)).isEmpty();
+        assertThat(at(30, DEAD)).hasSize(1);
+
+        restartAt(60);
+        assertThat(at(60)).as("before the trouble shows again").isEmpty();
+        assertThat(at(61, DEAD)).isEmpty();
+        assertThat(at(119, DEAD)).isEmpty();
+
+        restartAt(120);
+        assertThat(at(150, ComponentHealth.up("node", "back"))).containsExactly("node: back");
+    }
+
+    @Test
+    void aTroubleOfLongAgoIsToldAgain() {
+        assertThat(at(0, DEAD)).isEmpty();
+        assertThat(at(30, DEAD)).hasSize(1);
+
+        restartAt(4_000);
+        assertThat(at(4_000, DEAD)).isEmpty();
+        assertThat(at(4_030, DEAD)).hasSize(1);
     }
 
     @Test

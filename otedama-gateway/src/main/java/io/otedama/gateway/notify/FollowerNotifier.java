@@ -1,0 +1,89 @@
+package io.otedama.gateway.notify;
+
+import io.otedama.PoolHealth;
+import io.otedama.internal.Threads;
+import io.otedama.security.RepeatLog;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.ShareJournal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the place of the {@link Notifier} on a machine of a group that does not run the pool. While another machine does, that one tells
+ * all news, and this one passes over them. While none does, this one tells why.
+ *
+ * @deprecated public for the pool's own modules alone
+ */
+@Deprecated(forRemoval = true)
+public final class FollowerNotifier implements AutoCloseable {
+    private static final RepeatLog REPEATS = new RepeatLog(LoggerFactory.getLogger(Notifier.class));
+
+    private final Supplier<PoolHealth> health;
+    private final BooleanSupplier follows;
+    private final ShareJournal journal;
+    private final List<NotifyTarget> targets;
+    private final Outbox outbox;
+    private final TroubleNews troubles;
+    private final List<TargetQueue> queues;
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-news");
+
+    /**
+     * @param health of this machine
+     * @param follows whether another machine runs the pool
+     * @param file the same as that of this machine's {@link Notifier}; only one of the two is open at a time
+     */
+    public FollowerNotifier(
+            Supplier<PoolHealth> health,
+            BooleanSupplier follows,
+            ShareJournal journal,
+            List<NotifyTarget> targets,
+            Path file) {
+        this.health = health;
+        this.follows = follows;
+        this.journal = journal;
+        this.targets = targets.stream().distinct().toList();
+        this.outbox = new Outbox(file, this.targets, journal.durableSequence());
+        this.troubles = new TroubleNews(outbox, System.currentTimeMillis());
+        this.queues = this.targets.stream()
+                .map(target -> new TargetQueue(target, outbox, Notifier.PAUSE, PoolClock.system()))
+                .toList();
+    }
+
+    /** Also delivers what this machine has left over from the time when it led. */
+    public void start() {
+        queues.forEach(TargetQueue::start);
+        var unused = thread.scheduleWithFixedDelay(this::look, 0, Notifier.LOOK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void look() {
+        try {
+            look(System.currentTimeMillis());
+        } catch (RuntimeException e) { // it would end the rounds
+            REPEATS.warn("news", "news are not read: " + e.getMessage());
+        }
+    }
+
+    void look(long nowMillis) {
+        long last = journal.durableSequence();
+        PoolHealth own = health.get();
+        if (follows.getAsBoolean()) {
+            outbox.add(targets, troubles.look(own, List.of(), nowMillis), last, Set.of());
+        } else {
+            outbox.add(targets, troubles.look(own, nowMillis));
+            outbox.saveChanges();
+        }
+    }
+
+    @Override
+    public void close() {
+        Threads.end(thread, Notifier.CLOSE_MS);
+        queues.forEach(TargetQueue::close);
+        outbox.save();
+    }
+}

@@ -1,0 +1,76 @@
+package io.otedama.gateway.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.PoolHealth;
+import io.otedama.PoolState;
+import io.otedama.gateway.notify.NotifyTarget.Form;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.testkit.HttpReceiver;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@SuppressWarnings("removal")
+class FollowerNotifierTest {
+    private static final PoolHealth TROUBLED = new PoolHealth(
+            PoolState.NEW,
+            true,
+            true,
+            false,
+            List.of(),
+            List.of(ComponentHealth.degraded("replica", "alone").because("nobody leads", "Start them.")));
+
+    private final InMemoryJournal journal = new InMemoryJournal();
+
+    @TempDir
+    Path directory;
+
+    private static NotifyTarget hook(String url) {
+        return new NotifyTarget(Form.WEBHOOK, url, "", "", "", List.of(), Duration.ZERO);
+    }
+
+    private FollowerNotifier open(boolean follows, NotifyTarget target) {
+        return new FollowerNotifier(() -> TROUBLED, () -> follows, journal, List.of(target), directory.resolve("n"));
+    }
+
+    private Outbox outbox(NotifyTarget target) {
+        return new Outbox(directory.resolve("n"), List.of(target), journal.durableSequence());
+    }
+
+    private void passAMinuteWithABlock(FollowerNotifier notifier) {
+        long now = System.currentTimeMillis();
+        notifier.look(now);
+        journal.append(JournalNewsTest.block(Status.FOUND, 1));
+        notifier.look(now + 60_000);
+    }
+
+    @Test
+    void whileNobodyLeadsItTellsThatAndLeavesTheJournalToTheNextPool() throws Exception {
+        try (HttpReceiver receiver = new HttpReceiver()) {
+            NotifyTarget target = hook(receiver.url());
+            try (FollowerNotifier notifier = open(false, target)) {
+                passAMinuteWithABlock(notifier);
+                notifier.start();
+                await().until(() -> !receiver.posts().isEmpty());
+            }
+            assertThat(receiver.posts().get(0).body()).contains("component-down", "nobody leads. Start them.");
+            assertThat(outbox(target).sequence()).isZero();
+        }
+    }
+
+    @Test
+    void whatTheLeaderTellsIsToldNeitherNowNorWhenThisMachineLeadsAgain() {
+        NotifyTarget target = hook("http://127.0.0.1:1/never-called");
+        try (FollowerNotifier notifier = open(true, target)) {
+            passAMinuteWithABlock(notifier);
+        }
+        assertThat(outbox(target).next(target, kind -> true)).isEmpty();
+        assertThat(outbox(target).sequence()).isEqualTo(1);
+    }
+}
