@@ -16,7 +16,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 
 /** A page in chromium without a window, which is asked by script over its debugging port. One thread. */
 public final class BrowserTab implements AutoCloseable {
@@ -39,10 +38,7 @@ public final class BrowserTab implements AutoCloseable {
         try {
             return PoolProcess.startProgram(command);
         } catch (UncheckedIOException e) {
-            if ("true".equals(System.getenv("CI"))) {
-                throw e;
-            }
-            return Assumptions.abort("no browser: install chromium, or name it with OTEDAMA_CHROMIUM");
+            return MissingTool.skipOrFail("no browser: install chromium, or name it with OTEDAMA_CHROMIUM");
         }
     }
 

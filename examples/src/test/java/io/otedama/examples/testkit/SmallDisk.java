@@ -1,8 +1,5 @@
 package io.otedama.examples.testkit;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -16,7 +13,6 @@ import java.util.List;
  */
 public final class SmallDisk {
     private static final int MIB = 1 << 20;
-    private static final String NO_COMPILER = "no C compiler works as cc (Debian: apt-get install gcc libc6-dev)";
 
     /** Forcing a file does not return while the switch is there, as on a network volume that has stalled. */
     private static final String LIBRARY = """
@@ -54,9 +50,9 @@ public final class SmallDisk {
         this.stalled = Path.of(data + ".stalled");
         this.library = Path.of(data + ".so");
         Path source = Files.writeString(Path.of(data + ".c"), "#define DATA \"" + data + "\"\n" + LIBRARY);
-        boolean compiled = works("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl");
-        assumeTrue(compiled || "true".equals(System.getenv("CI")), NO_COMPILER);
-        assertThat(compiled).as(NO_COMPILER).isTrue();
+        if (!works("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl")) {
+            MissingTool.skipOrFail("no C compiler works as cc (Debian: apt-get install gcc libc6-dev)");
+        }
         this.isOwn = works("unshare", "-rm", "mount", "-t", "tmpfs", "t", data.toString());
     }
 
