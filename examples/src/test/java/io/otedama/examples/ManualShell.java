@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
  *   ./mvnw …                                       has been done: it is the build that runs this
  *   java -jar examples/target/otedama-pool.jar …   PoolMain; folders below a directory of the test, ports free ones
  *   curl …                                         at the pool that listens, instead of 127.0.0.1:8080
+ *   ADDRESS                                        one of the regtest
  *   … | grep WORD                                  the answer has it
  *   cp …                                           the system's, in the directory of the test
  * </pre>
@@ -34,6 +35,7 @@ final class ManualShell {
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|[^\\s'\"])+");
     private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"");
     private static final String JAR = "examples/target/otedama-pool.jar";
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
     private static final String LISTENS = "http://127.0.0.1:8080";
 
     private final HttpClient client = HttpClient.newHttpClient();
@@ -69,7 +71,7 @@ final class ManualShell {
         List<String> words = new ArrayList<>();
         Matcher word = WORD.matcher(command);
         while (word.find() && !word.group().startsWith("#")) {
-            words.add(QUOTED.matcher(word.group().replace("$KEY", key))
+            words.add(QUOTED.matcher(word.group().replace("$KEY", key).replace("ADDRESS", ADDRESS))
                     .replaceAll(
                             part -> Matcher.quoteReplacement(part.group(1) == null ? part.group(2) : part.group(1))));
         }
