@@ -186,7 +186,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
     }
 
     private void suggest(MachineRequest request) {
-        machine = machine.suggesting(request.text(0), shares.multiplier());
+        machine = machine.suggesting(request.text(0));
         if (uplink != null) {
             uplink.update(machine);
         }
@@ -219,7 +219,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
             authorizing = request;
             if (known == null) {
                 PasswordOptions wishes = PasswordOptions.parse(request.text(0), request.text(1));
-                machine = machine.wishing(wishes, shares.multiplier());
+                machine = machine.wishing(wishes);
                 Uplink made = toUplink.apply(user, this);
                 uplink = made;
                 remark = Machine.unclear(wishes, request.text(1), said -> made.tell(said, said));

@@ -9,9 +9,11 @@ import io.otedama.security.PasswordList;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.PasswordOptions;
 import io.otedama.stratum.client.sv2.Device;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +22,13 @@ import org.jspecify.annotations.Nullable;
  * What a machine says of itself over Stratum V1, in the words of Stratum V2. Immutable.
  *
  * @param userAgent of {@code mining.subscribe}; empty when it gave none
- * @param hashrate hashes per second, by the difficulty that it suggested; null when it suggested none
- * @param easiest target that it wants
+ * @param asked the difficulty that it asked for; null: none
+ * @param fixed whether that is to stay, and is not only a start
+ * @param minimum the difficulty that it does not want to go below
  */
 @SuppressWarnings("removal")
-record Machine(String userAgent, @Nullable Float hashrate, Target easiest) {
-    static final Machine UNKNOWN = new Machine("", null, Target.MAX);
+record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Difficulty minimum) {
+    static final Machine UNKNOWN = new Machine("", null, false, Difficulty.MIN);
 
     /** Seconds between two shares that a machine has in mind when it suggests a difficulty: what pools aim at. */
     private static final float SHARE_SECONDS = 5;
@@ -39,17 +42,14 @@ record Machine(String userAgent, @Nullable Float hashrate, Target easiest) {
 
     Machine named(String said) {
         String printable = said.replaceAll("[^ -~]", "");
-        return new Machine(printable.substring(0, Math.min(printable.length(), Device.MAX_BYTES)), hashrate, easiest);
+        return new Machine(
+                printable.substring(0, Math.min(printable.length(), Device.MAX_BYTES)), asked, fixed, minimum);
     }
 
-    /** The same when the text is no difficulty. */
-    Machine suggesting(String difficulty, long shareMultiplier) {
+    /** The same when the text is no difficulty, or the password has fixed one. */
+    Machine suggesting(String difficulty) {
         try {
-            Target target = Difficulty.of(difficulty).toTarget(shareMultiplier);
-            float hashes =
-                    HASHES.divide(target.toBigInteger().add(BigInteger.ONE)).floatValue();
-            // never less than was meant: a pool that rounds down would make half of a power of two
-            return new Machine(userAgent, Math.nextUp(Math.nextUp(hashes) / SHARE_SECONDS), easiest);
+            return fixed ? this : new Machine(userAgent, Difficulty.of(difficulty), false, minimum);
         } catch (IllegalArgumentException e) {
             return this;
         }
@@ -83,12 +83,42 @@ record Machine(String userAgent, @Nullable Float hashrate, Target easiest) {
                                 || key.equalsIgnoreCase(network.rules().ticker()));
     }
 
-    /** The same with the difficulties that a login asks for: a pool hears of them as of a hash rate and a target. */
-    Machine wishing(PasswordOptions wishes, long shareMultiplier) {
-        Difficulty difficulty = wishes.fixed() == null ? wishes.start() : wishes.fixed();
-        Difficulty least = wishes.minimum();
-        Machine bounded = least == null ? this : new Machine(userAgent, hashrate, least.toTarget(shareMultiplier));
-        return difficulty == null ? bounded : bounded.suggesting(difficulty.toString(), shareMultiplier);
+    /** The same with the difficulties that a login asks for. */
+    Machine wishing(PasswordOptions wishes) {
+        Difficulty wish = wishes.fixed() == null ? wishes.start() : wishes.fixed();
+        return new Machine(
+                userAgent,
+                wish == null ? asked : wish,
+                wishes.fixed() != null,
+                Objects.requireNonNullElse(wishes.minimum(), minimum));
+    }
+
+    /**
+     * Hashes per second at which a pool chooses the power of two at or above what was asked for; null when nothing was. Below it the
+     * machine would be credited less than it works for.
+     */
+    @Nullable
+    Float hashrate(long shareMultiplier) {
+        if (asked == null) {
+            return null;
+        }
+        BigInteger target = roundedUp(asked).toTarget(shareMultiplier).toBigInteger();
+        double hashes = HASHES.divide(target.add(BigInteger.ONE)).doubleValue() + 1;
+        // whole, and never less than was meant: a pool that rounds down would make half of a power of two
+        return Math.nextUp((float) Math.ceil(hashes / SHARE_SECONDS));
+    }
+
+    private static Difficulty roundedUp(Difficulty difficulty) {
+        return difficulty.toPowerOfTwo().equals(difficulty)
+                ? difficulty
+                : Difficulty.of(difficulty.toBigDecimal().multiply(BigDecimal.valueOf(2)))
+                        .toPowerOfTwo();
+    }
+
+    /** The {@code max_target} of its channel. None where the network asks for less: the machine would keep blocks to itself. */
+    Target easiest(long shareMultiplier, Target network) {
+        Target floor = (fixed && asked != null ? asked.max(minimum) : minimum).toTarget(shareMultiplier);
+        return floor.compareTo(network) < 0 ? Target.MAX : floor;
     }
 
     /**
@@ -108,13 +138,15 @@ record Machine(String userAgent, @Nullable Float hashrate, Target easiest) {
         return remark;
     }
 
-    /** What it is told where a pool wants that target: its own wish, or else a power of two. Rounded down: nothing is lost. */
+    /**
+     * What it is told where a pool wants that target: what it asked for, or else a power of two. A start holds until the pool has
+     * moved on from it. Never more than the pool wants, so no work is lost.
+     */
     ShareTarget toldFor(Target wanted, long shareMultiplier) {
         Difficulty power = Difficulty.powerOfTwoFor(wanted, shareMultiplier);
-        Difficulty told = wanted.equals(easiest)
-                ? Difficulty.ofTarget(wanted, shareMultiplier).max(power)
-                : power;
-        return ShareTarget.of(told, shareMultiplier);
+        Difficulty own = asked != null && (fixed || power.compareTo(roundedUp(asked)) <= 0) ? asked : power;
+        ShareTarget told = ShareTarget.of(own.max(minimum), shareMultiplier);
+        return told.target().compareTo(wanted) >= 0 ? told : ShareTarget.of(power, shareMultiplier);
     }
 
     /** Pools join vendor and hardware with a slash again, and know the machine by it. */

@@ -50,11 +50,6 @@ final class MachineShares {
         this.hasher = config.algorithm().newHasher();
     }
 
-    /** Of the algorithm: what its difficulty 1 is. */
-    long multiplier() {
-        return config.algorithm().shareMultiplier();
-    }
-
     /** Answers {@code mining.configure}: machines may roll versions, and nothing else. */
     JsonNode configure(MachineRequest request) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
@@ -106,8 +101,12 @@ final class MachineShares {
         }
         boolean brings = withoutTransactions && !job.merkleBranch().isEmpty();
         withoutTransactions = job.merkleBranch().isEmpty();
-        ProxyJob made =
-                new ProxyJob(number, job, line, machine.toldFor(job.target(), multiplier()), newBlock || brings);
+        ProxyJob made = new ProxyJob(
+                number,
+                job,
+                line,
+                machine.toldFor(job.target(), config.algorithm().shareMultiplier()),
+                newBlock || brings);
         jobs.put(made.id(), made);
         return made;
     }

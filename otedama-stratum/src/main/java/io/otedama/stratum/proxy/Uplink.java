@@ -2,6 +2,7 @@ package io.otedama.stratum.proxy;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.otedama.chain.Target;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.stratum.client.ReconnectPolicy;
@@ -10,6 +11,7 @@ import io.otedama.stratum.client.SubmitOutcome;
 import io.otedama.stratum.client.sv2.Sv2Client;
 import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
 import io.otedama.stratum.client.sv2.Sv2Job;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -39,6 +41,7 @@ final class Uplink {
     private final Duration lookBack;
     private final PoolOrder order;
     private Machine machine = Machine.UNKNOWN;
+    private Target network = Target.of(BigInteger.ONE); // of the last job; before the first, as hard as can be
     private @Nullable Attempt current;
     private @Nullable ScheduledFuture<?> retry;
     private @Nullable UpstreamAddress sentTo;
@@ -83,13 +86,17 @@ final class Uplink {
     synchronized void update(Machine said) {
         machine = said;
         if (current != null) {
-            current.client.updateChannel(hashrate(), machine.easiest());
+            current.client.updateChannel(hashrate(), easiest());
         }
     }
 
     private float hashrate() {
-        Float said = machine.hashrate();
+        Float said = machine.hashrate(config.algorithm().shareMultiplier());
         return said == null ? config.nominalHashrate() : said;
+    }
+
+    private Target easiest() {
+        return machine.easiest(config.algorithm().shareMultiplier(), network);
     }
 
     /** Whether work under that name is credited to its owner here: a channel has one account. */
@@ -138,7 +145,7 @@ final class Uplink {
                 .versionMask(Sv2ClientBuilder.BIP323_MASK)
                 .device(machine.device())
                 .nominalHashRate(hashrate())
-                .maxTarget(machine.easiest())
+                .maxTarget(easiest())
                 .reconnect(ReconnectPolicy.OFF)
                 .build();
         Attempt made = new Attempt(this, client, ++lines, pool, place, follows);
@@ -190,6 +197,11 @@ final class Uplink {
     synchronized void job(Sv2Job job, long line) {
         if (isOpen(line)) {
             events.job(job, line);
+            Target before = easiest();
+            network = job.networkTarget();
+            if (!easiest().equals(before)) {
+                update(machine);
+            }
         }
     }
 

@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
 import io.otedama.spi.PoolClock;
 import io.otedama.stratum.MinerSocket;
 import io.otedama.stratum.V2Peer;
@@ -196,10 +197,12 @@ class EdgeProxyTest {
         machine.send("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"farm.one\",\"x\"]}");
         V2Peer pool = takeChannel(first);
         assertThat(setup.vendor() + "/" + setup.hardwareVersion()).isEqualTo("NerdMinerV2/1.7");
-        assertThat(wish.nominalHashRate()).isBetween(128_000f, 130_000f);
+        assertThat(wish.nominalHashRate()).as("of 2^-12").isBetween(209_000f, 211_000f);
         readUntil(machine, NOTIFY);
         machine.send("{\"id\":4,\"method\":\"mining.suggest_difficulty\",\"params\":[0.003]}");
-        assertThat(pool.expect(UpdateChannel.class).nominalHashRate()).isBetween(2_560_000f, 2_600_000f);
+        assertThat(pool.expect(UpdateChannel.class).nominalHashRate())
+                .as("of 2^-8")
+                .isBetween(3_340_000f, 3_380_000f);
     }
 
     @ParameterizedTest
@@ -208,6 +211,31 @@ class EdgeProxyTest {
         MinerSocket machine = machine(password);
         takeChannel(first);
         assertThat(readUntil(machine, "\"method\":\"mining.set_difficulty")).contains("[" + told + "]");
+    }
+
+    /** The pool wants 3e-10, and the network 4.66e-10. */
+    @ParameterizedTest
+    @CsvSource({
+        "d=0.0000000003, 0.0000000003",
+        "d=0.00000000001, 0.00000000001",
+        "sd=0.00000000025, 0.00000000025",
+        "md=0.00000000029999, 0.00000000029999",
+        "d=0.00000000001;md=0.0000000001, 0.0000000001",
+        "sd=0.00000000001, 0.000000000232830643653869",
+        "sd=0.0000000004, 0.000000000232830643653869"
+    })
+    void whatAMachineAskedForStaysUnlessThePoolHasMovedOn(String password, String told) throws Exception {
+        MinerSocket machine = machine(password);
+        takeChannel(first);
+        assertThat(readUntil(machine, "\"method\":\"mining.set_difficulty")).contains("[" + told + "]");
+    }
+
+    @Test
+    void aFixedDifficultyIsThePoolsFloorUnlessTheNetworkIsEasier() throws Exception {
+        machine("d=50000");
+        V2Peer pool = takeChannel(first);
+        assertThat(wish.maxTarget()).isEqualTo(Difficulty.of(50_000).toTarget(1));
+        assertThat(pool.expect(UpdateChannel.class).maximumTarget()).isEqualTo(Target.MAX);
     }
 
     @Test

@@ -4,14 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.otedama.chain.Difficulty;
+import io.otedama.chain.Target;
 import io.otedama.session.PasswordOptions;
+import io.otedama.session.PoissonVardiff;
+import io.otedama.session.VardiffConfig;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a machine's login says, in the words of Stratum V2. */
 @SuppressWarnings("removal")
 class MachineTest {
+    private static final Target HARD = Difficulty.of("1e14").toTarget(1);
     private static final String ADDRESS = "1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2";
 
     @Test
@@ -22,9 +31,33 @@ class MachineTest {
 
     @Test
     void difficultiesAreAHashRateAndATarget() {
-        Machine machine = Machine.UNKNOWN.wishing(PasswordOptions.parse("farm.one", "d=5,000,md=64"), 1);
-        assertThat(machine.easiest()).isEqualTo(Difficulty.of(64).toTarget(1));
-        assertThat(machine.hashrate()).as("of a share each 5 s").isCloseTo(4_295_032_833f * 1000, withinPercentage(1));
+        Machine machine = Machine.UNKNOWN.wishing(PasswordOptions.parse("farm.one", "sd=5,000,md=64"));
+        assertThat(machine.easiest(1, HARD)).isEqualTo(Difficulty.of(64).toTarget(1));
+        assertThat(machine.hashrate(1))
+                .as("of a share of 8,192 each 5 s")
+                .isCloseTo(4_295_032_833f * 8_192 / 5, withinPercentage(1));
+    }
+
+    /** The pool's policy hears the wish as the proxy sends it, and its target comes back. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 65_536})
+    void aWishComesBackAsItWasWritten(long multiplier) {
+        for (String wish : List.of("0.15", "500", "4096", "50000", "123456.7")) {
+            for (Machine machine : List.of(
+                    Machine.UNKNOWN.suggesting(wish),
+                    Machine.UNKNOWN.wishing(PasswordOptions.parse("farm.one", "sd=" + wish)),
+                    Machine.UNKNOWN
+                            .wishing(PasswordOptions.parse("farm.one", "d=" + wish))
+                            .suggesting("7"))) {
+                BigInteger hashes = new BigDecimal(Objects.requireNonNull(machine.hashrate(multiplier))).toBigInteger();
+                Difficulty pools = new PoissonVardiff(VardiffConfig.defaults())
+                        .difficultyFor(hashes, multiplier)
+                        .max(Difficulty.notEasierThan(machine.easiest(multiplier, HARD), multiplier));
+                assertThat(machine.toldFor(pools.toTarget(multiplier), multiplier)
+                                .difficulty())
+                        .hasToString(wish);
+            }
+        }
     }
 
     @Test
