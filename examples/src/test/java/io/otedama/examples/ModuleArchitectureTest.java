@@ -73,7 +73,7 @@ class ModuleArchitectureTest {
             "io.otedama.stratum.v1",
             "io.otedama.stratum.v2",
             "io.otedama.stratum.v2.frame",
-            "io.otedama.stratum.v2.link",
+            "io.otedama.stratum.client.link",
             "io.otedama.stratum.v2.message",
             "io.otedama.stratum.v2.noise",
             "io.otedama.examples",

@@ -55,10 +55,7 @@ class TidyTest {
                     "io.otedama.spi",
                     "every interface to the world outside, and the records that cross it, all of them promised"),
             entry("io.otedama.storage.journal", "files of one format, whose promised types lie in its middle"),
-            entry("io.otedama.stratum.client", "most types are promised where they are"),
-            entry(
-                    "io.otedama.stratum.v2",
-                    "one dialect behind one promised type: a file for each dialog and what it keeps"));
+            entry("io.otedama.stratum.client", "most types are promised where they are"));
 
     private static final int MAX_VALUES = 8;
 

@@ -136,8 +136,7 @@ public final class GuardedConnection {
         if (entry == null) {
             return GuardedWorker.EXEMPT;
         }
-        if (banOf(name) != null || expelledUntil(name) > judge.clock.epochMillis()) {
-            judge.metrics.workersRefused.increment();
+        if (refusal(name) != null) {
             return null;
         }
         GuardedWorker worker = new GuardedWorker(this, judge.worker(entry, name));
@@ -149,14 +148,17 @@ public final class GuardedConnection {
         return allowed ? null : judge.banOf(bytes, Source.of(bytes), name);
     }
 
-    /** Why a worker may not mine here, for its owner to read; null when it may. */
+    /** Why a worker that logs in may not mine here, for its owner to read; null when it may. A refusal is counted. */
     public @Nullable String refusal(String name) {
         BanRecord ban = address == null ? null : banOf(name);
-        if (ban != null) {
-            return "worker is banned from this address for " + minutesTo(ban.untilMillis()) + ": " + ban.reason();
-        }
         long until = expelledUntil(name);
-        return until > judge.clock.epochMillis() ? "worker is banned on this connection for " + minutesTo(until) : null;
+        if (ban == null && until <= judge.clock.epochMillis()) {
+            return null;
+        }
+        judge.metrics.workersRefused.increment();
+        return ban == null
+                ? "worker is banned on this connection for " + minutesTo(until)
+                : "worker is banned from this address for " + minutesTo(ban.untilMillis()) + ": " + ban.reason();
     }
 
     private long expelledUntil(String name) {

@@ -23,15 +23,16 @@ import java.net.InetSocketAddress;
 final class PortAcceptor extends ChannelInitializer<Channel> {
     private final ProxyGate proxies;
     private final Admission admission;
-    private final Services services;
+    private final ProtocolStack stack;
     private final StratumPort port;
     private final NewcomerLimit turnstile;
 
-    PortAcceptor(ProxyGate proxies, Admission admission, Services services, StratumPort port, NewcomerLimit turnstile) {
+    PortAcceptor(
+            ProxyGate proxies, Admission admission, ProtocolStack stack, StratumPort port, NewcomerLimit turnstile) {
         this.turnstile = turnstile;
         this.proxies = proxies;
         this.admission = admission;
-        this.services = services;
+        this.stack = stack;
         this.port = port;
     }
 
@@ -51,6 +52,6 @@ final class PortAcceptor extends ChannelInitializer<Channel> {
     }
 
     private void admit(Channel channel, InetAddress address) {
-        admission.admit(channel, address, (admitted, from) -> services.welcome(admitted, from, port));
+        admission.admit(channel, address, (admitted, from) -> stack.welcome(admitted, from, port));
     }
 }

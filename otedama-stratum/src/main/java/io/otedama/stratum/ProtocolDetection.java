@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *               -- V1 ------------------------------------------------------&gt; V1Service
  *               -- V2 in the clear, inside TLS or from this machine ---------&gt; V2Service
  *               -- 64 bytes of noise -&gt; NoiseHandshakes -&gt; 234 bytes sent -----&gt; V2Service
- *   no decision in time, something behind the 64 bytes, a desk full,
+ *   no decision in time, something behind the 64 bytes, too many at once,
  *   not spoken at this port, TLS needed, a PROXY header of a stranger -------&gt; closed
  * </pre>
  *
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * and then left, or the work could be had for nothing again and again; not of whoever connects and says nothing of that kind.
  */
 final class ProtocolDetection extends ChannelInboundHandlerAdapter implements NoiseHandshakes.Result {
-    private final Services services;
+    private final ProtocolStack stack;
     private final StratumPort port;
     private final Channel channel;
     private final InetAddress address;
@@ -53,10 +53,10 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     private boolean shaking;
     private boolean refused;
 
-    ProtocolDetection(Services services, StratumPort port, Channel channel, InetAddress address) {
-        this.services = services;
+    ProtocolDetection(ProtocolStack stack, StratumPort port, Channel channel, InetAddress address) {
+        this.stack = stack;
         this.port = port;
-        this.speaksV2 = services.second() != null && port.speaks(Protocol.V2);
+        this.speaksV2 = stack.v2() != null && port.speaks(Protocol.V2);
         this.channel = channel;
         this.address = address;
     }
@@ -64,12 +64,12 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
-        int millis = services.terms().limits().handshakeMillis();
+        int millis = stack.terms().limits().handshakeMillis();
         timeout = channel.eventLoop().schedule(this::tooLate, millis, TimeUnit.MILLISECONDS);
     }
 
     private void tooLate() {
-        refuse(services.terms().metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE);
+        refuse(stack.terms().metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE);
     }
 
     @Override
@@ -82,7 +82,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
             first = null;
         }
         if (!handedOver) {
-            services.terms().gate().leave(address);
+            stack.terms().gate().leave(address);
         }
     }
 
@@ -92,7 +92,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
             refused = true;
             counter.increment();
             if (kind != null) {
-                services.terms().guard().onMisbehaviour(address, null, kind);
+                stack.terms().guard().onMisbehaviour(address, null, kind);
             }
         }
         close();
@@ -102,7 +102,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     private void abandoned() {
         if (!refused && !handedOver && !channel.eventLoop().isShuttingDown()) {
             refused = true;
-            services.terms().guard().onMisbehaviour(address, null, Misbehaviour.ABANDONED_HANDSHAKE);
+            stack.terms().guard().onMisbehaviour(address, null, Misbehaviour.ABANDONED_HANDSHAKE);
         }
         close();
     }
@@ -147,7 +147,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
             case V2_NOISE -> noise(all);
             case PROXY_HEADER -> {
                 String from = address.getHostAddress();
-                services.terms()
+                stack.terms()
                         .log()
                         .warn(
                                 "PROXY " + from,
@@ -161,17 +161,17 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     }
 
     private boolean mayEncrypt() {
-        return port.tls() != TlsUse.OFF && services.tls() != null;
+        return port.tls() != TlsUse.OFF && stack.tls() != null;
     }
 
     /** From here on what comes is decrypted first. */
     private void encrypt(ChannelHandlerContext ctx, ByteBuf hello) {
-        TlsHandshakes desk = services.tls();
-        boolean inTime = services.terms().guard().admitHandshake(address);
-        SslHandler handler = desk == null || !inTime ? null : desk.handler(channel.alloc());
+        TlsHandshakes tls = stack.tls();
+        boolean inTime = stack.terms().guard().admitHandshake(address);
+        SslHandler handler = tls == null || !inTime ? null : tls.handler(channel.alloc());
         if (handler == null) {
             hello.release();
-            refuse(services.terms().metrics().refused, null);
+            refuse(stack.terms().metrics().refused, null);
             return;
         }
         encrypted = true;
@@ -195,7 +195,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
 
     private void first() {
         if (port.speaks(Protocol.V1)) {
-            services.v1().serve(channel, address, port.difficulty());
+            stack.v1().serve(channel, address, port.difficulty());
             handedOver = true;
         } else {
             mismatch();
@@ -203,10 +203,10 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     }
 
     private void plain() {
-        Services.Second second = services.second();
-        if (second != null && (encrypted || second.allowsPlaintext(address))) {
+        ProtocolStack.V2 v2 = stack.v2();
+        if (v2 != null && (encrypted || v2.allowsPlaintext(address))) {
             V2Ciphers none = new V2Ciphers(new PlainCipher(), new PlainCipher());
-            second.v2().serve(channel, address, port.difficulty(), none);
+            v2.service().serve(channel, address, port.difficulty(), none);
             handedOver = true;
         } else {
             mismatch();
@@ -220,10 +220,10 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
             shaking = true;
             byte[] act = new byte[NoiseResponder.ACT1_BYTES];
             all.readBytes(act);
-            Services.Second second = services.second();
-            boolean inTime = services.terms().guard().admitHandshake(address);
-            if (second == null || !inTime || !second.desk().submit(act, channel, this)) {
-                refuse(services.terms().metrics().refused, null);
+            ProtocolStack.V2 v2 = stack.v2();
+            boolean inTime = stack.terms().guard().admitHandshake(address);
+            if (v2 == null || !inTime || !v2.noise().submit(act, channel, this)) {
+                refuse(stack.terms().metrics().refused, null);
             }
         }
     }
@@ -234,8 +234,8 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection
     public void agreed(byte[] secondAct, V2Ciphers ciphers) {
         ChannelHandlerContext ctx = context;
-        Services.Second second = services.second();
-        if (second == null || ctx == null || refused) {
+        ProtocolStack.V2 v2 = stack.v2();
+        if (v2 == null || ctx == null || refused) {
             return;
         }
         if (ctx.isRemoved() || !channel.isActive()) {
@@ -244,7 +244,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
         }
         channel.writeAndFlush(channel.alloc().buffer(secondAct.length).writeBytes(secondAct));
         try {
-            second.v2().serve(channel, address, port.difficulty(), ciphers);
+            v2.service().serve(channel, address, port.difficulty(), ciphers);
         } catch (RuntimeException e) { // from the handshake's task, and not from the pipeline
             exceptionCaught(ctx, e);
             return;
@@ -255,12 +255,12 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
 
     @Override
     public void failed(String reason) {
-        refuse(services.terms().metrics().malformed, Misbehaviour.FAILED_HANDSHAKE);
+        refuse(stack.terms().metrics().malformed, Misbehaviour.FAILED_HANDSHAKE);
     }
 
     /** What it speaks is not spoken here: a mistake in its settings more often than malice, and no step on the guard's ladder. */
     private void mismatch() {
-        refuse(services.terms().metrics().malformed, null);
+        refuse(stack.terms().metrics().malformed, null);
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class StratumServer implements FrontEnd {
     private record Running(
             EventLoops loops,
             ConnectionGate gate,
-            Services services,
+            ProtocolStack stack,
             @Nullable TlsKeeper certificate,
             TcpListener listener,
             List<Door> doors,
@@ -90,22 +90,22 @@ public final class StratumServer implements FrontEnd {
         }
         EventLoops loops =
                 new EventLoops(config.name(), config.acceptThreads(), config.eventLoops(), config.nativeTransport());
-        Services services = null;
+        ProtocolStack stack = null;
         TlsKeeper certificate = null;
         try {
             certificate = config.tls() == null ? null : TlsKeeper.open(config.tls(), engine.clock(), "stratum.tls");
             ConnectionGate gate = new ConnectionGate(config.limits(), networks(config.exemptNetworks()));
             ServerTerms terms = ServerTerms.of(config.limits(), engine, gate);
-            services =
-                    Services.open(config, terms, loops.loops(), certificate == null ? null : certificate.keyManager());
-            running = listen(loops, terms, services, certificate);
+            stack = ProtocolStack.open(
+                    config, terms, loops.loops(), certificate == null ? null : certificate.keyManager());
+            running = listen(loops, terms, stack, certificate);
             if (certificate != null) {
                 certificate.start();
             }
             LOG.info("{} listens on {} ({})", name(), running.addresses(), loops.isEpoll() ? "epoll" : "nio");
         } catch (RuntimeException e) {
-            if (services != null) {
-                services.close();
+            if (stack != null) {
+                stack.close();
             }
             if (certificate != null) {
                 certificate.close();
@@ -119,7 +119,7 @@ public final class StratumServer implements FrontEnd {
         return cidr.stream().map(AddressRange::parse).toList();
     }
 
-    private Running listen(EventLoops loops, ServerTerms terms, Services services, @Nullable TlsKeeper certificate) {
+    private Running listen(EventLoops loops, ServerTerms terms, ProtocolStack stack, @Nullable TlsKeeper certificate) {
         TcpListener.SocketOptions options =
                 new TcpListener.SocketOptions(config.acceptThreads(), config.backlog(), config.sendBufferBytes());
         TcpListener listener = new TcpListener(loops, config.limits(), options);
@@ -132,16 +132,16 @@ public final class StratumServer implements FrontEnd {
         NewcomerLimit turnstile = new NewcomerLimit(loops.loops());
         List<Door> doors = new ArrayList<>();
         for (StratumPort port : config.ports()) {
-            PortAcceptor entrance = new PortAcceptor(proxies, admission, services, port, turnstile);
+            PortAcceptor entrance = new PortAcceptor(proxies, admission, stack, port, turnstile);
             doors.add(Door.open(listener, port.listen(), entrance));
         }
         InetSocketAddress own = config.sv2() == null ? null : config.sv2().listen();
         if (own != null) {
-            PortAcceptor entrance = new PortAcceptor(proxies, admission, services, StratumPort.of(own), turnstile);
+            PortAcceptor entrance = new PortAcceptor(proxies, admission, stack, StratumPort.of(own), turnstile);
             doors.add(Door.open(listener, own, entrance));
         }
         InetSocketAddress sv2 = own == null ? null : doors.get(doors.size() - 1).address();
-        return new Running(loops, terms.gate(), services, certificate, listener, List.copyOf(doors), sv2);
+        return new Running(loops, terms.gate(), stack, certificate, listener, List.copyOf(doors), sv2);
     }
 
     /**
@@ -215,7 +215,7 @@ public final class StratumServer implements FrontEnd {
         if (now != null && !draining) {
             suspended = true;
             now.listener().close();
-            now.services().dismiss();
+            now.stack().dismiss();
         }
     }
 
@@ -241,7 +241,7 @@ public final class StratumServer implements FrontEnd {
             draining = true;
             now.listener().close();
             if (config.reconnectSpreadMillis() > 0) {
-                now.services().askToReconnect(config.reconnectSpreadMillis());
+                now.stack().askToReconnect(config.reconnectSpreadMillis());
             }
         }
     }
@@ -252,7 +252,7 @@ public final class StratumServer implements FrontEnd {
         if (now != null) {
             running = null;
             now.listener().close();
-            now.services().close();
+            now.stack().close();
             if (now.certificate() != null) {
                 now.certificate().close();
             }
@@ -284,7 +284,7 @@ public final class StratumServer implements FrontEnd {
         } else {
             state = ComponentHealth.up(name(), detail);
         }
-        ComponentHealth health = now.services().facts(state.with("connections", open));
+        ComponentHealth health = now.stack().facts(state.with("connections", open));
         return now.certificate() == null ? health : now.certificate().joinedTo(health);
     }
 }

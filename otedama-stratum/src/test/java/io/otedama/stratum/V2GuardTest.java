@@ -20,6 +20,7 @@ import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +28,8 @@ import java.util.Locale;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** RULE 21 over Stratum V2, with real sockets and no exempt network. */
 class V2GuardTest extends V2ServerTest {
@@ -160,6 +163,38 @@ class V2GuardTest extends V2ServerTest {
             frame = Objects.requireNonNull(peer.read());
         }
         return frame.as(message);
+    }
+
+    /** The second name is banned in the pool's spelling; the third is one that the pool would refuse anyway. */
+    @ParameterizedTest
+    @ValueSource(strings = {"addr.w", "ADDR.W", "banned.w"})
+    void aBannedWorkerGetsTheSameAnswerOnBothProtocols(String user) throws IOException {
+        engine.authenticator = (name, password) -> name.startsWith("banned")
+                ? Admission.refused("unauthorized worker")
+                : Admission.admitted(Owner.of("addr"), name.toLowerCase(Locale.ROOT));
+        for (String from : List.of("127.0.0.2", "127.0.0.3")) {
+            for (int i = 0; i < 50; i++) {
+                guard().onMisbehaviour(
+                                InetAddress.getByName(from),
+                                user.toLowerCase(Locale.ROOT),
+                                Misbehaviour.DUPLICATE_SHARE);
+            }
+        }
+        InetSocketAddress pool = startV2().localAddress();
+        String ban = "worker is banned from this address for ";
+
+        MinerSocket v1 = closing(new MinerSocket(pool, "127.0.0.2"));
+        assertThat(v1.ask("{\"id\":2,\"method\":\"mining.authorize\",\"params\":[\"" + user + "\",\"x\"]}"))
+                .contains("[24,\"" + ban);
+        V2Peer v2 = miner(0, "127.0.0.3");
+        v2.send(new OpenStandardMiningChannel(1, user, 1e12f, Target.MAX));
+        assertThat(v2.expect(OpenMiningChannelError.class).errorCode()).isEqualTo("worker-banned");
+
+        assertThat(engine.counter("guard.refused.worker")).isEqualTo(2);
+        for (String from : List.of("127.0.0.2", "127.0.0.3")) {
+            assertThat(logged.list)
+                    .anyMatch(line -> line.getFormattedMessage().matches(".*" + from + ".*" + ban + ".*"));
+        }
     }
 
     @Test

@@ -213,10 +213,10 @@ class V2NoiseIT extends V2ServerTest {
     @Test
     void plaintextIsForThisMachineUnlessAllowed() throws Exception {
         InetAddress elsewhere = InetAddress.getByName("192.0.2.1");
-        assertThat(Services.allowsPlaintext(false, InetAddress.getLoopbackAddress()))
+        assertThat(ProtocolStack.allowsPlaintext(false, InetAddress.getLoopbackAddress()))
                 .isTrue();
-        assertThat(Services.allowsPlaintext(false, elsewhere)).isFalse();
-        assertThat(Services.allowsPlaintext(true, elsewhere)).isTrue();
+        assertThat(ProtocolStack.allowsPlaintext(false, elsewhere)).isFalse();
+        assertThat(ProtocolStack.allowsPlaintext(true, elsewhere)).isTrue();
     }
 
     @Test

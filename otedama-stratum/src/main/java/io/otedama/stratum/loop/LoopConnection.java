@@ -22,9 +22,14 @@ import org.jspecify.annotations.Nullable;
  *     ring full, pace exceeded       retried each ms and after every reply drain
  *     too many under way             after the next verdict
  *     miner does not read            when the socket has room again
+ *   a job for a miner that does not read   held back; when the socket has room, the newest one goes out
+ *   no job for a minute                    the protocol repeats what is in force
  * </pre>
  */
 public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<J> {
+    /** Miners connect anew after 90 seconds without a word. */
+    private static final long MAX_SILENCE_NS = TimeUnit.MINUTES.toNanos(1);
+
     /** Place in the loop's list; the loop's business. */
     int index;
 
@@ -42,6 +47,9 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     private final ConnectionTimes times;
 
     private long blockedSinceNs;
+    private long spokeNs;
+    private boolean held;
+    private boolean heldNewBlock;
     private boolean blocked;
     private boolean suspended;
     private boolean deaf;
@@ -57,16 +65,20 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         this.pace = new RequestPace(limits, now);
         this.times = new ConnectionTimes(limits, now);
         this.guarded = loop.terms().guard().open(address);
-        this.guard = new PeerGuard(guarded, this, loop::nowNs, loop.terms().log(), address.getHostAddress());
+        this.guard = new PeerGuard(guarded, this, loop, address);
+        this.spokeNs = now;
     }
 
-    /** What is done about misbehaviour. */
-    protected final PeerGuard guard() {
+    public final PeerGuard guard() {
         return guard;
     }
 
     protected final RequestPace pace() {
         return pace;
+    }
+
+    public final InetAddress address() {
+        return address;
     }
 
     /** IP address of the peer, as text. */
@@ -108,13 +120,9 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     }
 
     /** Ends once what is ready has been sent; nothing more is decoded. */
-    protected final void endAfterFlush() {
-        closing = true;
-    }
-
     @Override
     public final void drop() {
-        endAfterFlush();
+        closing = true;
     }
 
     protected final boolean isClosing() {
@@ -169,9 +177,18 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
                 if (guarded.tick(nowNs)) {
                     close();
                 } else {
+                    endSilence(nowNs);
                     tick(nowNs);
                 }
             }
+        }
+    }
+
+    private void endSilence(long nowNs) {
+        if (nowNs - spokeNs >= MAX_SILENCE_NS) {
+            spokeNs = nowNs;
+            breakSilence();
+            settle();
         }
     }
 
@@ -211,11 +228,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     /** True while the next message may be decoded. */
     public final boolean isReady() {
-        return !closing
-                && hasRoomForSubmits()
-                && !isParked()
-                && out.pendingBytes() < limits.holdOutboundBytes()
-                && isInPace();
+        return !closing && hasRoomForSubmits() && !isParked() && !isBackedUp() && isInPace();
     }
 
     private boolean isInPace() {
@@ -292,15 +305,55 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         if (channel.isWritable() && !closing) {
             blocked = false;
             loop.beginTurn();
-            sendHeld();
+            J job = loop.currentJob();
+            if (held && job != null && wants(job)) {
+                send(job);
+            }
             settle();
         }
     }
 
-    /** A new job has come: sends it, unless this miner does not want it or does not read. */
     final void onJob(J job) {
-        if (!closing && writeJob(job)) {
+        if (!closing && offer(job)) {
             settle();
         }
+    }
+
+    /**
+     * A new job has come: writes it, unless this miner does not want it or does not read.
+     *
+     * @return true when something was written
+     */
+    protected boolean offer(J job) {
+        if (!wants(job)) {
+            return false;
+        }
+        if (isBackedUp()) {
+            if (held) {
+                loop.terms().metrics().superseded.increment();
+            }
+            held = true;
+            heldNewBlock |= job.isNewBlock();
+            return false;
+        }
+        send(job);
+        return true;
+    }
+
+    /** Writes a job that the miner wants, whether it reads or not. */
+    public final void send(J job) {
+        writeJob(job, heldNewBlock || job.isNewBlock());
+        held = false;
+        heldNewBlock = false;
+        spoke();
+    }
+
+    /** Work was written: the silence begins anew. */
+    public final void spoke() {
+        spokeNs = loop.nowNs();
+    }
+
+    private boolean isBackedUp() {
+        return out.pendingBytes() >= limits.holdOutboundBytes();
     }
 }

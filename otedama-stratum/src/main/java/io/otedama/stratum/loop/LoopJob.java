@@ -1,5 +1,6 @@
 package io.otedama.stratum.loop;
 
+import io.otedama.session.MinerSession;
 import io.otedama.spi.MiningJob;
 
 /** A job as one protocol sends it, shared by all connections. Any thread that holds a reference. */
@@ -15,5 +16,14 @@ public interface LoopJob {
     /** False for a job that only those want whose difficulty is about to change. */
     default boolean isForEverybody() {
         return job().purpose() != MiningJob.Purpose.REDIFFICULTY;
+    }
+
+    default boolean isNewBlock() {
+        return job().purpose() == MiningJob.Purpose.NEW_BLOCK;
+    }
+
+    /** @param lastJob number of the last job that the session was sent */
+    default boolean isWantedBy(MinerSession session, long lastJob) {
+        return job().number() > lastJob && (isForEverybody() || session.hasPendingDifficulty());
     }
 }

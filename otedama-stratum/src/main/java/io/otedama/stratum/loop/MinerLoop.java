@@ -40,7 +40,7 @@ public abstract class MinerLoop<J extends LoopJob> {
     private final ServerTerms terms;
     private final ReplyQueue replies;
     private final IngressLane lane;
-    private final TurnShares turnShares;
+    private final ShareBatch shareBatch;
     private final List<LoopConnection<J>> connections = new ArrayList<>();
     private final ArrayDeque<LoopConnection<J>> waiting = new ArrayDeque<>();
 
@@ -60,7 +60,7 @@ public abstract class MinerLoop<J extends LoopJob> {
         Runnable drain = this::drain;
         this.replies = new ReplyQueue(powerOfTwo(terms.ingress().replyCapacity()), () -> wakeUp(drain));
         this.lane = terms.ingress().openLane(replies);
-        this.turnShares = new TurnShares(lane, this::execute);
+        this.shareBatch = new ShareBatch(lane, this::execute);
         this.nowNs = terms.clock().nanoTime();
         this.sessionTickNs = nowNs;
     }
@@ -94,8 +94,8 @@ public abstract class MinerLoop<J extends LoopJob> {
         return current;
     }
 
-    public final TurnShares turnShares() {
-        return turnShares;
+    public final ShareBatch shareBatch() {
+        return shareBatch;
     }
 
     /** Time of the turn that is being worked on. */

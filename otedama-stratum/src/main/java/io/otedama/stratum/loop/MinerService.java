@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.otedama.spi.JobListener;
 import io.otedama.spi.MetricsSink.Gauge;
 import io.otedama.spi.MiningJob;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +57,16 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
     /** Encodes a job for all connections; held once by the caller. */
     protected abstract J encode(MiningJob job);
 
-    /** The loop of that connection, or null when there is none to serve it any more. */
-    protected final @Nullable L loopOf(Channel channel) {
-        return closed ? null : loops.get(channel.eventLoop());
+    /** Gives an admitted connection to the protocol, on its event loop; closes it when the service has ended. */
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
+    protected final void takeOver(Channel channel, InetAddress address, Function<L, LoopConnection<J>> toConnection) {
+        L loop = closed ? null : loops.get(channel.eventLoop());
+        if (loop == null) {
+            terms.gate().leave(address);
+            channel.close();
+        } else {
+            channel.pipeline().addLast(toConnection.apply(loop));
+        }
     }
 
     /** Listens for jobs and starts the timers. */

@@ -5,13 +5,20 @@ import io.otedama.security.GuardedConnection;
 import io.otedama.security.GuardedWorker;
 import io.otedama.security.Misbehaviour;
 import io.otedama.security.RepeatLog;
+import io.otedama.security.StrikeCounter;
+import io.otedama.security.StrikeVerdict;
+import io.otedama.session.MinerSession;
+import io.otedama.session.Worker;
 import io.otedama.share.ShareVerdict;
+import java.net.InetAddress;
 import java.util.Locale;
-import java.util.function.LongSupplier;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the guard asks for, carried out on one connection. Event loop only.
+ * The rules for one peer, whatever it speaks: who may log in, how much nonsense it may send, and what the guard asks for. Event
+ * loop only.
  *
  * <pre>
  *   refused share, nonsense --&gt; guard --&gt; WARN        tell the miner, where the protocol has words for it
@@ -24,6 +31,20 @@ import org.jspecify.annotations.Nullable;
 public final class PeerGuard {
     /** What a miner is told who is about to be treated worse. */
     public static final String WARNING = "too many of your shares or requests are refused; check this worker";
+
+    private static final long STRIKE_FORGOTTEN_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The answer to a login. */
+    public sealed interface Login {}
+
+    /** The worker may mine; {@link #forget} ends that. */
+    public record Admitted(Worker worker, GuardedWorker guarded) implements Login {}
+
+    /**
+     * @param reason for people to read; the pool's log has it too
+     * @param banned by the guard; else the pool does not take the name
+     */
+    public record Refused(String reason, boolean banned) implements Login {}
 
     /** How a protocol carries a step out. Event loop only. */
     interface Actions {
@@ -48,34 +69,52 @@ public final class PeerGuard {
 
     private final GuardedConnection guarded;
     private final Actions actions;
-    private final LongSupplier nowNs;
-    private final RepeatLog log;
-    private final String address;
+    private final MinerLoop<?> loop;
+    private final InetAddress address;
+    private @Nullable StrikeCounter strikes; // few connections ever need it
 
-    /**
-     * @param log hears of those who are treated worse
-     */
-    PeerGuard(GuardedConnection guarded, Actions actions, LongSupplier nowNs, RepeatLog log, String address) {
+    PeerGuard(GuardedConnection guarded, Actions actions, MinerLoop<?> loop, InetAddress address) {
         this.guarded = guarded;
         this.actions = actions;
-        this.nowNs = nowNs;
-        this.log = log;
+        this.loop = loop;
         this.address = address;
     }
 
-    /** Why the worker may not mine here; null when it may. */
-    public @Nullable String refusal(String worker) {
-        return guarded.refusal(worker);
+    /** Asks the guard, then the pool: a banned worker hears of its ban, whatever else is wrong with its login. */
+    public Login login(MinerSession session, String user, String password) {
+        String ban = guarded.refusal(user);
+        if (ban != null) {
+            return refuse(user, ban, true);
+        }
+        Worker worker = session.authorize(user, password);
+        if (worker == null) {
+            if (session.isLoginFailed()) {
+                act(guarded.onFailedLogin(), null, Misbehaviour.FAILED_LOGIN);
+            }
+            return refuse(user, session.refusal(), false);
+        }
+        ban = worker.name().equals(user) ? null : guarded.refusal(worker.name()); // the pool's spelling of the name
+        GuardedWorker admitted = ban == null ? guarded.worker(worker.name()) : null;
+        if (admitted == null) {
+            return refuse(user, Objects.requireNonNullElse(ban, "worker is banned from this address"), true);
+        }
+        loop.terms().log().unclearWish(user, address.getHostAddress(), session.remark());
+        return new Admitted(worker, admitted);
     }
 
-    /** A worker was authorized; null when it may not mine here. */
-    public @Nullable GuardedWorker admit(String worker) {
-        return guarded.worker(worker);
+    private Refused refuse(String user, String reason, boolean banned) {
+        logRefusal(user, reason);
+        return new Refused(reason, banned);
+    }
+
+    /** Tells the operator: many machines do not show why they cannot mine. */
+    public void logRefusal(String user, String reason) {
+        loop.terms().log().refusedWorker(user, address.getHostAddress(), reason);
     }
 
     /** One use of a worker has ended. */
     public void forget(GuardedWorker worker) {
-        guarded.forget(worker, nowNs.getAsLong());
+        guarded.forget(worker, loop.nowNs());
     }
 
     /** The connection misbehaved. */
@@ -83,9 +122,17 @@ public final class PeerGuard {
         act(guarded.onMisbehaviour(kind), null, kind);
     }
 
-    /** A login was refused for its name or password. */
-    public void loginFailed() {
-        act(guarded.onFailedLogin(), null, Misbehaviour.FAILED_LOGIN);
+    /** A request was not understood; too many lately end the connection. */
+    public void strike() {
+        loop.terms().metrics().malformed.increment();
+        misbehaved(Misbehaviour.MALFORMED);
+        if (strikes == null) {
+            int most = loop.terms().limits().maxMalformedLines();
+            strikes = new StrikeCounter(most, most, STRIKE_FORGOTTEN_NS, loop.nowNs());
+        }
+        if (strikes.strike(loop.nowNs()) == StrikeVerdict.CLOSE) {
+            actions.drop();
+        }
     }
 
     /** A share of the worker was answered. */
@@ -112,9 +159,10 @@ public final class PeerGuard {
     }
 
     private void tell(GuardStep step, @Nullable GuardedWorker culprit, Misbehaviour kind) {
-        String who = culprit == null ? address : "worker '" + RepeatLog.clean(culprit.name()) + "' from " + address;
+        String from = address.getHostAddress();
+        String who = culprit == null ? from : "worker '" + RepeatLog.clean(culprit.name()) + "' from " + from;
         String why = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        log.info(who + why, who + " has too many of: " + why + " (step " + step + ")");
+        loop.terms().log().info(who + why, who + " has too many of: " + why + " (step " + step + ")");
     }
 
     private void act(GuardStep step, @Nullable GuardedWorker culprit, Misbehaviour kind) {

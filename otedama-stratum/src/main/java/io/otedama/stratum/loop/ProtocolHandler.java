@@ -44,15 +44,18 @@ abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerA
     /** Each second, after the time-outs. */
     protected void tick(long nowNs) {}
 
-    /** The socket has room again: sends the work that was held back. */
-    protected abstract void sendHeld();
+    /** False for a job that this miner has already, or has no use for. */
+    protected abstract boolean wants(J job);
 
     /**
-     * A new job has come.
+     * Writes a job that the miner wants.
      *
-     * @return true when something was written
+     * @param newBlock a new block has come since the last job that was written
      */
-    protected abstract boolean writeJob(J job);
+    protected abstract void writeJob(J job, boolean newBlock);
+
+    /** There was no job for long: repeats what is in force, so that the miner does not take the pool for dead. */
+    protected abstract void breakSilence();
 
     /** Writes the request to connect again. */
     protected abstract void writeReconnect();

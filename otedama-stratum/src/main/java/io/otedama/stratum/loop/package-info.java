@@ -1,5 +1,7 @@
 /**
- * What serving miners has in common, whatever they speak: event loops, connections, pace, the fan-out of jobs. Sees {@code
+ * What serving miners has in common, whatever they speak: event loops, connections, the fan-out of jobs. {@code LoopConnection} keeps
+ * the pace, holds jobs back from a miner that does not read, and breaks a long silence. {@code PeerGuard} answers logins, counts
+ * strikes and carries out bans. A protocol only finds the words, so Stratum V1 and V2 cannot differ in a rule. Sees {@code
  * stratum.transport} and {@code core}.
  *
  * <pre>

@@ -3,6 +3,7 @@ package io.otedama.stratum.v1;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.otedama.security.GuardedWorker;
+import io.otedama.security.Misbehaviour;
 import io.otedama.session.MinerConnection;
 import io.otedama.session.MinerSession;
 import io.otedama.session.PortDifficulty;
@@ -16,10 +17,10 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Stratum V1 miner's socket. Event loop only.
+ * One Stratum V1 miner's socket: understands its lines, and answers those that are malformed. Event loop only.
  *
  * <pre>
- *   read -&gt; LineDecoder -&gt; onLine -&gt; V1Dialog -&gt; V1Shares or V1Methods
+ *   read -&gt; LineDecoder -&gt; onLine -&gt; V1Shares (submits) or V1Session (all other methods)
  * </pre>
  */
 final class V1Connection extends LoopConnection<EncodedJob> implements LineSink, MinerConnection {
@@ -28,27 +29,17 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     private final V1Outbound out;
     private final V1Session session;
     private final V1Shares shares;
-    private final V1Dialog dialog;
+    private boolean understood;
 
-    V1Connection(V1Loop loop, Channel channel, InetAddress address, PortDifficulty port) {
-        this(loop, channel, address, port, new IdTable(loop.terms().limits().maxOddIds()));
-    }
-
-    private V1Connection(V1Loop loop, Channel channel, InetAddress address, PortDifficulty port, IdTable ids) {
-        this(loop, channel, address, port, ids, new V1Outbound(channel, ids, loop.scratch().replyHead));
-    }
-
-    private V1Connection(
-            V1Loop loop, Channel channel, InetAddress address, PortDifficulty port, IdTable ids, V1Outbound out) {
+    V1Connection(V1Loop loop, Channel channel, InetAddress address, PortDifficulty port, V1Outbound out) {
         super(loop, channel, address, out);
         StratumLimits limits = loop.terms().limits();
         this.loop = loop;
         this.out = out;
-        this.decoder = new LineDecoder(limits.maxLineBytes(), limits.maxPendingInboundBytes(), loop.scratch().line);
+        this.decoder = new LineDecoder(limits.maxLineBytes(), limits.maxPendingInboundBytes(), loop.line);
         AuthorizedWorkers workers = new AuthorizedWorkers();
-        this.session = new V1Session(loop, out, workers, this, guard(), port);
-        this.shares = new V1Shares(loop, out, ids, workers, guard(), pace());
-        this.dialog = new V1Dialog(loop, out, ids, session, shares, guard());
+        this.session = new V1Session(loop, out, workers, this, port);
+        this.shares = new V1Shares(loop, out, workers, guard(), pace());
     }
 
     // ---- reading
@@ -57,16 +48,62 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     protected void decode(@Nullable ByteBuf bytes) {
         LineDecoder.Outcome outcome = bytes == null ? decoder.resume(this) : decoder.feed(bytes, this);
         if (outcome != LineDecoder.Outcome.OK && !isClosing()) {
-            dialog.onUnreadable(outcome);
-            endAfterFlush();
+            guard().misbehaved(Misbehaviour.OVERSIZED);
+            malformed(
+                    IdTable.NO_ID, outcome == LineDecoder.Outcome.LINE_TOO_LONG ? "line is too long" : "too much data");
+            drop();
         }
     }
 
     @Override
     public void onLine(byte[] line, int length) {
         countMessage();
-        if (!dialog.onLine(line, length)) {
-            endAfterFlush();
+        if (loop.scanner.scan(line, length, loop.id, loop.fields)) {
+            submit(out.ids().token(loop.id, line));
+        } else {
+            V1Request request = loop.parser.parse(line, length, loop.id);
+            onRequest(request, out.ids().token(loop.id, line));
+        }
+    }
+
+    private void onRequest(V1Request request, long token) {
+        String problem = request.problem();
+        if (problem == null && request.method().equals("mining.submit")) {
+            problem = V1RequestParser.submitFields(request.params(), loop.fields);
+            if (problem == null) {
+                submit(token); // keeps the id until the verdict
+                return;
+            }
+        }
+        if (problem != null) {
+            malformed(token, problem);
+        } else {
+            understood = true;
+            if (!request.isAnswer()) {
+                session.handle(request, token);
+            }
+        }
+        out.ids().release(token);
+    }
+
+    private void submit(long token) {
+        understood = true;
+        shares.submit(session.subscribedSession(), token);
+    }
+
+    private void malformed(long token, String problem) {
+        byte[] reply = V1Replies.error(V1Replies.OTHER, problem);
+        if (token == IdTable.NO_ID) {
+            out.replyWithoutId(reply);
+        } else {
+            out.reply(token, reply);
+        }
+        if (!understood && problem.equals(V1RequestParser.NOT_AN_OBJECT)) {
+            // HTTP, or Stratum V2 where there is none: a mistake in settings, and no step on the guard's ladder
+            loop.terms().metrics().malformed.increment();
+            drop();
+        } else {
+            guard().strike();
         }
     }
 
@@ -97,13 +134,6 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     @Override
     protected boolean mayBeSilent() {
         return session.isStarted();
-    }
-
-    @Override
-    protected void tick(long nowNs) {
-        if (session.breakSilence(nowNs)) {
-            settle();
-        }
     }
 
     @Override
@@ -139,13 +169,18 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     // ---- writing
 
     @Override
-    protected boolean writeJob(EncodedJob job) {
-        return session.onJob(job);
+    protected boolean wants(EncodedJob job) {
+        return session.wants(job);
     }
 
     @Override
-    protected void sendHeld() {
-        session.sendHeld();
+    protected void writeJob(EncodedJob job, boolean newBlock) {
+        session.writeJob(job, newBlock);
+    }
+
+    @Override
+    protected void breakSilence() {
+        session.breakSilence();
     }
 
     @Override
@@ -153,7 +188,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         out.line(NotifyEncoder.reconnect());
         MinerSession opened = session.opened();
         if (opened != null && !opened.reconnectsWhenAsked()) {
-            endAfterFlush();
+            drop();
         }
     }
 

@@ -86,7 +86,7 @@ final class V1Extensions {
             result.put("minimum-difficulty", "value must be a number");
             return;
         }
-        Difficulty minimum = V1Methods.difficulty(value);
+        Difficulty minimum = V1Session.difficulty(value);
         session.minimumDifficulty(minimum == null ? Difficulty.MIN : minimum); // 0 takes the wish back
         result.put("minimum-difficulty", true);
     }

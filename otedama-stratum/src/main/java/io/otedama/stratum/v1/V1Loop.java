@@ -1,19 +1,27 @@
 package io.otedama.stratum.v1;
 
 import io.netty.channel.EventLoop;
+import io.otedama.session.ShareSubmission;
 import io.otedama.stratum.loop.MinerLoop;
 import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.transport.StratumLimits;
 
-/** One event loop that speaks Stratum V1, with what decoding reuses from line to line. */
+/** One event loop that speaks Stratum V1, with what decoding reuses from line to line, for one connection at a time. */
 final class V1Loop extends MinerLoop<EncodedJob> {
-    private final V1Scratch scratch;
+    final byte[] line;
+    final byte[] replyHead;
+    final RequestId id = new RequestId();
+    final SubmitFields fields = new SubmitFields();
+    final ShareSubmission submission = new ShareSubmission();
+    final SubmitScanner scanner;
+    final V1RequestParser parser;
 
     V1Loop(EventLoop eventLoop, ServerTerms terms) {
         super(eventLoop, terms);
-        this.scratch = new V1Scratch(terms.limits());
-    }
-
-    V1Scratch scratch() {
-        return scratch;
+        StratumLimits limits = terms.limits();
+        line = new byte[limits.maxLineBytes()];
+        replyHead = new byte[V1Replies.HEAD.length + Math.max(limits.maxIdBytes(), Long.BYTES * 3)];
+        scanner = new SubmitScanner(limits.maxIdBytes());
+        parser = new V1RequestParser(limits.maxIdBytes());
     }
 }

@@ -9,13 +9,15 @@ final class V1Outbound extends Outbound {
     private final IdTable ids;
     private final byte[] scratch;
 
-    /**
-     * @param scratch room for the longest id and the start of an answer; shared by the connections of the loop
-     */
-    V1Outbound(Channel channel, IdTable ids, byte[] scratch) {
+    V1Outbound(Channel channel, V1Loop loop) {
         super(channel);
-        this.ids = ids;
-        this.scratch = scratch;
+        this.ids = new IdTable(loop.terms().limits().maxOddIds());
+        this.scratch = loop.replyHead;
+    }
+
+    /** The ids of requests that have no answer yet. */
+    IdTable ids() {
+        return ids;
     }
 
     /**

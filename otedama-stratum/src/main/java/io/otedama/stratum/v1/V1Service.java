@@ -12,12 +12,10 @@ import java.util.List;
 
 /** Stratum V1 on a set of event loops. */
 public final class V1Service extends MinerService<EncodedJob, V1Loop> {
-    private final ServerTerms terms;
 
     /** Opens a lane into the engine for each loop. */
     public V1Service(ServerTerms terms, List<EventLoop> eventLoops) {
         super(terms, eventLoops, eventLoop -> new V1Loop(eventLoop, terms));
-        this.terms = terms;
     }
 
     @Override
@@ -36,14 +34,10 @@ public final class V1Service extends MinerService<EncodedJob, V1Loop> {
     }
 
     /** Takes over an admitted connection, on its event loop. */
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
     public void serve(Channel channel, InetAddress address, PortDifficulty port) {
-        V1Loop loop = loopOf(channel);
-        if (loop == null) {
-            terms.gate().leave(address);
-            channel.close();
-        } else {
-            channel.pipeline().addLast(new V1Connection(loop, channel, address, port));
-        }
+        takeOver(
+                channel,
+                address,
+                loop -> new V1Connection(loop, channel, address, port, new V1Outbound(channel, loop)));
     }
 }

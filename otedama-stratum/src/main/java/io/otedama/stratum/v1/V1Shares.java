@@ -23,12 +23,12 @@ final class V1Shares {
     private final PeerGuard guard;
     private final RequestPace pace;
 
-    V1Shares(V1Loop loop, V1Outbound out, IdTable ids, AuthorizedWorkers workers, PeerGuard guard, RequestPace pace) {
+    V1Shares(V1Loop loop, V1Outbound out, AuthorizedWorkers workers, PeerGuard guard, RequestPace pace) {
         this.pace = pace;
         this.guard = guard;
         this.loop = loop;
         this.out = out;
-        this.ids = ids;
+        this.ids = out.ids();
         this.workers = workers;
         this.inFlight = new InFlight(loop.terms().limits().maxInFlightSubmits());
     }
@@ -43,28 +43,25 @@ final class V1Shares {
     }
 
     /**
-     * Answers the submit in the scratch fields, now or when its verdict comes.
+     * Answers the submit in the loop's fields, now or when its verdict comes.
      *
      * @param session null when the connection has not subscribed
-     * @return false when its form is wrong
      */
-    boolean submit(@Nullable MinerSession session, long token) {
-        V1Scratch scratch = loop.scratch();
-        ShareSubmission submission = scratch.submission;
-        SubmitReader.Problem problem = SubmitReader.read(scratch.fields, workers, submission);
+    void submit(@Nullable MinerSession session, long token) {
+
+        ShareSubmission submission = loop.submission;
+        SubmitReader.Problem problem = SubmitReader.read(loop.fields, workers, submission);
         if (problem != SubmitReader.Problem.NONE) {
             out.reply(token, V1Replies.problem(problem));
             ids.release(token);
-            return false;
-        }
-        if (session == null) {
+            guard.strike();
+        } else if (session == null) {
             answer(token, ShareVerdict.NOT_SUBSCRIBED);
         } else if (workers.count() == 0) {
             answer(token, ShareVerdict.UNAUTHORIZED);
         } else {
             submit(session, submission, token);
         }
-        return true;
     }
 
     private void submit(MinerSession session, ShareSubmission submission, long token) {
@@ -80,7 +77,7 @@ final class V1Shares {
             return;
         }
         submission.token = token;
-        ShareVerdict verdict = loop.turnShares().submit(session, submission, pace, loop.nowNs());
+        ShareVerdict verdict = loop.shareBatch().submit(session, submission, pace, loop.nowNs());
         if (worker != null) {
             worker.onShare(loop.nowNs());
         }

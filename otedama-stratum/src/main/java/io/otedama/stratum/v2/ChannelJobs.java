@@ -20,20 +20,15 @@ import java.util.Objects;
  *   else                                     [SetTarget] job with min_ntime: active at once
  *   several channels, all able to read extended jobs and paid alike:
  *                                            SetTarget per channel that needs it, then one job for the group
- *   miner does not read                      held back; when it does, the newest job
  * </pre>
  */
 final class ChannelJobs {
-    /** Miners connect anew after some minutes without a word. */
-    private static final long MAX_SILENCE_NS = 60_000_000_000L;
 
     private final V2Loop loop;
     private final V2Outbound out;
     private final ChannelTable channels;
     private boolean standardJobsOnly;
     private boolean ownWork;
-    private boolean held;
-    private long spokeNs;
 
     ChannelJobs(V2Loop loop, V2Outbound out, ChannelTable channels) {
         this.loop = loop;
@@ -72,70 +67,40 @@ final class ChannelJobs {
         }
     }
 
-    /**
-     * A new job has come.
-     *
-     * @return true when something was written
-     */
-    boolean onJob(V2Job job) {
-        if (channels.isEmpty()) {
-            return false;
-        }
-        if (out.pendingBytes() >= loop.terms().limits().holdOutboundBytes()) {
-            if (held) {
-                loop.terms().metrics().superseded.increment();
+    boolean isWanted(V2Job job) {
+        for (MiningChannel channel : channels.all()) {
+            if (!channel.passesOver(job)) {
+                return true;
             }
-            held = true;
-            return false;
         }
-        return send(job);
+        return false;
     }
 
-    /** The socket has room again: sends what was held back, if it is still news. */
-    void sendHeld() {
-        V2Job job = loop.currentJob();
-        if (held && job != null) {
-            send(job);
-        }
-    }
-
-    /** Each second: repeats a target when there was no job for long, also while another one waits for its job. */
-    void breakSilence(long nowNs) {
-        if (!channels.isEmpty() && nowNs - spokeNs >= MAX_SILENCE_NS) {
-            spokeNs = nowNs;
+    /** Repeats a target, also while another one waits for its job. */
+    void breakSilence() {
+        if (!channels.isEmpty()) {
             repeatTarget(channels.all().iterator().next());
         }
     }
 
-    private boolean send(V2Job job) {
-        held = false;
-        spokeNs = loop.nowNs();
+    void send(V2Job job) {
         if (isForGroup(job)) {
             sendToGroup(job.job());
-            return true;
+            return;
         }
-        boolean written = false;
         for (MiningChannel channel : channels.all()) {
-            written |= sendTo(channel, job);
+            if (!channel.passesOver(job)) {
+                assign(channel, job.job());
+                writeJob(channel, job.job());
+                out.seal();
+            }
         }
-        return written;
     }
 
     /** The first job of a channel; its target was in the answer to the opening. */
     void sendFirst(MiningChannel channel, V2Job job) {
         writeJob(channel, job.job());
         out.seal();
-        spokeNs = loop.nowNs();
-    }
-
-    private boolean sendTo(MiningChannel channel, V2Job job) {
-        if (channel.passesOver(job)) {
-            return false;
-        }
-        assign(channel, job.job());
-        writeJob(channel, job.job());
-        out.seal();
-        return true;
     }
 
     private void assign(MiningChannel channel, MiningJob job) {

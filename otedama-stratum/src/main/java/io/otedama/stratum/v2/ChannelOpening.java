@@ -6,7 +6,7 @@ import io.otedama.job.WideCoinbase;
 import io.otedama.security.GuardedWorker;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.MinerSession;
-import io.otedama.session.Worker;
+import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MiningMessages.CloseChannel;
 import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannel;
@@ -143,21 +143,15 @@ final class ChannelOpening {
             loop.gate().leave(connection.address());
             return refuse(requestId, ChannelGate.POOL_FULL);
         }
-        Worker worker = session.authorize(user, "");
-        if (worker == null) {
+        PeerGuard.Login login = connection.guard().login(session, user, "");
+        if (!(login instanceof PeerGuard.Admitted admitted)) {
             disconnect(session);
-            if (session.isLoginFailed()) {
-                connection.peerGuard().loginFailed();
-            }
-            return refuseWorker(requestId, user, session.refusal(), ErrorCodes.UNKNOWN_USER);
+            return ((PeerGuard.Refused) login).banned()
+                    ? turnAway(requestId, channel, maxTarget)
+                    : refuse(requestId, ErrorCodes.UNKNOWN_USER);
         }
-        GuardedWorker guarded = connection.peerGuard().admit(worker.name()); // perhaps another name than it has sent
-        if (guarded == null) {
-            disconnect(session);
-            return turnAway(requestId, channel, user, maxTarget);
-        }
-        prepare(session, user, hashrate, maxTarget);
-        channel.open(session, worker, guarded);
+        prepare(session, hashrate, maxTarget);
+        channel.open(session, admitted.worker(), admitted.guarded());
         channel.easiestTarget = maxTarget;
         return assignFirstJob(requestId, channel);
     }
@@ -179,7 +173,7 @@ final class ChannelOpening {
         String reason = channel.refusalOf(job.job());
         if (reason != null) {
             String worker = Objects.requireNonNull(channel.worker()).name();
-            loop.terms().log().refusedWorker(worker, connection.remoteAddress(), reason);
+            connection.guard().logRefusal(worker, reason);
         }
         return reason != null;
     }
@@ -191,34 +185,29 @@ final class ChannelOpening {
      */
     boolean dismissFrom(V2Job job) {
         List<MiningChannel> unable = channels.all().stream()
-                .filter(channel -> isTooLarge(job, channel))
+                .filter(channel -> !channel.passesOver(job) && isTooLarge(job, channel))
                 .toList();
         unable.forEach(channel -> dismiss(channel, COINBASE_TOO_LARGE));
         return !unable.isEmpty();
     }
 
-    /** What a session must know before its first job is assigned. For what was not understood the protocol has no words. */
-    private void prepare(MinerSession session, String user, float hashrate, Target maxTarget) {
-        loop.terms().log().unclearWish(user, connection.remoteAddress(), session.remark());
+    /** What a session must know before its first job is assigned. */
+    private void prepare(MinerSession session, float hashrate, Target maxTarget) {
+
         session.identify(userAgent);
         session.allowVersionRolling();
         session.nominalHashrate(hashes(hashrate));
         session.easiestTarget(maxTarget);
     }
 
-    private @Nullable MiningChannel turnAway(long requestId, MiningChannel banned, String user, Target maxTarget) {
+    private @Nullable MiningChannel turnAway(long requestId, MiningChannel banned, Target maxTarget) {
         if (channels.isEmpty()) {
-            return refuseWorker(requestId, user, "banned from its address", BannedChannel.REASON);
+            return refuse(requestId, BannedChannel.REASON);
         }
-        loop.terms().log().refusedWorker(user, connection.remoteAddress(), "banned from its address");
+
         BannedChannel.send(
                 out, requestId, banned, maxTarget, channels.all().iterator().next());
         return null;
-    }
-
-    private @Nullable MiningChannel refuseWorker(long requestId, String user, String reason, String code) {
-        loop.terms().log().refusedWorker(user, connection.remoteAddress(), reason);
-        return refuse(requestId, code);
     }
 
     /** The target of the first job; before there is one, what the miner asked for: the first job then brings another. */
@@ -233,6 +222,7 @@ final class ChannelOpening {
         V2Job job = loop.currentJob();
         if (job != null) {
             jobs.sendFirst(channel, job);
+            connection.spoke();
         }
     }
 
@@ -313,7 +303,7 @@ final class ChannelOpening {
     }
 
     private void end(MiningChannel channel) {
-        connection.peerGuard().forget(channel.guarded());
+        connection.guard().forget(channel.guarded());
         disconnect(channel.session());
     }
 

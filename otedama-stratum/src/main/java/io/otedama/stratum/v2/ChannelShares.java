@@ -8,6 +8,7 @@ import io.otedama.stratum.loop.RequestPace;
 import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.SubmittedShare;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The submits of one connection: from messages into the engine, and the verdicts back. Event loop only. */
@@ -74,7 +75,7 @@ final class ChannelShares {
         }
         channel.guarded().onShare(loop.nowNs());
         s.token = (s.jobNumber << 32) | share.sequenceNumber;
-        ShareVerdict verdict = loop.turnShares().submit(channel.session(), s, pace, loop.nowNs());
+        ShareVerdict verdict = loop.shareBatch().submit(channel.session(), s, pace, loop.nowNs());
         if (verdict == ShareVerdict.PENDING) {
             channel.inFlight().add(loop.nowNs());
             inFlight++;
@@ -134,10 +135,7 @@ final class ChannelShares {
             channel.acknowledgement().add(sequence, channel.session().targetFor(token >>> 32), loop.nowNs());
             acknowledgeIfFull(channel);
         } else {
-            refuse(
-                    channel.id(),
-                    sequence,
-                    V2Errors.ofVerdict(verdict, channel.session().versionMask() != 0));
+            refuse(channel.id(), sequence, errorCode(verdict, channel.session().versionMask() != 0));
         }
         guard.answered(channel.guarded(), verdict); // may end the channel
     }
@@ -182,5 +180,23 @@ final class ChannelShares {
 
     private void refuse(long channelId, long sequence, String code) {
         out.send(new SubmitSharesError(channelId, sequence, code));
+    }
+
+    /**
+     * What a refused share is called: the words of the reference implementation where it has one.
+     *
+     * @param rolling whether the channel may roll versions
+     */
+    private static String errorCode(ShareVerdict verdict, boolean rolling) {
+        return switch (verdict) {
+            case JOB_NOT_FOUND -> "invalid-job-id";
+            case STALE -> "stale-share";
+            case DUPLICATE -> "duplicate-share";
+            case LOW_DIFFICULTY -> "difficulty-too-low";
+            case BAD_EXTRANONCE2 -> "bad-extranonce-size";
+            case BAD_VERSION_BITS -> rolling ? "invalid-non-rollable-version-bit" : "version-rolling-not-allowed";
+            case TIME_TOO_OLD, TIME_TOO_NEW, UNAUTHORIZED, NOT_SUBSCRIBED -> "invalid-share";
+            default -> verdict.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        };
     }
 }

@@ -162,9 +162,7 @@ final class MiningChannel implements MinerConnection {
 
     /** True when the job must not be sent to this channel, or need not. */
     boolean passesOver(V2Job offered) {
-        MiningJob job = offered.job();
-        return job.number() <= lastJob
-                || (!offered.isForEverybody() && !session().hasPendingDifficulty());
+        return !offered.isWantedBy(session(), lastJob);
     }
 
     @Override
@@ -179,6 +177,6 @@ final class MiningChannel implements MinerConnection {
 
     @Override
     public void onVerdictsDelivered() {
-        connection.onVerdictsDelivered(this);
+        connection.onVerdictsDelivered();
     }
 }

@@ -99,6 +99,6 @@ final class SetupDialog implements Dialog {
 
     private void refuse(long flags, String code) {
         out.send(new SetupConnectionError(flags, code));
-        connection.endAfterAnswer();
+        connection.drop();
     }
 }

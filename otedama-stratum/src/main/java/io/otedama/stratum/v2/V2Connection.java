@@ -7,12 +7,8 @@ import io.otedama.job.CustomJobs;
 import io.otedama.job.DeclaredBlocks;
 import io.otedama.security.GuardedWorker;
 import io.otedama.security.Misbehaviour;
-import io.otedama.security.StrikeCounter;
-import io.otedama.security.StrikeVerdict;
 import io.otedama.session.PortDifficulty;
-import io.otedama.spi.MiningJob;
 import io.otedama.stratum.loop.LoopConnection;
-import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.v2.frame.FrameCipher;
 import io.otedama.stratum.v2.frame.FrameDecoder;
 import io.otedama.stratum.v2.frame.FrameException;
@@ -20,10 +16,12 @@ import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.frame.FrameSink;
 import io.otedama.stratum.v2.message.CommonMessages.Reconnect;
 import io.otedama.stratum.v2.message.ExtensionMessages;
+import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensions;
+import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensionsError;
+import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensionsSuccess;
 import io.otedama.stratum.v2.message.MessageReader;
 import io.otedama.stratum.v2.message.MessageType;
 import java.net.InetAddress;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,34 +35,25 @@ import org.slf4j.LoggerFactory;
  */
 final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     private static final Logger LOG = LoggerFactory.getLogger(V2Connection.class);
-    private static final long STRIKE_FORGOTTEN_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final V2Loop loop;
     private final V2Outbound out;
-    private final InetAddress address;
+
     private final PortDifficulty port;
     private final FrameDecoder decoder;
     private final ChannelTable channels;
     private final ChannelShares shares;
     private final ChannelJobs jobs;
-    private final StrikeCounter strikes;
+
     private final MessageReader reader = new MessageReader();
     private Dialog dialog;
     private boolean owesFirstMessage;
     private @Nullable ChannelOpening opening;
 
-    V2Connection(V2Loop loop, Channel channel, InetAddress address, PortDifficulty port, V2Ciphers ciphers) {
-        this(loop, channel, address, port, ciphers.in(), outbound(loop, channel, ciphers.out()));
-    }
-
-    private static V2Outbound outbound(V2Loop loop, Channel channel, FrameCipher cipher) {
-        return new V2Outbound(channel, cipher, loop.buffers(), loop.writer());
-    }
-
-    private V2Connection(
+    V2Connection(
             V2Loop loop, Channel channel, InetAddress address, PortDifficulty port, FrameCipher in, V2Outbound out) {
         super(loop, channel, address, out);
-        this.address = address;
+
         this.port = port;
         this.loop = loop;
         this.out = out;
@@ -72,8 +61,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         this.channels = new ChannelTable(loop.settings().maxChannels());
         this.shares = new ChannelShares(loop, out, channels, guard(), pace());
         this.jobs = new ChannelJobs(loop, out, channels);
-        int close = loop.terms().limits().maxMalformedLines();
-        this.strikes = new StrikeCounter((close + 1) / 2, close, STRIKE_FORGOTTEN_NS, loop.nowNs());
+
         this.owesFirstMessage = in.overheadBytes() > 0; // a handshake was worked on
         this.dialog = new SetupDialog(this, out, loop.terms().ingress());
     }
@@ -88,7 +76,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         }
         ChannelOpening channelOpening = new ChannelOpening(loop, out, this, channels, jobs, shares, userAgent, ownWork);
         opening = channelOpening;
-        dialog = new MiningDialog(loop, address, channelOpening, shares, new CustomWorkIntake(loop, out, channels));
+        dialog = new MiningDialog(loop, address(), channelOpening, shares, new CustomWorkIntake(loop, out, channels));
     }
 
     /** SetupConnection is answered: from now on this peer declares jobs; without {@code blocks} coinbases alone. */
@@ -106,15 +94,6 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
                 settle();
             }
         });
-    }
-
-    /** What was just answered is the last that this peer hears. */
-    void endAfterAnswer() {
-        endAfterFlush();
-    }
-
-    PeerGuard peerGuard() {
-        return guard();
     }
 
     ChannelShares shares() {
@@ -144,12 +123,24 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
             MessageType type = MessageType.require(extensionType, messageType);
             reader.wrap(type, payload, offset, length);
             if (extension == ExtensionMessages.ID) {
-                ExtensionAnswer.send(out, reader);
+                answerExtensions();
             } else if (!dialog.onMessage(reader)) {
                 strike(type.title() + " is not for this server");
             }
         } catch (FrameException e) {
             strike(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** There is no extension here but the one that asks for them, and a client that needs another must hear so. */
+    private void answerExtensions() throws FrameException {
+        if (reader.type() == MessageType.REQUEST_EXTENSIONS) {
+            RequestExtensions wish = reader.read(RequestExtensions.class);
+            int[] asked = wish.requestedExtensions();
+            out.send(
+                    asked.length == 0
+                            ? new RequestExtensionsSuccess(wish.requestId(), asked)
+                            : new RequestExtensionsError(wish.requestId(), asked, new int[0]));
         }
     }
 
@@ -159,15 +150,14 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         LOG.debug("a connection ends: {}", error.getMessage());
         // whoever sends noise instead of a handshake is found out by its first frame
         guard().misbehaved(dialog instanceof SetupDialog ? Misbehaviour.FAILED_HANDSHAKE : Misbehaviour.MALFORMED);
-        endAfterFlush();
+        drop();
     }
 
     private void strike(String problem) {
-        loop.terms().metrics().malformed.increment();
         LOG.debug("not understood: {}", problem);
-        guard().misbehaved(Misbehaviour.MALFORMED);
-        if (dialog instanceof SetupDialog || strikes.strike(loop.nowNs()) == StrikeVerdict.CLOSE) {
-            endAfterFlush();
+        guard().strike();
+        if (dialog instanceof SetupDialog) {
+            drop();
         }
     }
 
@@ -185,16 +175,12 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         if (owesFirstMessage && !isClosing()) {
-            loop.terms().guard().onMisbehaviour(address, null, Misbehaviour.ABANDONED_HANDSHAKE);
+            loop.terms().guard().onMisbehaviour(address(), null, Misbehaviour.ABANDONED_HANDSHAKE);
         }
         ctx.fireChannelInactive();
     }
 
     // ---- the engine
-
-    InetAddress address() {
-        return address;
-    }
 
     /** What the port of this connection says about difficulty. */
     PortDifficulty port() {
@@ -236,33 +222,44 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
             open.expelBanned();
         }
         shares.tick(nowNs);
-        jobs.breakSilence(nowNs);
+
         dialog.tick(nowNs);
         settle();
     }
 
     /** Verdicts of one channel have arrived; those of others may follow at once. */
-    void onVerdictsDelivered(MiningChannel channel) {
+    void onVerdictsDelivered() {
         settle();
     }
 
     // ---- writing
 
     @Override
-    protected boolean writeJob(V2Job job) {
-        if (job.job().purpose() == MiningJob.Purpose.NEW_BLOCK) {
-            shares.acknowledgeAll(); // a chapter ends; whoever found the block hears so
+    protected boolean offer(V2Job job) {
+        if (job.isNewBlock()) {
+            shares.acknowledgeAll(); // the miner that found the block hears so
         }
         ChannelOpening open = opening;
         boolean dismissed = open != null && open.dismissFrom(job);
-        boolean written = jobs.onJob(job);
+        boolean written = super.offer(job);
         boolean taken = dialog.onNewJob(); // behind the target that its shares must meet
         return dismissed || written || taken;
     }
 
     @Override
-    protected void sendHeld() {
-        jobs.sendHeld();
+    protected boolean wants(V2Job job) {
+        return jobs.isWanted(job);
+    }
+
+    /** Each channel knows by itself whether the block is new to it. */
+    @Override
+    protected void writeJob(V2Job job, boolean newBlock) {
+        jobs.send(job);
+    }
+
+    @Override
+    protected void breakSilence() {
+        jobs.breakSilence();
     }
 
     @Override

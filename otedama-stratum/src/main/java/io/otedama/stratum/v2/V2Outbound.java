@@ -2,7 +2,6 @@ package io.otedama.stratum.v2;
 
 import io.netty.channel.Channel;
 import io.otedama.stratum.loop.Outbound;
-import io.otedama.stratum.v2.frame.FrameBuffers;
 import io.otedama.stratum.v2.frame.FrameCipher;
 import io.otedama.stratum.v2.frame.FrameEncoder;
 import io.otedama.stratum.v2.frame.FrameWriter;
@@ -13,13 +12,10 @@ final class V2Outbound extends Outbound {
     private final FrameWriter writer;
     private final FrameEncoder encoder;
 
-    /**
-     * @param writer of the loop; empty between two uses
-     */
-    V2Outbound(Channel channel, FrameCipher cipher, FrameBuffers buffers, FrameWriter writer) {
+    V2Outbound(Channel channel, FrameCipher cipher, V2Loop loop) {
         super(channel);
-        this.writer = writer;
-        this.encoder = new FrameEncoder(cipher, buffers);
+        this.writer = loop.writer(); // empty between two uses
+        this.encoder = new FrameEncoder(cipher, loop.buffers());
     }
 
     /** Where to write the next frames; {@link #seal} sends them. */

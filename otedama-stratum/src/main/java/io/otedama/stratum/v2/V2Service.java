@@ -11,7 +11,6 @@ import java.util.List;
 
 /** Stratum V2 on a set of event loops. */
 public final class V2Service extends MinerService<V2Job, V2Loop> {
-    private final ServerTerms terms;
 
     /** Opens a lane into the engine for each loop. */
     public V2Service(ServerTerms terms, Sv2Settings settings, List<EventLoop> eventLoops) {
@@ -32,7 +31,6 @@ public final class V2Service extends MinerService<V2Job, V2Loop> {
             DeclarationWorkers declarations,
             ChannelGate gate) {
         super(terms, eventLoops, eventLoop -> new V2Loop(eventLoop, terms, settings, tokens, declarations, gate));
-        this.terms = terms;
     }
 
     @Override
@@ -50,14 +48,11 @@ public final class V2Service extends MinerService<V2Job, V2Loop> {
      *
      * @param ciphers what the handshake agreed on
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
     public void serve(Channel channel, InetAddress address, PortDifficulty port, V2Ciphers ciphers) {
-        V2Loop loop = loopOf(channel);
-        if (loop == null) {
-            terms.gate().leave(address);
-            channel.close();
-        } else {
-            channel.pipeline().addLast(new V2Connection(loop, channel, address, port, ciphers));
-        }
+        takeOver(
+                channel,
+                address,
+                loop -> new V2Connection(
+                        loop, channel, address, port, ciphers.in(), new V2Outbound(channel, ciphers.out(), loop)));
     }
 }

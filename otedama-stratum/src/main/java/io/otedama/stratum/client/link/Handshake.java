@@ -1,4 +1,4 @@
-package io.otedama.stratum.v2.link;
+package io.otedama.stratum.client.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;

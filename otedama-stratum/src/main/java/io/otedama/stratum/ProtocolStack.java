@@ -19,24 +19,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one server speaks, with all that a connection needs before it is decided what it speaks. Any thread.
  *
- * @param second Stratum V2; null: not spoken
+ * @param v2 Stratum V2; null: not spoken
  * @param tls null: the server has no certificate
  */
-record Services(
+record ProtocolStack(
         ServerTerms terms,
         V1Service v1,
-        @Nullable Second second,
+        @Nullable V2 v2,
         @Nullable TlsHandshakes tls) implements AutoCloseable {
 
     /** Stratum V2. */
-    record Second(Sv2Settings settings, V2Service v2, NoiseHandshakes desk) {
+    record V2(Sv2Settings settings, V2Service service, NoiseHandshakes noise) {
         boolean allowsPlaintext(InetAddress address) {
-            return Services.allowsPlaintext(settings.plaintextAnywhere(), address);
+            return ProtocolStack.allowsPlaintext(settings.plaintextAnywhere(), address);
         }
     }
 
     /** Opens the services and starts them. */
-    static Services open(StratumConfig config, ServerTerms terms, List<EventLoop> loops, @Nullable ReloadingKeys keys) {
+    static ProtocolStack open(
+            StratumConfig config, ServerTerms terms, List<EventLoop> loops, @Nullable ReloadingKeys keys) {
         TlsHandshakes tls = keys == null
                 ? null
                 : new TlsHandshakes(
@@ -49,16 +50,16 @@ record Services(
         v1.start();
         Sv2Config sv2 = config.sv2();
         if (sv2 == null) {
-            return new Services(terms, v1, null, tls);
+            return new ProtocolStack(terms, v1, null, tls);
         }
-        V2Service v2 = new V2Service(terms, sv2.settings(), loops);
-        v2.start();
-        NoiseHandshakes desk = new NoiseHandshakes(
+        V2Service service = new V2Service(terms, sv2.settings(), loops);
+        service.start();
+        NoiseHandshakes noise = new NoiseHandshakes(
                 config.name(),
                 new ServerIdentity(sv2.authority(), ServerIdentity.DEFAULT_VALIDITY, terms.clock(), new SecureRandom()),
                 sv2.settings(),
                 terms.clock());
-        return new Services(terms, v1, new Second(sv2.settings(), v2, desk), tls);
+        return new ProtocolStack(terms, v1, new V2(sv2.settings(), service, noise), tls);
     }
 
     /** Stratum V2 in the clear is for this machine, and for networks of which the operator says that they are safe. */
@@ -71,32 +72,32 @@ record Services(
         channel.pipeline().addLast(new ProtocolDetection(this, port, channel, address));
     }
 
-    /** The same with what is known of the services. */
+    /** Adds how many connections speak each protocol. */
     ComponentHealth facts(ComponentHealth health) {
         ComponentHealth known = health.with("connectionsV1", v1.connections());
-        return second == null ? known : known.with("connectionsV2", second.v2().connections());
+        return v2 == null ? known : known.with("connectionsV2", v2.service().connections());
     }
 
     /** Ends every connection; new ones are served. */
     void dismiss() {
         v1.dismiss();
-        if (second != null) {
-            second.v2().dismiss();
+        if (v2 != null) {
+            v2.service().dismiss();
         }
     }
 
     void askToReconnect(int spreadMillis) {
         v1.askToReconnect(spreadMillis);
-        if (second != null) {
-            second.v2().askToReconnect(spreadMillis);
+        if (v2 != null) {
+            v2.service().askToReconnect(spreadMillis);
         }
     }
 
     @Override
     public void close() {
-        if (second != null) {
-            second.desk().close();
-            second.v2().close();
+        if (v2 != null) {
+            v2.noise().close();
+            v2.service().close();
         }
         v1.close();
         if (tls != null) {

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  *   sockets: share share share ... -> lane (holds) -> end of the turn, or {@value #MAX_SHARES} shares -> the engine wakes
  * </pre>
  */
-public final class TurnShares {
+public final class ShareBatch {
     /** Shares that wait for one another at most, before the engine hears of them. */
     static final int MAX_SHARES = 64;
 
@@ -27,7 +27,7 @@ public final class TurnShares {
     /**
      * @param endOfTurn runs a task on the loop when its sockets have been served; false when the loop takes none any more
      */
-    TurnShares(IngressLane lane, Predicate<Runnable> endOfTurn) {
+    ShareBatch(IngressLane lane, Predicate<Runnable> endOfTurn) {
         this.lane = lane;
         this.endOfTurn = endOfTurn;
     }

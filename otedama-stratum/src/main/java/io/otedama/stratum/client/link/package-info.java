@@ -10,6 +10,6 @@
  * </pre>
  */
 @NullMarked
-package io.otedama.stratum.v2.link;
+package io.otedama.stratum.client.link;
 
 import org.jspecify.annotations.NullMarked;

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When the engine hears of the shares of a turn. */
-class TurnSharesTest {
+class ShareBatchTest {
     private final List<String> calls = new ArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();
     private final IngressLane lane = (IngressLane) Proxy.newProxyInstance(
@@ -20,7 +20,7 @@ class TurnSharesTest {
 
     @Test
     void thoseOfOneTurnAreOneTurnOfTheLane() {
-        TurnShares shares = new TurnShares(lane, tasks::add);
+        ShareBatch shares = new ShareBatch(lane, tasks::add);
         shares.next();
         shares.next();
         assertThat(calls).containsExactly("beginTurn");
@@ -32,8 +32,8 @@ class TurnSharesTest {
 
     @Test
     void aLongTurnPassesSomeOnInBetween() {
-        TurnShares shares = new TurnShares(lane, tasks::add);
-        for (int i = 0; i < TurnShares.MAX_SHARES; i++) {
+        ShareBatch shares = new ShareBatch(lane, tasks::add);
+        for (int i = 0; i < ShareBatch.MAX_SHARES; i++) {
             shares.next();
         }
         assertThat(calls).containsExactly("beginTurn", "endTurn");
@@ -44,7 +44,7 @@ class TurnSharesTest {
 
     @Test
     void aLoopThatTakesNoMoreTasksHoldsNothing() {
-        TurnShares shares = new TurnShares(lane, task -> false);
+        ShareBatch shares = new ShareBatch(lane, task -> false);
         shares.next();
         shares.next();
         assertThat(calls).containsExactly("beginTurn", "endTurn", "beginTurn", "endTurn");

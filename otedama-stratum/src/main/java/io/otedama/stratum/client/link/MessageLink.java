@@ -1,9 +1,12 @@
-package io.otedama.stratum.v2.link;
+package io.otedama.stratum.client.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.otedama.stratum.client.ClientLink;
@@ -13,6 +16,7 @@ import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.v2.frame.FrameBuffers;
 import io.otedama.stratum.v2.frame.FrameCipher;
 import io.otedama.stratum.v2.frame.FrameDecoder;
+import io.otedama.stratum.v2.frame.FrameEncoder;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameSink;
 import io.otedama.stratum.v2.frame.FrameWriter;
@@ -199,5 +203,30 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
     /** What the server says makes no sense: the connection ends. */
     protected void fail(ProtocolException error) {
         end(DisconnectReason.PROTOCOL_ERROR, String.valueOf(error.getMessage()));
+    }
+
+    /** Seals whole plain frames, in heap buffers, on their way to the socket: in the order in which they are written. */
+    private static final class FrameSealer extends ChannelOutboundHandlerAdapter {
+        private final FrameEncoder encoder;
+
+        FrameSealer(FrameCipher cipher, FrameBuffers buffers) {
+            encoder = new FrameEncoder(cipher, buffers);
+        }
+
+        @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // the promise is the caller's
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            ByteBuf plain = (ByteBuf) message;
+            ByteBuf sealed = context.alloc().buffer(encoder.sealedBytes(plain.readableBytes()));
+            try {
+                encoder.encode(plain.array(), plain.arrayOffset() + plain.readerIndex(), plain.readableBytes(), sealed);
+            } catch (RuntimeException e) {
+                sealed.release();
+                throw e;
+            } finally {
+                plain.release();
+            }
+            context.write(sealed, promise);
+        }
     }
 }
