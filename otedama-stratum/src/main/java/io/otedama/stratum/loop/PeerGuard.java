@@ -10,6 +10,7 @@ import io.otedama.security.StrikeVerdict;
 import io.otedama.session.MinerSession;
 import io.otedama.session.Worker;
 import io.otedama.share.ShareVerdict;
+import io.otedama.stratum.transport.StratumLimits;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Objects;
@@ -127,12 +128,16 @@ public final class PeerGuard {
         loop.terms().metrics().malformed.increment();
         misbehaved(Misbehaviour.MALFORMED);
         if (strikes == null) {
-            int most = loop.terms().limits().maxMalformedLines();
-            strikes = new StrikeCounter(most, most, STRIKE_FORGOTTEN_NS, loop.nowNs());
+            strikes = newStrikeCounter(loop.terms().limits(), loop.nowNs());
         }
         if (strikes.strike(loop.nowNs()) == StrikeVerdict.CLOSE) {
             actions.drop();
         }
+    }
+
+    /** Counts the malformed requests of one connection, here or at the edge proxy: one is forgotten each minute. */
+    public static StrikeCounter newStrikeCounter(StratumLimits limits, long nowNs) {
+        return new StrikeCounter(limits.maxMalformedLines(), limits.maxMalformedLines(), STRIKE_FORGOTTEN_NS, nowNs);
     }
 
     /** A share of the worker was answered. */

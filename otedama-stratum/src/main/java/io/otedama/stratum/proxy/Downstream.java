@@ -9,9 +9,12 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.otedama.chain.Difficulty;
+import io.otedama.security.StrikeCounter;
+import io.otedama.security.StrikeVerdict;
 import io.otedama.session.PasswordOptions;
 import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
 import io.otedama.stratum.client.sv2.Sv2Job;
+import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.transport.ConnectionTimes;
 import io.otedama.stratum.transport.LineDecoder;
 import io.otedama.stratum.transport.LineSink;
@@ -36,7 +39,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
     private final ProxyTally tally;
     private final BiFunction<String, Uplink.Events, Uplink> toUplink;
     private final MachineShares shares;
-    private final StratumLimits limits;
+    private final StrikeCounter strikes;
     private final int maxMachines;
     private final LineDecoder decoder;
     private final ConnectionTimes times;
@@ -49,7 +52,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
     private boolean subscribed;
     private boolean authorized;
     private long jobs;
-    private int wrongLines;
+
     private boolean hasPlace;
 
     /**
@@ -63,7 +66,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
             BiFunction<String, Uplink.Events, Uplink> toUplink) {
         this.channel = channel;
         this.maxMachines = config.maxMachines();
-        this.limits = limits;
+        this.strikes = PeerGuard.newStrikeCounter(limits, System.nanoTime());
         this.decoder = new LineDecoder(
                 limits.maxLineBytes(), limits.maxPendingInboundBytes(), new byte[limits.maxLineBytes()]);
         this.times = new ConnectionTimes(limits, System.nanoTime());
@@ -168,7 +171,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
         times.onMessage();
         MachineRequest request = MachineRequest.parse(line, length);
         if (request == null) {
-            if (++wrongLines >= limits.maxMalformedLines()) {
+            if (strikes.strike(System.nanoTime()) == StrikeVerdict.CLOSE) {
                 end();
             }
             return;
