@@ -1,10 +1,8 @@
 package io.otedama.stratum.client;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pow.ProofOfWork;
-import java.util.ArrayList;
-import java.util.List;
+import io.otedama.stratum.transport.ClientChecks;
 
 /** Settings of a {@link CpuMiner}. Not thread-safe. */
 public final class CpuMinerBuilder {
@@ -51,23 +49,17 @@ public final class CpuMinerBuilder {
      * @throws ConfigurationException with every mistake found
      */
     public CpuMiner build() {
-        List<ConfigProblem> problems = new ArrayList<>();
-        check(problems, "threads", threads, 1, MAX_THREADS);
-        check(problems, "hashesPerSecond", hashesPerSecond, 0, Long.MAX_VALUE);
-        check(problems, "maxOutstanding", maxOutstanding, 1, Integer.MAX_VALUE);
-        check(problems, "nonceSpan", nonceSpan, 1, ALL_NONCES);
-        if (hashesPerSecond != 0 && hashesPerSecond < threads) {
-            problems.add(new ConfigProblem("hashesPerSecond", "is less than one per thread", "Use fewer threads."));
-        }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        new ClientChecks()
+                .range("threads", threads, 1, MAX_THREADS)
+                .range("hashesPerSecond", hashesPerSecond, 0, Long.MAX_VALUE)
+                .range("maxOutstanding", maxOutstanding, 1, Integer.MAX_VALUE)
+                .range("nonceSpan", nonceSpan, 1, ALL_NONCES)
+                .require(
+                        hashesPerSecond == 0 || hashesPerSecond >= threads,
+                        "hashesPerSecond",
+                        "is less than one per thread",
+                        "Use fewer threads.")
+                .throwIfAny();
         return new CpuMiner(this);
-    }
-
-    private static void check(List<ConfigProblem> problems, String key, long value, long min, long max) {
-        if (value < min || value > max) {
-            problems.add(new ConfigProblem(key, "is " + value, "Use " + min + " to " + max + "."));
-        }
     }
 }

@@ -1,18 +1,17 @@
 package io.otedama.stratum.client;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.otedama.chain.Difficulty;
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pow.ProofOfWork;
+import io.otedama.stratum.transport.ClientChecks;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,6 @@ public final class StratumClientBuilder {
     private static final int MAX_TEXT_CHARS = 1024;
     private static final int MIN_LINE_BYTES = 256;
     private static final int MAX_LINE_BYTES = 1 << 24;
-    private static final int MAX_OUTSTANDING = 1 << 16;
 
     private @Nullable InetSocketAddress server;
     private @Nullable SSLContext tls;
@@ -194,33 +192,18 @@ public final class StratumClientBuilder {
     }
 
     ClientConfig check() {
-        List<ConfigProblem> problems = new ArrayList<>();
-        InetSocketAddress target = server;
-        if (target == null || target.getPort() == 0) {
-            problems.add(new ConfigProblem("server", "is missing or has port 0", "Name the pool's host and port."));
-        }
-        checkText(problems, "user", user, 1);
-        checkText(problems, "password", password, 0);
-        checkText(problems, "userAgent", userAgent, 1);
-        checkRange(problems, "shareMultiplier", shareMultiplier, 1, 1L << 32);
-        checkRange(problems, "maxLineBytes", maxLineBytes, MIN_LINE_BYTES, MAX_LINE_BYTES);
-        checkRange(problems, "maxOutstanding", maxOutstanding, 1, MAX_OUTSTANDING);
-        checkRange(problems, "listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS);
-        if (Integer.bitCount(maxOutstanding) != 1) {
-            problems.add(new ConfigProblem("maxOutstanding", "is no power of two", "Use 64, 128, 256, …"));
-        }
-        if (group instanceof IoEventLoopGroup io && !io.isIoType(NioIoHandler.class)) {
-            problems.add(new ConfigProblem("group", "has no NIO handlers", "Make it with NioIoHandler.newFactory()."));
-        }
-        if (target == null || !problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
-        return config(target);
-    }
-
-    private ClientConfig config(InetSocketAddress target) {
+        new ClientChecks()
+                .connection(server, group)
+                .range("listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS)
+                .range("user length", user.length(), 1, MAX_TEXT_CHARS)
+                .range("password length", password.length(), 0, MAX_TEXT_CHARS)
+                .range("userAgent length", userAgent.length(), 1, MAX_TEXT_CHARS)
+                .range("shareMultiplier", shareMultiplier, 1, 1L << 32)
+                .range("maxLineBytes", maxLineBytes, MIN_LINE_BYTES, MAX_LINE_BYTES)
+                .outstanding(maxOutstanding)
+                .throwIfAny();
         return new ClientConfig(
-                target,
+                Objects.requireNonNull(server),
                 tls,
                 localAddress,
                 user,
@@ -236,15 +219,5 @@ public final class StratumClientBuilder {
                 maxOutstanding,
                 reconnect,
                 timeouts);
-    }
-
-    private static void checkText(List<ConfigProblem> problems, String key, String text, int min) {
-        checkRange(problems, key + " length", text.length(), min, MAX_TEXT_CHARS);
-    }
-
-    private static void checkRange(List<ConfigProblem> problems, String key, long value, long min, long max) {
-        if (value < min || value > max) {
-            problems.add(new ConfigProblem(key, "is " + value, "Use " + min + " to " + max + "."));
-        }
     }
 }

@@ -189,13 +189,14 @@ final class ChannelShares {
      */
     private static String errorCode(ShareVerdict verdict, boolean rolling) {
         return switch (verdict) {
-            case JOB_NOT_FOUND -> "invalid-job-id";
-            case STALE -> "stale-share";
-            case DUPLICATE -> "duplicate-share";
-            case LOW_DIFFICULTY -> "difficulty-too-low";
-            case BAD_EXTRANONCE2 -> "bad-extranonce-size";
-            case BAD_VERSION_BITS -> rolling ? "invalid-non-rollable-version-bit" : "version-rolling-not-allowed";
-            case TIME_TOO_OLD, TIME_TOO_NEW, UNAUTHORIZED, NOT_SUBSCRIBED -> "invalid-share";
+            case JOB_NOT_FOUND -> ErrorCodes.INVALID_JOB_ID;
+            case STALE -> ErrorCodes.STALE_SHARE;
+            case DUPLICATE -> ErrorCodes.DUPLICATE_SHARE;
+            case LOW_DIFFICULTY -> ErrorCodes.DIFFICULTY_TOO_LOW;
+            case BAD_EXTRANONCE2 -> ErrorCodes.BAD_EXTRANONCE_SIZE;
+            case BAD_VERSION_BITS ->
+                rolling ? ErrorCodes.INVALID_NON_ROLLABLE_VERSION_BIT : ErrorCodes.VERSION_ROLLING_NOT_ALLOWED;
+            case TIME_TOO_OLD, TIME_TOO_NEW, UNAUTHORIZED, NOT_SUBSCRIBED -> ErrorCodes.INVALID_SHARE;
             default -> verdict.name().toLowerCase(Locale.ROOT).replace('_', '-');
         };
     }

@@ -6,7 +6,7 @@
  *   ClientLink (opening, time-outs, the end)
  *       ^
  *   MessageLink   in    socket -&gt; Handshake, once -&gt; FrameDecoder -&gt; MessageReader -&gt; onMessage
- *                 out   send -&gt; FrameSealer -&gt; socket
+ *                 out   send -&gt; sealed -&gt; socket
  * </pre>
  */
 @NullMarked

@@ -4,57 +4,33 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.otedama.chain.Target;
 import io.otedama.job.CustomWork;
-import io.otedama.stratum.client.ClientLife;
 import io.otedama.stratum.client.ClientState;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.ListenerFan;
 import io.otedama.stratum.client.MinerJob;
-import io.otedama.stratum.client.MiningSource;
 import io.otedama.stratum.client.ProtocolException;
+import io.otedama.stratum.client.ReconnectingClient;
 import io.otedama.stratum.client.Redirect;
 import io.otedama.stratum.client.SubmitListener;
-import io.otedama.stratum.client.SubmitOutcome;
 import io.otedama.stratum.client.SubmitReply;
-import io.otedama.stratum.client.WorkListener;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A Stratum V2 miner's side of one connection at a time, with one channel on it. It connects, checks who the server is,
- * opens the channel, keeps the current job, and connects again when the connection ends: its life is {@link ClientLife}.
- *
- * <p>Threads: every method may be called from any thread and none blocks, except {@link #close}. All events come on the
- * client's one event loop. A group that is passed in serves any number of clients and is never shut down here; without
- * one the client owns a single daemon thread that ends with {@link #close}.
- */
-public final class Sv2Client implements MiningSource, AutoCloseable {
+/** A Stratum V2 miner with one channel: connects, checks who the server is, and is ready when the channel is open. */
+public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channel> {
     private final Sv2ClientConfig config;
-    private final ClientLife<Sv2Connection> life;
     private final ListenerFan<Sv2Listener> listeners = new ListenerFan<>();
-    private final ListenerFan<WorkListener> workListeners = new ListenerFan<>();
-    private final CompletableFuture<Sv2Channel> firstChannel = new CompletableFuture<>();
     private volatile ChannelRequest demand;
 
     Sv2Client(Sv2ClientConfig config, @Nullable EventLoopGroup group) {
+        super(group, config.reconnect(), config.server());
         this.config = config;
         this.demand = config.demand();
-        this.life = new ClientLife<>(group, config.reconnect(), config.server(), new Owner());
     }
 
     public static Sv2ClientBuilder builder() {
         return new Sv2ClientBuilder();
-    }
-
-    /**
-     * Begins to connect. Calling it again changes nothing.
-     *
-     * @return completes when the first channel is opened; exceptionally, with {@link IllegalStateException}, when the client
-     *     was closed or gave up before
-     */
-    public CompletableFuture<Sv2Channel> start() {
-        life.start();
-        return firstChannel.copy();
     }
 
     /**
@@ -64,16 +40,7 @@ public final class Sv2Client implements MiningSource, AutoCloseable {
      * @see #submit(long, MinerJob, byte[], int, int, int, SubmitListener)
      */
     public CompletableFuture<SubmitReply> submit(Sv2Job job, byte[] extranonce, int time, int nonce, int versionBits) {
-        CompletableFuture<SubmitReply> future = new CompletableFuture<>();
-        submit(
-                0,
-                job,
-                extranonce,
-                time,
-                nonce,
-                versionBits,
-                (token, outcome, code, message) -> future.complete(new SubmitReply(outcome, code, message)));
-        return future;
+        return submitForReply(job, extranonce, time, nonce, versionBits);
     }
 
     /**
@@ -93,10 +60,8 @@ public final class Sv2Client implements MiningSource, AutoCloseable {
         if (!(job instanceof Sv2Job own)) {
             throw new IllegalArgumentException("a job of another protocol: " + job);
         }
-        Sv2Connection current = life.link();
-        if (current == null || current.number() != own.connection()) {
-            listener.onReply(token, SubmitOutcome.NOT_SENT, 0, "the job's connection has ended");
-        } else {
+        Sv2Connection current = linkOfJob(own.connection(), token, listener);
+        if (current != null) {
             current.submit(token, own, extranonce, time, nonce, versionBits, listener);
         }
     }
@@ -113,7 +78,7 @@ public final class Sv2Client implements MiningSource, AutoCloseable {
         }
         ChannelRequest wanted = new ChannelRequest(nominalHashRate, maxTarget);
         demand = wanted;
-        life.onLoop(() -> {
+        life().onLoop(() -> {
             ChannelDialog channel = opened();
             if (channel != null) {
                 channel.update(wanted);
@@ -131,7 +96,7 @@ public final class Sv2Client implements MiningSource, AutoCloseable {
      */
     public CompletableFuture<Sv2Job> setCustomJob(byte[] token, CustomWork work) {
         CompletableFuture<Sv2Job> result = new CompletableFuture<>();
-        boolean alive = life.onLoop(() -> {
+        boolean alive = life().onLoop(() -> {
             ChannelDialog channel = opened();
             if (channel == null) {
                 notSent(result);
@@ -161,17 +126,12 @@ public final class Sv2Client implements MiningSource, AutoCloseable {
         if (!Device.isSendable(reasonCode)) {
             throw new IllegalArgumentException("a reason has at most 255 bytes and no control characters");
         }
-        life.onLoop(() -> {
+        life().onLoop(() -> {
             ChannelDialog channel = opened();
             if (channel != null) {
                 channel.leave(reasonCode);
             }
         });
-    }
-
-    /** Drops the connection, if there is one; the client connects again as its policy says. */
-    public void disconnect() {
-        life.disconnect();
     }
 
     /**
@@ -183,20 +143,6 @@ public final class Sv2Client implements MiningSource, AutoCloseable {
 
     public void removeListener(Sv2Listener listener) {
         listeners.remove(listener);
-    }
-
-    @Override
-    public void addWorkListener(WorkListener listener) {
-        workListeners.add(listener);
-    }
-
-    @Override
-    public void removeWorkListener(WorkListener listener) {
-        workListeners.remove(listener);
-    }
-
-    public ClientState state() {
-        return life.state();
     }
 
     /** The opened channel as it stands now; null unless {@link ClientState#READY}. */
@@ -212,13 +158,13 @@ public final class Sv2Client implements MiningSource, AutoCloseable {
     }
 
     private @Nullable ChannelDialog opened() {
-        Sv2Connection current = life.link();
+        Sv2Connection current = life().link();
         return current == null ? null : current.channelDialog();
     }
 
     /** Submits of the current connection that are not answered yet. */
     public int outstanding() {
-        Sv2Connection current = life.link();
+        Sv2Connection current = life().link();
         return current == null ? 0 : current.outstanding();
     }
 
@@ -227,47 +173,33 @@ public final class Sv2Client implements MiningSource, AutoCloseable {
         return config.maxOutstanding();
     }
 
-    /**
-     * Ends the connection; submits without answer hear {@link SubmitOutcome#CONNECTION_LOST}. Waits until that has
-     * happened and, when the client owns its thread, until the thread has ended; called on the event loop it only begins.
-     */
     @Override
-    public void close() {
-        life.close();
+    protected Sv2Connection connect(long number, InetSocketAddress server, EventLoop loop) {
+        return new Sv2Connection(config, () -> demand, number, server, loop, new Watch());
     }
 
-    private final class Owner implements ClientLife.Owner<Sv2Connection> {
-        @Override
-        public Sv2Connection connect(long number, InetSocketAddress server, EventLoop loop) {
-            return new Sv2Connection(config, () -> demand, number, server, loop, new Watch());
-        }
-
-        @Override
-        public void stopped() {
-            firstChannel.completeExceptionally(new IllegalStateException("the client stopped before it was ready"));
-            listeners.forEach(Sv2Listener::onStopped);
-        }
+    @Override
+    protected void announceStop() {
+        listeners.forEach(Sv2Listener::onStopped);
     }
 
     /** Passes a connection's events to the client first and to the listeners then. */
     private final class Watch implements Sv2Events {
         @Override
         public void active() {
-            life.active();
+            life().active();
         }
 
         @Override
         public void opened(Sv2Channel channel) {
-            life.ready();
-            listeners.forEach(listener -> listener.onOpened(channel));
-            firstChannel.complete(channel);
+            becomeReady(channel, () -> listeners.forEach(listener -> listener.onOpened(channel)));
         }
 
         @Override
         public void job(Sv2Job job, boolean current) {
-            life.worked();
+            life().worked();
             if (current) {
-                workListeners.forEach(listener -> listener.onWork(job));
+                announceWork(job);
             }
             listeners.forEach(listener -> listener.onJob(job));
         }
@@ -289,10 +221,8 @@ public final class Sv2Client implements MiningSource, AutoCloseable {
 
         @Override
         public void closed(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
-            life.closed();
-            workListeners.forEach(listener -> listener.onWork(null));
-            listeners.forEach(listener -> listener.onDisconnected(reason, detail, redirect));
-            life.closedAnnounced(redirect);
+            becomeDisconnected(
+                    redirect, () -> listeners.forEach(listener -> listener.onDisconnected(reason, detail, redirect)));
         }
     }
 }

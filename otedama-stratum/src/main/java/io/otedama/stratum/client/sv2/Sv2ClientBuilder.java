@@ -1,15 +1,13 @@
 package io.otedama.stratum.client.sv2;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.otedama.chain.Target;
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.ExtranonceSpace;
 import io.otedama.stratum.client.ListenerFan;
 import io.otedama.stratum.client.ReconnectPolicy;
+import io.otedama.stratum.transport.ClientChecks;
 import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.message.SetupFlags;
 import io.otedama.stratum.v2.noise.AuthorityKey;
@@ -18,6 +16,7 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +37,6 @@ public final class Sv2ClientBuilder {
     public static final int DEFAULT_FRAME_BYTES = 1 << 20;
 
     private static final int MIN_FRAME_BYTES = 1_024;
-    private static final int MAX_OUTSTANDING = 1 << 16;
 
     private @Nullable InetSocketAddress server;
     private @Nullable SocketAddress localAddress;
@@ -208,32 +206,31 @@ public final class Sv2ClientBuilder {
     }
 
     Sv2ClientConfig check() {
-        List<ConfigProblem> problems = new ArrayList<>();
-        InetSocketAddress target = server;
-        require(problems, target != null && target.getPort() != 0, "server", "is missing or has port 0", "Name both.");
-        require(problems, trustDecided, "authority", "is missing", "Name the pool's key, or say plaintext.");
-        boolean named = !user.isEmpty() && Device.isSendable(user);
-        require(problems, named, "user", "is empty, too long or has control characters", "Use 1 to 255 bytes.");
-        require(
-                problems,
-                ChannelRequest.isHashRate(nominalHashRate),
-                "nominalHashRate",
-                "is " + nominalHashRate,
-                "Use > 0.");
-        checkRange(problems, "minExtranonceSize", minExtranonceSize, 0, ExtranonceSpace.MAX_BYTES);
-        checkRange(problems, "setupFlags", setupFlags, 0, 0xffff_ffffL);
-        checkRange(problems, "maxFrameBytes", maxFrameBytes, MIN_FRAME_BYTES, FrameHeader.MAX_PAYLOAD_BYTES);
-        checkRange(problems, "maxOutstanding", maxOutstanding, 1, MAX_OUTSTANDING);
-        checkRange(problems, "listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS);
-        require(problems, Integer.bitCount(maxOutstanding) == 1, "maxOutstanding", "is no power of two", "Use 64, …");
-        boolean within = (versionMask & ~BIP323_MASK) == 0;
-        require(problems, within, "versionMask", "has bits beyond 1fffffe0", "Use a part of it.");
-        boolean nio = !(group instanceof IoEventLoopGroup io) || io.isIoType(NioIoHandler.class);
-        require(problems, nio, "group", "has no NIO handlers", "Make it with NioIoHandler.newFactory().");
-        if (target == null || !problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
-        return config(target);
+        new ClientChecks()
+                .connection(server, group)
+                .range("listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS)
+                .require(trustDecided, "authority", "is missing", "Name the pool's key, or say plaintext.")
+                .require(
+                        !user.isEmpty() && Device.isSendable(user),
+                        "user",
+                        "is empty, too long or has control characters",
+                        "Use 1 to 255 bytes.")
+                .require(
+                        ChannelRequest.isHashRate(nominalHashRate),
+                        "nominalHashRate",
+                        "is " + nominalHashRate,
+                        "Use > 0.")
+                .range("minExtranonceSize", minExtranonceSize, 0, ExtranonceSpace.MAX_BYTES)
+                .range("setupFlags", setupFlags, 0, 0xffff_ffffL)
+                .range("maxFrameBytes", maxFrameBytes, MIN_FRAME_BYTES, FrameHeader.MAX_PAYLOAD_BYTES)
+                .outstanding(maxOutstanding)
+                .require(
+                        (versionMask & ~BIP323_MASK) == 0,
+                        "versionMask",
+                        "has bits beyond 1fffffe0",
+                        "Use a part of it.")
+                .throwIfAny();
+        return config(Objects.requireNonNull(server));
     }
 
     private Sv2ClientConfig config(InetSocketAddress target) {
@@ -253,15 +250,5 @@ public final class Sv2ClientBuilder {
                 maxOutstanding,
                 reconnect,
                 timeouts);
-    }
-
-    private static void require(List<ConfigProblem> problems, boolean holds, String key, String is, String advice) {
-        if (!holds) {
-            problems.add(new ConfigProblem(key, is, advice));
-        }
-    }
-
-    private static void checkRange(List<ConfigProblem> problems, String key, long value, long min, long max) {
-        require(problems, value >= min && value <= max, key, "is " + value, "Use " + min + " to " + max + ".");
     }
 }

@@ -18,11 +18,8 @@ public final class ErrorCodes {
             "standard-channels-not-supported-for-custom-work";
     public static final String EXTENDED_CHANNELS_NOT_SUPPORTED_FOR_STANDARD_JOBS =
             "extended-channels-not-supported-for-standard-jobs";
-    public static final String INVALID_USER_IDENTITY = "invalid-user-identity";
     public static final String INVALID_NOMINAL_HASHRATE = "invalid-nominal-hashrate";
     public static final String MIN_EXTRANONCE_SIZE_TOO_LARGE = "min-extranonce-size-too-large";
-    public static final String UNSUPPORTED_MIN_EXTRANONCE_SIZE = "unsupported-min-extranonce-size";
-    public static final String MAX_TARGET_OUT_OF_RANGE = "max-target-out-of-range";
     public static final String UNKNOWN_USER = "unknown-user";
 
     // ---- update and submit
@@ -41,30 +38,14 @@ public final class ErrorCodes {
 
     public static final String JD_NOT_SUPPORTED = "jd-not-supported";
     public static final String INVALID_MINING_JOB_TOKEN = "invalid-mining-job-token";
-    public static final String JOB_NOT_YET_VALIDATED = "job-not-yet-validated";
     public static final String STALE_CHAIN_TIP = "stale-chain-tip";
-    public static final String INVALID_MIN_NTIME = "invalid-min-ntime";
-    public static final String INVALID_NBITS = "invalid-nbits";
-    public static final String INVALID_VERSION = "invalid-version";
     public static final String INVALID_COINBASE_TX = "invalid-coinbase-tx";
-    public static final String INVALID_COINBASE_TX_VERSION = "invalid-coinbase-tx-version";
-    public static final String INVALID_COINBASE_TX_INPUT_N_SEQUENCE = "invalid-coinbase-tx-input-n-sequence";
-    public static final String INVALID_COINBASE_TX_OUTPUTS = "invalid-coinbase-tx-outputs";
-    public static final String INVALID_COINBASE_TX_LOCKTIME = "invalid-coinbase-tx-locktime";
-    public static final String INVALID_COINBASE_PREFIX = "invalid-coinbase-prefix";
-    public static final String INVALID_MERKLE_PATH = "invalid-merkle-path";
 
     // ---- declare
 
     public static final String MISSING_TXS = "missing-txs";
-    public static final String INVALID_COINBASE_TX_INPUT = "invalid-coinbase-tx-input";
     public static final String INTERNAL_ERROR = "internal-error";
     public static final String INVALID_JOB = "invalid-job";
-
-    // ---- transaction data
-
-    public static final String STALE_TEMPLATE_ID = "stale-template-id";
-    public static final String TEMPLATE_ID_NOT_FOUND = "template-id-not-found";
 
     private ErrorCodes() {}
 }

@@ -1,0 +1,130 @@
+package io.otedama.stratum.client;
+
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A miner's side of one connection at a time, of either protocol. It keeps the current job, and connects again when the connection
+ * ends: its life is {@link ClientLife}. Not to be extended outside this module.
+ *
+ * <p>Threads: every method may be called from any thread and none blocks, except {@link #close}. All events come on the
+ * client's one event loop. A group that is passed in serves any number of clients and is never shut down here; without
+ * one the client owns a single daemon thread that ends with {@link #close}.
+ *
+ * @param <L> the protocol's connection
+ * @param <S> what was agreed when a connection became ready
+ */
+public abstract class ReconnectingClient<L extends ClientLink, S> implements MiningSource, AutoCloseable {
+    private final ClientLife<L> life;
+    private final ListenerFan<WorkListener> workListeners = new ListenerFan<>();
+    private final CompletableFuture<S> first = new CompletableFuture<>();
+
+    protected ReconnectingClient(@Nullable EventLoopGroup group, ReconnectPolicy reconnect, InetSocketAddress server) {
+        this.life = new ClientLife<>(group, reconnect, server, new Owner());
+    }
+
+    /**
+     * Begins to connect. Calling it again changes nothing.
+     *
+     * @return completes when the client first becomes ready; exceptionally, with {@link IllegalStateException}, when it
+     *     was closed or gave up before
+     */
+    public CompletableFuture<S> start() {
+        life.start();
+        return first.copy();
+    }
+
+    /** Drops the connection, if there is one; the client connects again as its policy says. */
+    public void disconnect() {
+        life.disconnect();
+    }
+
+    @Override
+    public void addWorkListener(WorkListener listener) {
+        workListeners.add(listener);
+    }
+
+    @Override
+    public void removeWorkListener(WorkListener listener) {
+        workListeners.remove(listener);
+    }
+
+    public ClientState state() {
+        return life.state();
+    }
+
+    /**
+     * Ends the connection; submits without answer hear {@link SubmitOutcome#CONNECTION_LOST}. Waits until that has
+     * happened and, when the client owns its thread, until the thread has ended; called on the event loop it only begins.
+     */
+    @Override
+    public void close() {
+        life.close();
+    }
+
+    // ---- for the protocols
+
+    /** A connection that is not opened yet. */
+    protected abstract L connect(long number, InetSocketAddress server, EventLoop loop);
+
+    /** Tells the protocol's listeners that there will be no further connection. */
+    protected abstract void announceStop();
+
+    protected final ClientLife<L> life() {
+        return life;
+    }
+
+    /** The connection over which a job came; when it has ended, the listener hears so and the result is null. */
+    protected final @Nullable L linkOfJob(long connection, long token, SubmitListener listener) {
+        L current = life.link();
+        if (current != null && current.number() == connection) {
+            return current;
+        }
+        listener.onReply(token, SubmitOutcome.NOT_SENT, 0, "the job's connection has ended");
+        return null;
+    }
+
+    protected final CompletableFuture<SubmitReply> submitForReply(
+            MinerJob job, byte[] extranonce, int time, int nonce, int versionBits) {
+        CompletableFuture<SubmitReply> reply = new CompletableFuture<>();
+        SubmitListener listener =
+                (token, outcome, code, message) -> reply.complete(new SubmitReply(outcome, code, message));
+        submit(0, job, extranonce, time, nonce, versionBits, listener);
+        return reply;
+    }
+
+    /** @param announce tells the protocol's listeners; they are up to date when {@link #start} completes */
+    protected final void becomeReady(S agreed, Runnable announce) {
+        life.ready();
+        announce.run();
+        first.complete(agreed);
+    }
+
+    protected final void announceWork(@Nullable MinerJob job) {
+        workListeners.forEach(listener -> listener.onWork(job));
+    }
+
+    /** @param announce tells the protocol's listeners, before the next attempt is planned */
+    protected final void becomeDisconnected(@Nullable Redirect redirect, Runnable announce) {
+        life.closed();
+        announceWork(null);
+        announce.run();
+        life.closedAnnounced(redirect);
+    }
+
+    private final class Owner implements ClientLife.Owner<L> {
+        @Override
+        public L connect(long number, InetSocketAddress server, EventLoop loop) {
+            return ReconnectingClient.this.connect(number, server, loop);
+        }
+
+        @Override
+        public void stopped() {
+            first.completeExceptionally(new IllegalStateException("the client stopped before it was ready"));
+            announceStop();
+        }
+    }
+}
