@@ -38,6 +38,9 @@ class HangingStoreTest {
         Object lock = new Object();
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("belongTo")) {
+                        return null; // asks no database
+                    }
                     synchronized (lock) {
                         called.countDown();
                         line.acquireUninterruptibly();
