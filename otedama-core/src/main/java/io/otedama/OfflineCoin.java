@@ -2,6 +2,10 @@ package io.otedama;
 
 import io.otedama.accounting.MergedJournal;
 import io.otedama.chain.Network;
+import io.otedama.coin.OfflineBooks;
+import io.otedama.error.JournalException;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.snapshot.BooksStart;
 import io.otedama.snapshot.CoinSnapshots;
 import io.otedama.snapshot.CoinsStart;
 import io.otedama.snapshot.StoredSnapshots;
@@ -9,17 +13,23 @@ import io.otedama.spi.CoinState;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.ShareJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A coin of a pool, which it earns or has earned: its own, or one that is mined along. What {@link OfflineLedger} and {@link LedgerAudit} do with the pool's journal and
  * snapshots they do with those of the coin, too.
+ *
+ * <p>The pool's journal wraps the records of merged coins, and its snapshots hold their books. Only this class knows that: its users
+ * treat all coins alike.
  *
  * @param chain name of its chain
  * @param ticker by which miners name their addresses there
@@ -32,8 +42,26 @@ public record OfflineCoin(String chain, String ticker) {
         return new OfflineCoin(network.name(), network.rules().ticker());
     }
 
+    /** The coin on that chain, of a pool whose own is on the other. */
+    static OfflineCoin of(Network chain, Network own) {
+        return chain.name().equals(own.name()) ? OWN : of(chain);
+    }
+
+    /** The books of a stopped pool's coin, to go on with. The caller starts their pipeline. */
+    static OfflineBooks open(
+            Network chain, ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress) {
+        OfflineBooks pool = OfflineBooks.open(journal, snapshots, progress);
+        return of(chain, pool.chain()).isOwn() ? pool : pool.merged(chain, journal, snapshots);
+    }
+
+    /** The pool's own, then {@link #all} others. */
+    public static List<OfflineCoin> ofPool(JournalSource journal, LedgerStore snapshots, Consumer<String> unknown) {
+        return Stream.concat(Stream.of(OWN), all(journal, snapshots, unknown).stream())
+                .toList();
+    }
+
     /**
-     * Every coin that the journal or a snapshot knows, by the names of their chains.
+     * Every merged coin that the journal or a snapshot knows, by the names of their chains.
      *
      * @param unknown told of each whose chain is not known here, so that its books cannot be recomputed
      */
@@ -56,9 +84,19 @@ public record OfflineCoin(String chain, String ticker) {
         return new ArrayList<>(found.values());
     }
 
-    /** The coin of this chain; null: the pool's own. */
+    /**
+     * The coin of this chain; null: the pool's own.
+     *
+     * @deprecated use {@link #of(Network)} or {@link #OWN}
+     */
+    @Deprecated
     public static OfflineCoin ofNullable(@Nullable Network network) {
         return network == null ? OWN : of(network);
+    }
+
+    /** For the deprecated forms, in which null is the pool's own coin. */
+    static Network orOwn(@Nullable Network coin, JournalSource pool, @Nullable LedgerStore snapshots) {
+        return coin == null ? OWN.requireNetwork(pool, snapshots) : coin;
     }
 
     public boolean isOwn() {
@@ -68,6 +106,28 @@ public record OfflineCoin(String chain, String ticker) {
     /** The chain of its books; empty as long as the journal does not say. */
     public Optional<Network> network(OfflineLedger books) {
         return isOwn() ? books.network() : Network.named(chain);
+    }
+
+    /** The same without recomputing the books. */
+    public Optional<Network> network(JournalSource pool, @Nullable LedgerStore snapshots) {
+        return isOwn() ? BooksStart.chainOf(pool, snapshots) : Network.named(chain);
+    }
+
+    /**
+     * The chain of its books, for whoever writes to them.
+     *
+     * @throws JournalException when it is not known; says why
+     */
+    public Network requireNetwork(JournalSource pool, @Nullable LedgerStore snapshots) {
+        return isOwn()
+                ? OfflineBooks.ownChain(pool, snapshots)
+                : Network.named(chain)
+                        .orElseThrow(() -> new JournalException("the definition of " + chain + " is missing"));
+    }
+
+    /** How a running pool pays it on that chain, unless its settings say otherwise. */
+    public PaymentPolicy defaultPayments(Network network) {
+        return isOwn() ? PaymentPolicy.defaults(network) : MergedCoin.defaultPayments(network);
     }
 
     /** Whether that is its ticker or its chain, in capitals or small letters. */

@@ -6,7 +6,6 @@ import io.otedama.coin.OfflineBooks;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.OfflineReplay.Begin;
 import io.otedama.error.JournalException;
-import io.otedama.host.LoggedErrors;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
@@ -35,49 +34,59 @@ public final class OfflineCorrections {
     /**
      * What a correction would do now; writes nothing. The pool may run.
      *
+     * @param chain of any coin that the pool earns, its own or a merged one
      * @throws io.otedama.error.ConfigurationException when it is never allowed
      * @throws io.otedama.error.PoolException when it is not possible now; says why, and what to do
      * @throws JournalException when the journal cannot be read, or no pool has started with it
      */
+    public CorrectionReport preview(Network chain, JournalSource journal, Correction wish) {
+        OfflineCoin coin = OfflineCoin.of(chain, OfflineBooks.ownChain(journal, snapshots));
+        LedgerStore its = snapshots == null ? null : coin.snapshots(snapshots);
+        try (Accounting books =
+                new OfflineReplay(coin.journal(journal), its, progress, notes).run(Begin.LATEST, now -> false)) {
+            return new CorrectionRules(books, chain).check(wish);
+        }
+    }
+
+    /** The same of the pool's own coin. */
     public CorrectionReport preview(JournalSource journal, Correction wish) {
-        return preview(journal, null, wish);
+        return preview(OfflineBooks.ownChain(journal, snapshots), journal, wish);
     }
 
     /**
-     * As {@link #preview(JournalSource, Correction)}, of any coin.
-     *
-     * @param coin chain of one that is mined along; null: the pool's own
+     * @deprecated use {@link #preview(Network, JournalSource, Correction)}
      */
+    @Deprecated
     public CorrectionReport preview(JournalSource journal, @Nullable Network coin, Correction wish) {
-        OfflineCoin asked = OfflineCoin.ofNullable(coin);
-        JournalSource its = asked.journal(journal);
-        LedgerStore store = snapshots == null ? null : asked.snapshots(snapshots);
-        try (Accounting books = new OfflineReplay(its, store, progress, notes).run(Begin.LATEST, now -> false)) {
-            return new CorrectionRules(books, coin == null ? OfflineBooks.chain(books) : coin).check(wish);
-        }
+        return preview(OfflineCoin.orOwn(coin, journal, snapshots), journal, wish);
     }
 
     /**
      * Moves the money. On return the record is durable.
      *
+     * @param chain of any coin that the pool earns, its own or a merged one
      * @param journal open for writing, so that nobody else writes meanwhile
      * @throws io.otedama.error.ConfigurationException when it is never allowed
      * @throws io.otedama.error.PoolException when it is not possible now; says why, and what to do
      * @throws JournalException when the journal cannot be read or written, or has lost records
      */
-    public CorrectionReport write(ShareJournal journal, Correction wish) {
-        return write(journal, null, wish);
-    }
-
-    /**
-     * As {@link #write(ShareJournal, Correction)}, of any coin.
-     *
-     * @param coin chain of one that is mined along; null: the pool's own
-     */
-    public CorrectionReport write(ShareJournal journal, @Nullable Network coin, Correction wish) {
-        try (OfflineBooks books = OfflineBooks.open(journal, snapshots, coin, progress, new LoggedErrors())) {
+    public CorrectionReport write(Network chain, ShareJournal journal, Correction wish) {
+        try (OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress)) {
             books.pipeline().start();
             return new LiveCorrections(books.gate(), books.chain(), PoolClock.system()).write(wish);
         }
+    }
+
+    /** The same of the pool's own coin. */
+    public CorrectionReport write(ShareJournal journal, Correction wish) {
+        return write(OfflineBooks.ownChain(journal, snapshots), journal, wish);
+    }
+
+    /**
+     * @deprecated use {@link #write(Network, ShareJournal, Correction)}
+     */
+    @Deprecated
+    public CorrectionReport write(ShareJournal journal, @Nullable Network coin, Correction wish) {
+        return write(OfflineCoin.orOwn(coin, journal, snapshots), journal, wish);
     }
 }

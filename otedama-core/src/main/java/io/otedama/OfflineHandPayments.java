@@ -3,7 +3,6 @@ package io.otedama;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineBooks;
-import io.otedama.host.LoggedErrors;
 import io.otedama.payment.HandPayments;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
@@ -29,17 +28,25 @@ public final class OfflineHandPayments {
     /**
      * Counts a transaction as a payment that is final. On return its records are durable.
      *
+     * @param chain of any coin that the pool earns, its own or a merged one
      * @param journal open for writing, so that nobody else writes meanwhile; not closed
-     * @param coin that was mined along; null: the pool's own
      * @param paid base units by the miner's account
      * @throws io.otedama.error.PoolException as of {@link HandPayments#book}
      * @throws io.otedama.error.JournalException when the journal cannot be read or written, has lost records, is empty, or is of a chain
      *     that is not built in
      */
-    public void book(ShareJournal journal, @Nullable Network coin, Hash256 txid, Map<String, Long> paid) {
-        try (OfflineBooks books = OfflineBooks.open(journal, snapshots, coin, progress, new LoggedErrors())) {
+    public void book(Network chain, ShareJournal journal, Hash256 txid, Map<String, Long> paid) {
+        try (OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress)) {
             books.pipeline().start();
             new HandPayments(books.gate(), books.chain(), PoolClock.system()).book(txid, paid);
         }
+    }
+
+    /**
+     * @deprecated use {@link #book(Network, ShareJournal, Hash256, Map)}
+     */
+    @Deprecated
+    public void book(ShareJournal journal, @Nullable Network coin, Hash256 txid, Map<String, Long> paid) {
+        book(OfflineCoin.orOwn(coin, journal, snapshots), journal, txid, paid);
     }
 }

@@ -3,7 +3,6 @@ package io.otedama;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineBooks;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.ErrorHandler;
 import io.otedama.error.JournalException;
 import io.otedama.host.LoggedErrors;
 import io.otedama.internal.SafeClose;
@@ -42,27 +41,63 @@ public final class OfflinePayouts implements AutoCloseable {
     /**
      * Reads the journal and begins to look after open payments.
      *
+     * @param chain of any coin that the pool earns, its own or a merged one
      * @param snapshots where the books begin: nothing before the newest good one is read; null: there are none. Used and not closed
-     * @param wallet opens the wallet of the network the journal is of
+     * @param wallet opens the wallet of that chain, once the journal is read
      * @param policy a run happens when {@link PayoutRun#runNow} asks for it, whatever its interval says
      * @param progress told the sequence from time to time
      * @throws ConfigurationException when the policy is wrong
      * @throws JournalException when the journal cannot be read, has lost records, is empty, or is of a chain that is not built in
      */
     public static OfflinePayouts open(
+            Network chain,
             ShareJournal journal,
             @Nullable LedgerStore snapshots,
             Function<Network, ? extends Wallet> wallet,
             PaymentPolicy policy,
             LongConsumer progress) {
-        return open(journal, snapshots, null, wallet, policy, progress);
+        PaymentPolicy onRequest = policy.withSchedule(PaymentPolicy.ON_REQUEST, policy.checkInterval());
+        if (!onRequest.problems().isEmpty()) {
+            throw new ConfigurationException(onRequest.problems());
+        }
+        OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress);
+        Wallet opened = wallet.apply(books.chain());
+        books.pipeline().start();
+        PayoutRun run =
+                new PayoutRun(books.gate(), opened, onRequest, books.chain(), PoolClock.system(), new LoggedErrors());
+        run.start();
+        return new OfflinePayouts(journal, books, run);
+    }
+
+    /** The same of the pool's own coin. */
+    public static OfflinePayouts open(
+            ShareJournal journal,
+            @Nullable LedgerStore snapshots,
+            Function<Network, ? extends Wallet> wallet,
+            PaymentPolicy policy,
+            LongConsumer progress) {
+        return open(OfflineBooks.ownChain(journal, snapshots), journal, snapshots, wallet, policy, progress);
     }
 
     /**
-     * As {@link #open(ShareJournal, LedgerStore, Network, Function, PaymentPolicy, LongConsumer)}, which does the same.
-     *
-     * @param coin chain of that coin, which the wallet is opened for
+     * @deprecated use {@link #open(Network, ShareJournal, LedgerStore, Function, PaymentPolicy, LongConsumer)}
      */
+    @Deprecated
+    public static OfflinePayouts open(
+            ShareJournal journal,
+            @Nullable LedgerStore snapshots,
+            @Nullable Network coin,
+            Function<Network, ? extends Wallet> wallet,
+            PaymentPolicy policy,
+            LongConsumer progress) {
+        return open(OfflineCoin.orOwn(coin, journal, snapshots), journal, snapshots, wallet, policy, progress);
+    }
+
+    /**
+     * @deprecated use {@link #open(Network, ShareJournal, LedgerStore, Function, PaymentPolicy, LongConsumer)}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of the core
     public static OfflinePayouts openMerged(
             ShareJournal journal,
             @Nullable LedgerStore snapshots,
@@ -70,49 +105,7 @@ public final class OfflinePayouts implements AutoCloseable {
             Function<Network, ? extends Wallet> wallet,
             PaymentPolicy policy,
             LongConsumer progress) {
-        return open(journal, snapshots, coin, wallet, policy, progress);
-    }
-
-    /**
-     * As {@link #open(ShareJournal, LedgerStore, Function, PaymentPolicy, LongConsumer)}, of any coin.
-     *
-     * @param coin chain of one that is mined along; null: the pool's own
-     */
-    public static OfflinePayouts open(
-            ShareJournal journal,
-            @Nullable LedgerStore snapshots,
-            @Nullable Network coin,
-            Function<Network, ? extends Wallet> wallet,
-            PaymentPolicy policy,
-            LongConsumer progress) {
-        onRequest(policy); // before the journal is read
-        return openByChain(journal, snapshots, coin, wallet, chain -> policy, progress);
-    }
-
-    private static PaymentPolicy onRequest(PaymentPolicy policy) {
-        PaymentPolicy onRequest = policy.withSchedule(PaymentPolicy.ON_REQUEST, policy.checkInterval());
-        if (!onRequest.problems().isEmpty()) {
-            throw new ConfigurationException(onRequest.problems());
-        }
-        return onRequest;
-    }
-
-    /** The same by a policy that depends on the chain, which only the books tell. */
-    public static OfflinePayouts openByChain(
-            ShareJournal journal,
-            @Nullable LedgerStore snapshots,
-            @Nullable Network coin,
-            Function<Network, ? extends Wallet> wallet,
-            Function<Network, PaymentPolicy> policy,
-            LongConsumer progress) {
-        ErrorHandler errors = new LoggedErrors();
-        OfflineBooks books = OfflineBooks.open(journal, snapshots, coin, progress, errors);
-        PaymentPolicy onRequest = onRequest(policy.apply(books.chain()));
-        Wallet opened = wallet.apply(books.chain());
-        books.pipeline().start();
-        PayoutRun run = new PayoutRun(books.gate(), opened, onRequest, books.chain(), PoolClock.system(), errors);
-        run.start();
-        return new OfflinePayouts(journal, books, run);
+        return open(coin, journal, snapshots, wallet, policy, progress);
     }
 
     /**

@@ -73,7 +73,7 @@ final class PoolRelay implements AutoCloseable {
         List<FoundBlock> left = relay == null ? List.of() : BlockSubmission.leftIn(settings.blockDirectory(), errors);
         Network chain = left.isEmpty() || settings.network != null
                 ? settings.network
-                : new BooksStart(settings.journal, settings.ledgerStore).chain().orElse(null);
+                : BooksStart.chainOf(settings.journal, settings.ledgerStore).orElse(null);
         if (relay == null || left.isEmpty() || chain == null) {
             return;
         }

@@ -41,6 +41,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -111,6 +112,25 @@ class CorrectionsTest {
 
     private CorrectionReport write(Correction wish) {
         return new OfflineCorrections(null, sequence -> {}, note -> {}).write(journal, wish);
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void theOwnCoinIsMeantByItsChainAndByNullInTheOldForms() {
+        OfflineCorrections corrections = new OfflineCorrections(null, sequence -> {}, note -> {});
+        Correction wish = wish(RESERVE, BOB, 100L);
+
+        assertThat(corrections.preview(CHAIN, journal, wish))
+                .isEqualTo(corrections.preview(journal, null, wish))
+                .isEqualTo(corrections.preview(journal, wish));
+        corrections.write(CHAIN, journal, wish);
+        corrections.write(journal, null, wish);
+        assertThat(payable(BOB)).isEqualTo(200);
+
+        OfflineHandPayments hand = new OfflineHandPayments(null, sequence -> {});
+        hand.book(CHAIN, journal, Hash256.ofDisplay("11".repeat(Hash256.BYTES)), Map.of(BOB, 50L));
+        hand.book(journal, null, Hash256.ofDisplay("22".repeat(Hash256.BYTES)), Map.of(BOB, 30L));
+        assertThat(payable(BOB)).isEqualTo(120);
     }
 
     @Test

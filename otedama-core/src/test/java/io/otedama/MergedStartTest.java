@@ -121,7 +121,7 @@ class MergedStartTest {
             pool.start();
             pool.coin("nmc").orElseThrow().corrections().write(wish);
         }
-        new OfflineCorrections(null, at -> {}, note -> {}).write(journal, NAMECOIN, wish);
+        new OfflineCorrections(null, at -> {}, note -> {}).write(NAMECOIN, journal, wish);
         assertThat(OfflineLedger.replay(OfflineCoin.of(NAMECOIN).journal(journal), at -> {})
                         .balance(miner))
                 .hasValueSatisfying(balance -> assertThat(balance.payable()).isEqualTo(10));

@@ -4,8 +4,8 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay.Begin;
-import io.otedama.error.ErrorHandler;
 import io.otedama.error.JournalException;
+import io.otedama.host.LoggedErrors;
 import io.otedama.internal.SafeClose;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payout.PayoutBook;
@@ -19,6 +19,7 @@ import io.otedama.share.DuplicateFilter;
 import io.otedama.snapshot.BooksStart;
 import io.otedama.snapshot.CoinsStart;
 import io.otedama.snapshot.StoredSnapshots;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
@@ -42,32 +43,34 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
     private static final Logger LOG = LoggerFactory.getLogger(OfflineBooks.class);
 
     /**
-     * Reads the journal. The caller starts the pipeline.
+     * Reads the pool's journal. The caller starts the pipeline.
      *
-     * @param coin that was mined along; null: the pool's own
      * @throws JournalException when the journal cannot be read, has lost records, is empty, or is of a chain that is not built in
      */
-    public static OfflineBooks open(
-            ShareJournal journal,
-            @Nullable LedgerStore snapshots,
-            @Nullable Network coin,
-            LongConsumer progress,
-            ErrorHandler errors) {
+    public static OfflineBooks open(ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress) {
         new BooksStart(journal, snapshots).checkEnd();
         Accounting books = new OfflineReplay(journal, snapshots, progress, LOG::warn).run(Begin.LATEST, now -> false);
         Network own = chain(books);
-        SharePipeline pipeline = pipeline(journal, books, own, errors);
-        return coin == null
-                ? new OfflineBooks(pipeline, pipeline, own, paysInCoinbases(books))
-                : new OfflineBooks(pipeline, merged(journal, snapshots, coin, pipeline), coin, false);
+        SharePipeline pipeline = pipeline(journal, books, own);
+        return new OfflineBooks(pipeline, pipeline, own, paysInCoinbases(books));
     }
 
     /**
-     * The chain of a pool's own books.
+     * The chain of the pool's own coin.
      *
-     * @throws JournalException when no pool has started with them, or it is not built in
+     * @throws JournalException when the journal cannot be read, is empty, or is of a chain that is not built in
      */
-    public static Network chain(Accounting books) {
+    public static Network ownChain(JournalSource journal, @Nullable LedgerStore snapshots) {
+        return BooksStart.chainOf(journal, snapshots).orElseGet(() -> {
+            // only the books can say why no chain is known
+            try (Accounting books =
+                    new OfflineReplay(journal, snapshots, sequence -> {}, LOG::warn).run(Begin.LATEST, now -> false)) {
+                return chain(books);
+            }
+        });
+    }
+
+    private static Network chain(Accounting books) {
         return Network.ofGenesis(books.genesis())
                 .orElseThrow(() -> new JournalException(
                         books.bootNumber() == 0
@@ -80,16 +83,16 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
         return book != null && book.direct() != DirectPayment.NONE;
     }
 
-    private static BooksGate merged(
-            ShareJournal journal, @Nullable LedgerStore snapshots, Network coin, SharePipeline pipeline) {
+    /** The books of a coin that is mined along, whose records go through the same pipeline. Closing one closes both. */
+    public OfflineBooks merged(Network coin, ShareJournal journal, @Nullable LedgerStore snapshots) {
         MergedBooks merged = new MergedBooks(journal, coin.name(), coin.rules().ticker());
         Optional<LedgerSnapshot> begin =
                 snapshots == null ? Optional.empty() : new StoredSnapshots(snapshots, journal, LOG::warn).newest();
         pipeline.merged().addAll(new CoinsStart(journal, List.of(merged)).run(begin, false));
-        return new MergedGate(pipeline, merged);
+        return new OfflineBooks(pipeline, new MergedGate(pipeline, merged), coin, false);
     }
 
-    private static SharePipeline pipeline(ShareJournal journal, Accounting books, Network chain, ErrorHandler errors) {
+    private static SharePipeline pipeline(ShareJournal journal, Accounting books, Network chain) {
         PipelineConfig config =
                 PipelineConfig.forCores(1).withRingSize(RING_SLOTS).withDuplicates(0, 1);
         return new SharePipeline(
@@ -100,7 +103,7 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
                 new DuplicateFilter(config.duplicateCapacity(), config.maxSharesPerBlock()),
                 PoolClock.system(),
                 new InMemoryMetrics(),
-                errors,
+                new LoggedErrors(),
                 sequence -> {});
     }
 

@@ -68,17 +68,15 @@ public final class BooksStart {
     }
 
     /** The chain of the books, known without a node; empty before the first start. */
-    public Optional<Network> chain() {
-        return chainOf(journal)
-                .or(() -> store == null
-                        ? Optional.empty()
-                        : new StoredSnapshots(store, journal, LOG::debug)
-                                .newest()
-                                .flatMap(newest -> Network.ofGenesis(newest.genesis())));
+    public static Optional<Network> chainOf(JournalSource journal, @Nullable LedgerStore store) {
+        return Optional.ofNullable(store)
+                .flatMap(snapshots -> new StoredSnapshots(snapshots, journal, LOG::debug).newest())
+                .flatMap(newest -> Network.ofGenesis(newest.genesis()))
+                .or(() -> chainOfFirstStart(journal));
     }
 
-    /** The chain that a start near the beginning of a journal names; empty when there is none. */
-    public static Optional<Network> chainOf(JournalSource journal) {
+    /** Only without a good snapshot: what is before one may be deleted or damaged. */
+    private static Optional<Network> chainOfFirstStart(JournalSource journal) {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
             for (int i = 0; i < MOST_BEFORE_BOOT && cursor.next(); i++) {
                 if (cursor.record().type() == RecordType.BOOT) {

@@ -1,13 +1,14 @@
 package io.otedama.examples.check;
 
+import io.otedama.OfflineCoin;
 import io.otedama.OfflineLedger;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
-import io.otedama.examples.data.JournalNetwork;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.PoolSettings;
+import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.IOException;
@@ -44,15 +45,15 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
         Problems found = problems;
         try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
             found = journal.isLive() ? hints : problems;
-            Optional<Network> own = JournalNetwork.of(journal);
+            LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(data));
+            Optional<Network> own = OfflineCoin.OWN.network(journal, snapshots);
             if (network != null && own.isPresent() && !own.get().id().equals(network.id())) {
                 String both =
                         "has the journal of a pool on " + own.get().name() + ", the nodes are on " + network.name();
                 problems.add(DATA, both, "Name another directory for this pool");
                 return Optional.empty();
             }
-            return OfflineLedger.changeOfTerms(
-                    journal, FileLedgerStore.open(DataDirectory.snapshots(data)), settings.payout());
+            return OfflineLedger.changeOfTerms(journal, snapshots, settings.payout());
         } catch (ConfigurationException e) {
             problems.addAll(e, key -> key);
         } catch (JournalException e) {

@@ -6,6 +6,7 @@ import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.Json;
 import io.otedama.examples.console.ReadingCommand;
+import io.otedama.examples.console.ReplayProgress;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.storage.journal.JournalCopy;
 import io.otedama.storage.journal.JournalReader;

@@ -6,6 +6,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -22,21 +23,26 @@ public final class CoinOption {
     private @Nullable String name;
 
     /**
-     * Its chain; null for the pool's own coin.
+     * The coin that is named; the pool's own when none is.
      *
      * @throws ConfigurationException when the pool has no such coin, naming those that it has
      */
-    @Nullable
-    public Network chain(JournalSource journal, LedgerStore snapshots) {
+    public OfflineCoin find(JournalSource journal, LedgerStore snapshots) {
         String typed = name;
-        if (typed == null || isOwn(typed, journal)) {
-            return null;
+        if (typed == null) {
+            return OfflineCoin.OWN;
         }
         Set<String> strange = new TreeSet<>();
-        List<OfflineCoin> coins = OfflineCoin.all(journal, snapshots, strange::add);
+        List<OfflineCoin> coins = OfflineCoin.ofPool(journal, snapshots, strange::add);
         for (OfflineCoin coin : coins) {
-            if (coin.isCalled(typed)) {
-                return Network.named(coin.chain()).orElseThrow(() -> undefined(coin.chain()));
+            Optional<Network> chain = coin.network(journal, snapshots);
+            if (chain.map(OfflineCoin::of)
+                    .filter(named -> named.isCalled(typed))
+                    .isPresent()) {
+                return coin;
+            }
+            if (chain.isEmpty() && !typed.isEmpty() && coin.isCalled(typed)) {
+                throw undefined(coin.chain());
             }
         }
         for (String chain : strange) {
@@ -44,20 +50,18 @@ public final class CoinOption {
                 throw undefined(chain);
             }
         }
+        List<String> others = coins.stream().skip(1).map(OfflineCoin::ticker).toList();
         throw new ConfigurationException(
                 COIN,
                 "this pool has not mined '" + typed + "' along",
-                coins.isEmpty()
+                others.isEmpty()
                         ? "Leave it out: there is no other coin than its own"
-                        : "Use one of "
-                                + String.join(
-                                        ", ",
-                                        coins.stream().map(OfflineCoin::ticker).toList())
-                                + ", or leave it out for the pool's own coin");
+                        : "Use one of " + String.join(", ", others) + ", or leave it out for the pool's own coin");
     }
 
-    private static boolean isOwn(String typed, JournalSource journal) {
-        return JournalNetwork.of(journal).map(OfflineCoin::of).stream().anyMatch(own -> own.isCalled(typed));
+    /** Its chain, for a command that writes to its books. */
+    public Network chain(JournalSource journal, LedgerStore snapshots) {
+        return find(journal, snapshots).requireNetwork(journal, snapshots);
     }
 
     private static ConfigurationException undefined(String chain) {

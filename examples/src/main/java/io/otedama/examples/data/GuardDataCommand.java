@@ -1,5 +1,6 @@
 package io.otedama.examples.data;
 
+import io.otedama.OfflineCoin;
 import io.otedama.error.GuardStoreException;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
@@ -7,6 +8,7 @@ import io.otedama.examples.settings.DataDirectory;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.security.Guard;
 import io.otedama.security.GuardConfig;
+import io.otedama.security.WorkerNames;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.storage.guard.FileGuardStore;
@@ -14,6 +16,7 @@ import io.otedama.storage.journal.JournalReader;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A command that reads what the guard of a data directory remembers. */
@@ -45,7 +48,10 @@ abstract class GuardDataCommand extends DataCommand {
 
     /** A worker, alone or behind its address, as the pool knows it, from any spelling that a login takes. */
     protected final String spelled(String subject) {
-        return journal == null ? subject : JournalNetwork.spelled(subject, journal);
+        return OfflineCoin.OWN
+                .network(Objects.requireNonNull(journal), snapshots())
+                .map(network -> WorkerNames.ofSubject(subject, network))
+                .orElse(subject);
     }
 
     /** What is on disk is up to some seconds older than what the running pool knows. */

@@ -5,6 +5,7 @@ import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.Json;
 import io.otedama.examples.console.ReadingCommand;
 import io.otedama.examples.console.TextTable;
+import io.otedama.examples.data.text.RecordFields;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.spi.JournalCursor;
 import io.otedama.storage.journal.JournalDamagedException;

@@ -5,6 +5,7 @@ import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.Json;
 import io.otedama.examples.console.StopSignal;
+import io.otedama.examples.data.text.RecordFields;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordView;
 import io.otedama.storage.journal.JournalReader;

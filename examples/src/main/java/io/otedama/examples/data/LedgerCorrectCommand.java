@@ -8,6 +8,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.Json;
+import io.otedama.examples.console.ReplayProgress;
 import io.otedama.examples.console.TextTable;
 import io.otedama.examples.input.Problems;
 import io.otedama.examples.settings.DataDirectory;
@@ -78,7 +79,7 @@ public final class LedgerCorrectCommand extends StoppedPoolCommand {
         try (LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(directory));
                 JournalReader journal = JournalReader.open(DataDirectory.existingJournal(directory));
                 ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
-            show(corrections(snapshots, progress::show).preview(journal, coin.chain(journal, snapshots), wish()));
+            show(corrections(snapshots, progress::show).preview(coin.chain(journal, snapshots), journal, wish()));
             return ExitCode.OK;
         }
     }
@@ -90,7 +91,7 @@ public final class LedgerCorrectCommand extends StoppedPoolCommand {
 
     @Override
     protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
-        show(corrections(snapshots, progress).write(journal, coin.chain(journal, snapshots), wish()));
+        show(corrections(snapshots, progress).write(coin.chain(journal, snapshots), journal, wish()));
         return ExitCode.OK;
     }
 

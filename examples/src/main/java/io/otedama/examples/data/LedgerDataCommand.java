@@ -6,12 +6,10 @@ import io.otedama.chain.Network;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.ReadingCommand;
+import io.otedama.examples.console.ReplayProgress;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.security.WorkerNames;
-import io.otedama.spi.JournalSource;
-import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.JournalReader;
-import java.util.Optional;
 import picocli.CommandLine.Mixin;
 
 /** A command about the books of one coin, which it recomputes from the journal. */
@@ -31,7 +29,7 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
     @Override
     protected final int read(JournalReader journal) {
         try (ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
-            coin = OfflineCoin.ofNullable(option.chain(journal, snapshots()));
+            coin = option.find(journal, snapshots());
             return ask(journal, recompute(journal, progress));
         } catch (IllegalStateException | ArithmeticException e) {
             return differs(String.valueOf(e.getMessage()));
@@ -45,7 +43,7 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
 
     /** The books as they are now. */
     protected OfflineLedger recompute(JournalReader journal, ReplayProgress progress) {
-        return OfflineLedger.latest(ofCoin(journal), snapshotsOfCoin(), progress::show, output::note);
+        return OfflineLedger.latest(coin.journal(journal), coin.snapshots(snapshots()), progress::show, output::note);
     }
 
     /** Answers from the books of the whole journal; returns the exit code. */
@@ -66,31 +64,16 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
         return coin;
     }
 
-    /** What its books go by. */
-    protected final JournalSource ofCoin(JournalReader journal) {
-        return coin.journal(journal);
-    }
-
-    /** Its snapshots; there may be none. */
-    protected final LedgerStore snapshotsOfCoin() {
-        return coin.snapshots(snapshots());
-    }
-
-    /** Its chain; empty as long as the journal does not say. */
-    protected final Optional<Network> network(OfflineLedger ledger) {
-        return coin.network(ledger);
-    }
-
     /** The account that somebody means, in any spelling that a login takes. */
     protected final String account(OfflineLedger ledger, String typed) {
         return ledger.balance(typed).isPresent()
                 ? typed
-                : network(ledger)
+                : coin.network(ledger)
                         .map(network -> WorkerNames.canonical(typed, network))
                         .orElse(typed);
     }
 
-    /** What amounts are counted in. */
+    /** What amounts are counted in, in the words that scripts were promised. */
     protected final String unit(OfflineLedger ledger) {
         if (!coin.isOwn()) {
             return "base unit of " + coin.chain();

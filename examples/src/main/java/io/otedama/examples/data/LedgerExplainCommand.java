@@ -7,6 +7,8 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.Json;
+import io.otedama.examples.console.ReplayProgress;
+import io.otedama.examples.data.text.StatementText;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.storage.journal.JournalReader;
@@ -67,7 +69,7 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
 
     private Optional<BlockStatement> explain(JournalReader journal, Hash256 hash) {
         try (ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
-            return OfflineLedger.explain(ofCoin(journal), snapshotsOfCoin(), hash, progress::show);
+            return OfflineLedger.explain(coin().journal(journal), coin().snapshots(snapshots()), hash, progress::show);
         }
     }
 

@@ -8,12 +8,15 @@ import io.otedama.error.StoreException;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.Json;
+import io.otedama.examples.console.ReplayProgress;
+import io.otedama.examples.data.text.CoinVerdict;
 import io.otedama.examples.store.CoinStore;
 import io.otedama.examples.store.StoreOption;
 import io.otedama.storage.journal.JournalReader;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +45,8 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
     private final StoreOption option = new StoreOption();
 
     private final Set<String> notes = new HashSet<>();
-    private CoinVerdict asked = new CoinVerdict(null, null, null);
-    private @Nullable String trouble;
     private boolean isIncomplete;
+    private @Nullable Audited asked;
 
     public LedgerVerifyCommand(CommandOutput output) {
         super(output);
@@ -59,26 +61,60 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
 
     @Override
     protected OfflineLedger recompute(JournalReader journal, ReplayProgress progress) {
-        StoreToCompare store = StoreToCompare.of(option.in(data()).ofCoin(coin()), journal, output);
+        asked = audit(coin(), journal, progress);
+        return asked.ledger();
+    }
+
+    /**
+     * @param trouble why the coin's store cannot be read
+     */
+    private record Audited(
+            OfflineLedger ledger,
+            CoinVerdict verdict,
+            @Nullable String trouble) {}
+
+    private Audited audit(OfflineCoin coin, JournalReader journal, ReplayProgress progress) {
+        StoreAudit store = null;
+        String trouble = null;
+        try {
+            store = readStore(option.in(data()).ofCoin(coin), journal);
+        } catch (StoreException e) {
+            trouble = "otedama-pool: " + e.getMessage();
+        }
         LedgerAudit done =
-                LedgerAudit.run(ofCoin(journal), snapshotsOfCoin(), store.audit(), progress::show, this::note);
-        asked = store.verdict(done);
-        trouble = store.trouble();
-        return done.ledger();
+                LedgerAudit.run(coin.journal(journal), coin.snapshots(snapshots()), store, progress::show, this::note);
+        return new Audited(done.ledger(), CoinVerdict.of(done, store), trouble);
+    }
+
+    /** Null without a store, or when it cannot be compared. */
+    private @Nullable StoreAudit readStore(CoinStore store, JournalReader journal) {
+        if (!store.exists()) {
+            return null;
+        }
+        if (journal.firstSequence() != 1) {
+            note("the store is not compared: the journal begins at record " + journal.firstSequence()
+                    + ", what was before it was deleted as the settings say");
+            return null;
+        }
+        return store.read();
     }
 
     @Override
     protected int ask(JournalReader journal, OfflineLedger ledger) {
-        if (trouble != null) {
-            output.note("otedama-pool: " + trouble);
+        Audited first = Objects.requireNonNull(asked);
+        if (first.trouble() != null) {
+            note(first.trouble());
             return ExitCode.UNREADABLE;
         }
-        if (asked.difference() != null) {
-            return differs(asked.difference());
-        }
+        String difference = first.verdict().difference();
+        return difference == null ? show(first.verdict(), journal) : differs(difference);
+    }
+
+    /** Scripts were promised a line "ledger:" for the coin that is asked about, and behind the pool's own "merged:" for each other. */
+    private int show(CoinVerdict first, JournalReader journal) {
         Map<String, CoinVerdict> merged = coin().isOwn() ? merged(journal) : Map.of();
         if (isJson()) {
-            Map<String, Object> all = asked.object();
+            Map<String, Object> all = first.object();
             if (!merged.isEmpty()) {
                 all.put(
                         "merged",
@@ -88,16 +124,16 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
             }
             output.contract(Json.line(all));
         } else {
-            output.contract("ledger: equal " + asked.text());
+            output.contract("ledger: equal " + first.text());
             merged.forEach((chain, verdict) -> output.contract(
                     "merged: " + (verdict.isEqual() ? "equal" : "differs") + " chain=" + chain + " " + verdict.text()));
-            asked.lateLines("").forEach(output::contract);
+            first.lateLines("").forEach(output::contract);
             merged.forEach((chain, verdict) -> verdict.lateLines(chain).forEach(output::contract));
         }
         if (!merged.values().stream().allMatch(CoinVerdict::isEqual)) {
             return ExitCode.DIFFERS;
         }
-        return isIncomplete || !asked.isReadable() ? ExitCode.UNREADABLE : ExitCode.OK;
+        return isIncomplete || !first.isReadable() ? ExitCode.UNREADABLE : ExitCode.OK;
     }
 
     private static Map<String, Object> object(Map.Entry<String, CoinVerdict> merged) {
@@ -112,19 +148,16 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
             isIncomplete = true;
             note("the books of " + chain + " cannot be recomputed: the definition of that chain is missing");
         });
-        CoinStore stores = option.in(data());
         for (OfflineCoin coin : coins) {
             try (ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
-                StoreToCompare store = StoreToCompare.of(stores.ofCoin(coin), journal, output);
-                LedgerAudit its = LedgerAudit.run(
-                        coin.journal(journal), coin.snapshots(snapshots()), store.audit(), progress::show, this::note);
-                if (store.trouble() != null) {
+                Audited its = audit(coin, journal, progress);
+                if (its.trouble() != null) {
                     isIncomplete = true;
-                    note("otedama-pool: " + store.trouble());
+                    note(its.trouble());
                 }
-                all.put(coin.chain(), store.verdict(its));
+                all.put(coin.chain(), its.verdict());
             } catch (IllegalStateException | ArithmeticException e) {
-                all.put(coin.chain(), new CoinVerdict(null, null, String.valueOf(e.getMessage())));
+                all.put(coin.chain(), CoinVerdict.differs(String.valueOf(e.getMessage())));
             }
         }
         return all;
@@ -132,43 +165,8 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
 
     @Override
     protected int differs(String difference) {
-        CoinVerdict verdict = new CoinVerdict(null, null, difference);
+        CoinVerdict verdict = CoinVerdict.differs(difference);
         output.contract(isJson() ? Json.line(verdict.object()) : "ledger: differs " + verdict.text());
         return ExitCode.DIFFERS;
-    }
-
-    /**
-     * What a data directory's store has, to be compared while its journal is read.
-     *
-     * @param audit null without a store, or when it cannot be compared
-     * @param trouble why the store cannot be read
-     */
-    private record StoreToCompare(
-            @Nullable StoreAudit audit, @Nullable String trouble) {
-        /**
-         * @param store may be missing
-         */
-        static StoreToCompare of(CoinStore store, JournalReader journal, CommandOutput output) {
-            try {
-                if (!store.exists()) {
-                    return new StoreToCompare(null, null);
-                }
-                if (journal.firstSequence() != 1) {
-                    output.note("the store is not compared: the journal begins at record " + journal.firstSequence()
-                            + ", what was before it was deleted as the settings say");
-                    return new StoreToCompare(null, null);
-                }
-                return new StoreToCompare(store.read(), null);
-            } catch (StoreException e) {
-                return new StoreToCompare(null, e.getMessage());
-            }
-        }
-
-        CoinVerdict verdict(LedgerAudit done) {
-            String difference =
-                    done.storeDifference().map(first -> "store " + first).orElse(null);
-            return new CoinVerdict(
-                    difference == null ? done : null, audit == null ? null : audit.sequence(), difference);
-        }
     }
 }

@@ -5,6 +5,7 @@ import io.otedama.error.JournalException;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.ReadingCommand;
+import io.otedama.examples.console.ReplayProgress;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.storage.journal.JournalCopy;
 import io.otedama.storage.journal.JournalReader;

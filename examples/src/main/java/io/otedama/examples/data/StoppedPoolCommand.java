@@ -1,6 +1,7 @@
 package io.otedama.examples.data;
 
 import io.otedama.examples.console.CommandOutput;
+import io.otedama.examples.console.ReplayProgress;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;

@@ -5,6 +5,7 @@ import io.otedama.StoreProjector;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.Json;
+import io.otedama.examples.console.ReplayProgress;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.store.CoinStore;
 import io.otedama.examples.store.StoreOption;
@@ -35,15 +36,14 @@ public final class StoreRebuildCommand extends DataCommand {
 
     @Override
     protected int read(JournalReader journal) {
-        CoinStore own = option.in(data());
+        CoinStore pool = option.in(data());
         StoppedPool.require(
                 DataDirectory.journal(data()),
-                own.removal() + ", and the running pool fills it again, or stop it first");
-        long sequence = rebuild(journal, own);
+                pool.removal() + ", and the running pool fills it again, or stop it first");
+        long sequence = rebuild(journal, OfflineCoin.OWN, pool);
         for (OfflineCoin coin : OfflineCoin.all(journal, snapshots(), unknown -> {})) {
-            CoinStore its = own.ofCoin(coin);
-            if (its.exists()) {
-                rebuild(journal, its);
+            if (pool.ofCoin(coin).exists()) {
+                rebuild(journal, coin, pool);
             }
         }
         output.contract(isJson() ? Json.line(Map.of("sequence", sequence)) : "store: sequence=" + sequence);
@@ -51,10 +51,10 @@ public final class StoreRebuildCommand extends DataCommand {
     }
 
     /** Returns the last record in it. */
-    private long rebuild(JournalReader journal, CoinStore place) {
-        try (QueryStore store = place.open();
+    private long rebuild(JournalReader journal, OfflineCoin coin, CoinStore pool) {
+        try (QueryStore store = pool.ofCoin(coin).open();
                 ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
-            StoreProjector.rebuild(place.coin().journal(journal), store, progress::show);
+            StoreProjector.rebuild(coin.journal(journal), store, progress::show);
             return store.position().sequence();
         }
     }

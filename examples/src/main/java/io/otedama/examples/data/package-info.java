@@ -8,6 +8,9 @@
  *               --StoreProjector-&gt; StoreRebuildCommand --&gt; DIR/store.db
  *   DIR --BackupCommand--&gt; BackupFolder --RestoreCommand--&gt; another DIR
  * </pre>
+ *
+ * <p>{@code CoinOption} finds the coin that a command is about. The command then takes that coin's journal, snapshots and store, and works
+ * on them alike for every coin. What it finds is put into words in {@code data.text}.
  */
 @NullMarked
 package io.otedama.examples.data;

@@ -1,5 +1,6 @@
 package io.otedama.examples.payout;
 
+import io.otedama.OfflineCoin;
 import io.otedama.OfflinePayouts;
 import io.otedama.chain.Network;
 import io.otedama.error.PoolException;
@@ -70,15 +71,13 @@ abstract class PayingCommand extends StoppedPoolCommand {
         NodeEndpoint endpoint = endpoint(problems);
         String secret = expand("passphrase", passphrase, problems);
         problems.throwIfAny();
-        Network merged = coin.chain(journal, snapshots);
-        PaymentPolicy given = options.policy(); // its mistakes are told before the journal is read
-        Function<Network, PaymentPolicy> policy = chain -> {
-            PaymentPolicy usual = options.policy(chain, merged != null);
-            return endpoint == null ? DemoChain.soon(usual) : usual;
-        };
+        options.policy(); // its mistakes are told before the journal is read
+        OfflineCoin asked = coin.find(journal, snapshots);
+        Network chain = asked.requireNetwork(journal, snapshots);
+        PaymentPolicy given = options.policy(asked, chain);
+        PaymentPolicy policy = endpoint == null ? DemoChain.soon(given) : given;
         Function<Network, CoreWallet> opener = network -> open(endpoint, network, given, secret);
-        try (OfflinePayouts payouts =
-                OfflinePayouts.openByChain(journal, snapshots, merged, opener, policy, progress)) {
+        try (OfflinePayouts payouts = OfflinePayouts.open(chain, journal, snapshots, opener, policy, progress)) {
             if (payouts.paysInCoinbases() && DataDirectory.hasOpenBlocks(data())) {
                 output.note("otedama-pool: " + DataDirectory.blocks(data())
                         + " holds a block that the journal may not know, and its"

@@ -1,6 +1,6 @@
 package io.otedama.examples.payout;
 
-import io.otedama.MergedCoin;
+import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.examples.input.Problems;
@@ -57,8 +57,8 @@ final class PayoutOptions {
      *
      * @throws io.otedama.error.ConfigurationException with every mistake, also when a single miner is none of that chain
      */
-    PaymentPolicy policy(Network chain, boolean merged) {
-        PaymentPolicy policy = over(merged ? MergedCoin.defaultPayments(chain) : PaymentPolicy.defaults(chain));
+    PaymentPolicy policy(OfflineCoin coin, Network chain) {
+        PaymentPolicy policy = over(coin.defaultPayments(chain));
         throwIfAny(policy.thresholdProblems(chain));
         return policy;
     }

@@ -7,13 +7,11 @@ import io.otedama.chain.Network;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.console.ExitCode;
 import io.otedama.examples.console.Json;
-import io.otedama.examples.data.JournalNetwork;
 import io.otedama.examples.data.StoppedPoolCommand;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -47,14 +45,10 @@ public final class PayoutPaidCommand extends StoppedPoolCommand {
 
     @Override
     protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
-        Network merged = coin.chain(journal, snapshots);
+        Network chain = coin.chain(journal, snapshots);
         Hash256 txid = TransactionIds.one(transaction);
-        String ticker = Optional.ofNullable(merged)
-                .or(() -> JournalNetwork.of(journal))
-                .map(chain -> chain.rules().ticker())
-                .orElse("");
-        Map<String, Long> paid = PaidAmounts.parse(payees, ticker);
-        new OfflineHandPayments(snapshots, progress).book(journal, merged, txid, paid);
+        Map<String, Long> paid = PaidAmounts.parse(payees, chain.rules().ticker());
+        new OfflineHandPayments(snapshots, progress).book(chain, journal, txid, paid);
         long all = paid.values().stream().mapToLong(Long::longValue).sum();
         output.note("booked " + Amount.toCoins(all) + " for " + paid.size() + " miners");
         output.contract(isJson() ? Json.line(Map.of("paid", transaction)) : "payout: paid=" + transaction);

@@ -36,11 +36,11 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
 
     @Override
     protected int ask(JournalReader journal, OfflineLedger ledger) {
-        PaymentPolicy policy = network(ledger)
-                .map(chain -> options.policy(chain, !coin().isOwn()))
+        PaymentPolicy policy = coin().network(ledger)
+                .map(chain -> options.policy(coin(), chain))
                 .orElseGet(options::policy);
         long recently = System.currentTimeMillis() - PaymentPlanner.REFUSED_REST.toMillis();
-        PayoutPlan plan = network(ledger)
+        PayoutPlan plan = coin().network(ledger)
                 .map(network -> new PaymentPlanner(policy, network).plan(ledger.owed(), ledger.refusedPayees(recently)))
                 .orElse(new PayoutPlan(List.of(), List.of()));
         if (isJson()) {

@@ -9,79 +9,111 @@ import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.storage.jdbc.SqliteStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where the query store of a coin is. What asks it may fail with a {@link io.otedama.error.StoreException}.
- *
- * @param file of the pool's own coin
- * @param server has it in place of the file; null: none
- */
-public record CoinStore(Path file, @Nullable StoreServer server, OfflineCoin coin) {
-    /** That of the pool's own coin. */
-    public static CoinStore ofPool(Path data, @Nullable StoreServer server) {
-        return new CoinStore(DataDirectory.store(data), server, OfflineCoin.OWN);
+/** Where the query store of a coin is. What asks it may fail with a {@link io.otedama.error.StoreException}. */
+public interface CoinStore {
+    /**
+     * That of the pool's own coin.
+     *
+     * @param server null: it is a file in the data directory
+     */
+    static CoinStore ofPool(Path data, @Nullable StoreServer server) {
+        Path file = DataDirectory.store(data);
+        return server == null
+                ? new Sqlite(file, () -> SqliteStore.at(file))
+                : new Postgres(server::open, server::openToRead);
     }
 
-    public CoinStore ofCoin(OfflineCoin other) {
-        return new CoinStore(file, server, other);
+    /** Asked of the pool's store, which wraps those of merged coins as its journal wraps their records. */
+    default CoinStore ofCoin(OfflineCoin coin) {
+        return coin.isOwn() ? this : beside(coin.chain());
     }
 
-    private Path ownFile() {
-        return coin.isOwn() ? file : SqliteStore.fileOfCoin(file, coin.chain());
-    }
+    /** Where {@link QueryStore#ofCoin} has its store. */
+    CoinStore beside(String chain);
 
-    private PostgresStore ownSchema(PostgresStore pool) {
-        if (coin.isOwn()) {
-            return pool;
-        }
-        try (pool) { // has not connected
-            return pool.storeOfCoin(coin.chain());
-        }
-    }
-
-    public boolean exists() {
-        if (server == null) {
-            return Files.exists(ownFile());
-        }
-        try (PostgresStore store = ownSchema(server.openToRead())) {
-            return store.exists();
-        }
-    }
+    boolean exists();
 
     /** To be filled; its tables are made when there are none. */
-    public QueryStore open() {
-        if (server != null) {
-            return ownSchema(server.open());
-        }
-        SqliteStore pool = SqliteStore.at(file);
-        if (coin.isOwn()) {
-            return pool;
-        }
-        try (pool) { // has opened nothing
-            return pool.ofCoin(coin.chain()).orElseThrow();
-        }
-    }
+    QueryStore open();
 
     /** All that it has at this moment, whoever writes meanwhile. */
-    public StoreAudit read() {
-        if (server == null) {
-            try (SqliteStore store = SqliteStore.openSnapshot(ownFile())) {
+    StoreAudit read();
+
+    /** How to have a running pool fill it again. */
+    String removal();
+
+    /** A file. */
+    record Sqlite(Path file, Supplier<QueryStore> writer) implements CoinStore {
+        @Override
+        public CoinStore beside(String chain) {
+            return new Sqlite(SqliteStore.fileOfCoin(file, chain), () -> {
+                try (QueryStore pool = open()) { // has opened nothing
+                    return pool.ofCoin(chain).orElseThrow();
+                }
+            });
+        }
+
+        @Override
+        public boolean exists() {
+            return Files.exists(file);
+        }
+
+        @Override
+        public QueryStore open() {
+            return writer.get();
+        }
+
+        @Override
+        public StoreAudit read() {
+            try (SqliteStore store = SqliteStore.openSnapshot(file)) {
                 return StoreAudit.of(store);
             }
         }
-        try (PostgresStore store = ownSchema(server.openToRead())) {
-            return store.atOneMoment(StoreAudit::of);
+
+        @Override
+        public String removal() {
+            return "delete " + file;
         }
     }
 
-    /** How to have a running pool fill it again. */
-    public String removal() {
-        if (server == null) {
-            return "delete " + ownFile();
+    /** A schema on a server. */
+    record Postgres(Supplier<PostgresStore> writer, Supplier<PostgresStore> reader) implements CoinStore {
+        @Override
+        public CoinStore beside(String chain) {
+            return new Postgres(
+                    () -> ask(writer, pool -> pool.storeOfCoin(chain)),
+                    () -> ask(reader, pool -> pool.storeOfCoin(chain)));
         }
-        try (PostgresStore store = ownSchema(server.openToRead())) {
-            return "drop " + store;
+
+        @Override
+        public boolean exists() {
+            return ask(reader, PostgresStore::exists);
+        }
+
+        @Override
+        public QueryStore open() {
+            return writer.get();
+        }
+
+        @Override
+        public StoreAudit read() {
+            return ask(reader, store -> store.atOneMoment(StoreAudit::of));
+        }
+
+        @Override
+        public String removal() {
+            return "drop " + ask(reader, PostgresStore::toString);
+        }
+
+        /** Connects only when the question needs the server. */
+        private static <T> T ask(Supplier<PostgresStore> opener, Function<PostgresStore, T> question) {
+            try (PostgresStore store = opener.get()) {
+                return question.apply(store);
+            }
         }
     }
 }

@@ -2,7 +2,6 @@ package io.otedama.examples.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.examples.data.ReplayProgress;
 import org.junit.jupiter.api.Test;
 
 class TextTableTest {

@@ -135,6 +135,11 @@ class ShortJournalCommandIT {
             assertThat(run.exitCode()).as(run.err()).isZero();
             assertThat(run.err()).contains(begins);
         }
+        CommandRun named = CommandRun.of("ledger", "show", "--coin", "BTC", "--data", data.toString());
+        assertThat(named.out())
+                .as("only a snapshot still names the pool's own coin: " + named.err())
+                .isEqualTo(CommandRun.of("ledger", "show", "--data", data.toString())
+                        .out());
     }
 
     /** What a store has kept at the end of one life lets the next one delete what was before. */

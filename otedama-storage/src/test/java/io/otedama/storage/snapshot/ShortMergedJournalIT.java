@@ -147,6 +147,7 @@ class ShortMergedJournalIT {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // the old form still pays a merged coin
     void theBooksOfTheCoinGoOn() throws InterruptedException {
         MergedCoinStatus begun =
                 live(true, pool -> firstSequence() > 1 && payable(pool) > 0).get(0);

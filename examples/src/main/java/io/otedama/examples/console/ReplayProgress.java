@@ -1,7 +1,4 @@
-package io.otedama.examples.data;
-
-import io.otedama.examples.console.CommandOutput;
-import io.otedama.examples.console.LiveLine;
+package io.otedama.examples.console;
 
 /** How far a long reading is, for a person at a terminal; writes nothing elsewhere. One thread. */
 public final class ReplayProgress implements AutoCloseable {

@@ -1,4 +1,4 @@
-package io.otedama.examples.data;
+package io.otedama.examples.data.text;
 
 import io.otedama.BlockStatement;
 import io.otedama.BlockStatement.Line;
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address the only account shown; null: all of them
  */
-record StatementText(
+public record StatementText(
         BlockBook.Entry block,
         BlockStatement statement,
         @Nullable String address,
         String unit) {
     private static final int PART_DIGITS = 6;
 
-    List<String> lines() {
+    public List<String> lines() {
         List<String> text = new ArrayList<>();
         text.add("block " + block.hash() + " at height " + block.height() + ", " + block.status());
         text.add("found by " + statement.finder() + ", worth " + Amount.toCoins(statement.value())
@@ -68,7 +68,7 @@ record StatementText(
                         .toPlainString();
     }
 
-    Map<String, Object> object() {
+    public Map<String, Object> object() {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("block", block.hash().toString());
         all.put("height", block.height());

@@ -1,8 +1,9 @@
-package io.otedama.examples.data;
+package io.otedama.examples.data.text;
 
 import io.otedama.LedgerAudit;
 import io.otedama.LedgerAudit.LateBlock;
 import io.otedama.OfflineLedger;
+import io.otedama.StoreAudit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,21 +17,34 @@ import org.jspecify.annotations.Nullable;
  * @param store last journal record in the store; null without a store
  * @param difference the first one; null when there is none
  */
-record CoinVerdict(
+public record CoinVerdict(
         @Nullable LedgerAudit audit,
         @Nullable Long store,
         @Nullable String difference) {
-    boolean isEqual() {
+    /**
+     * @param store that the audit has compared; null: none
+     */
+    public static CoinVerdict of(LedgerAudit done, @Nullable StoreAudit store) {
+        return done.storeDifference()
+                .map(first -> differs("store " + first))
+                .orElseGet(() -> new CoinVerdict(done, store == null ? null : store.sequence(), null));
+    }
+
+    public static CoinVerdict differs(String difference) {
+        return new CoinVerdict(null, null, difference);
+    }
+
+    public boolean isEqual() {
         return difference == null;
     }
 
     /** Whether every snapshot could be compared. */
-    boolean isReadable() {
+    public boolean isReadable() {
         return audit == null || audit.unreadable().isEmpty();
     }
 
     /** How the books are, for the end of a line. */
-    String text() {
+    public String text() {
         if (audit == null) {
             return String.valueOf(difference);
         }
@@ -45,7 +59,7 @@ record CoinVerdict(
     }
 
     /** One for each block that is not shared as it was earned. */
-    List<String> lateLines(String chain) {
+    public List<String> lateLines(String chain) {
         return late().stream()
                 .map(block -> "late: block=%s height=%s record=%s fault=%s"
                                 .formatted(block.values().toArray())
@@ -68,7 +82,7 @@ record CoinVerdict(
     }
 
     /** The same for machines. */
-    Map<String, Object> object() {
+    public Map<String, Object> object() {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("equal", isEqual());
         all.put("difference", difference);

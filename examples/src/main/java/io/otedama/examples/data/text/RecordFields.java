@@ -1,4 +1,4 @@
-package io.otedama.examples.data;
+package io.otedama.examples.data.text;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -26,13 +26,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Journal records as names and values, in the order of their layout. Any thread. */
-final class RecordFields {
+public final class RecordFields {
     private static final String UNKNOWN = "UNKNOWN";
 
     private RecordFields() {}
 
     /** The type's name, {@value #UNKNOWN} when a newer version wrote the record. */
-    static String type(RecordView record) {
+    public static String type(RecordView record) {
         try {
             return record.type().name();
         } catch (IllegalArgumentException e) {
@@ -41,7 +41,7 @@ final class RecordFields {
     }
 
     /** Texts, integers and truth values; lists of maps where a record has parts. Numbers of more than 64 bits are texts. */
-    static Map<String, Object> of(RecordView record) {
+    public static Map<String, Object> of(RecordView record) {
         Map<String, Object> fields = new LinkedHashMap<>();
         if (type(record).equals(UNKNOWN)) {
             fields.put("bytes", record.length());
