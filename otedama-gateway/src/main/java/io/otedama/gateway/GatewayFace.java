@@ -112,7 +112,7 @@ final class GatewayFace implements AutoCloseable {
         this.startedAt = clock.epochMillis();
         this.card = parts.card();
         PoolViews views = new PoolViews(coins.own(), memory, this::about);
-        ApiTerms terms = terms(config);
+        ApiTerms terms = terms(config, coins);
         this.api = new ApiRouter(routes(config, parts, views, coins), terms, config.origins(), clock);
         this.hub = new LiveHub(terms, views, events, clock, config.limits().maxLiveClients());
         this.live = new LiveRoute(hub, terms, clock, watch);
@@ -121,9 +121,9 @@ final class GatewayFace implements AutoCloseable {
         this.timer = vertx.setPeriodic(TICK_MILLIS, id -> tick());
     }
 
-    private ApiTerms terms(GatewayConfig config) {
+    private ApiTerms terms(GatewayConfig config, CoinList coins) {
         return new ApiTerms(
-                new AccessRule(config.access(), new AccountNames(pictures)::known),
+                new AccessRule(config.access(), new AccountNames(coins)::known),
                 authenticator,
                 new CredentialCheck(
                         authenticator, new FailureBrake(clock, config.limits().refusedCredentials())),
@@ -137,7 +137,7 @@ final class GatewayFace implements AutoCloseable {
         List<RouteFamily> families = List.of(
                 new PoolRoutes(pool, views, coins),
                 new MinerRoutes(coins, views, new HistoryViews(pool, clock, samples)),
-                new MinerCoinRoutes(pool, coins),
+                new MinerCoinRoutes(coins),
                 new OtherPoolsRoutes(views, clock),
                 new ControlRoutes(pool),
                 new PayoutRoutes(coins),

@@ -12,7 +12,6 @@ import io.otedama.spi.PoolQuery;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /** The coin that a query is about, and pages of its store. */
 final class Coins {
@@ -31,27 +30,25 @@ final class Coins {
      */
     static CoinViews of(CoinList coins, ApiRequest request) {
         return request.text(ApiRoute.COIN)
-                .map(name -> coins.find(name).orElseThrow(() -> unknown(coins, name)))
+                .map(name -> named(name, coins.all(), coins))
                 .orElseGet(coins::own);
     }
 
     /**
-     * One that is mined along; null when the query names none.
-     *
-     * @throws ProblemException when the pool does not mine it along
+     * @throws ProblemException when it is not among these
      */
-    static @Nullable String merged(CoinList coins, ApiRequest request) {
-        String chain = of(coins, request).chain();
-        String name = request.text(ApiRoute.COIN).orElse(null);
-        if (chain == null && name != null) {
-            throw unknown(coins, name);
-        }
-        return chain;
+    static CoinViews named(String name, List<CoinViews> among, CoinList coins) {
+        return among.stream()
+                .filter(coin -> coin.name().isCalled(name))
+                .findFirst()
+                .orElseThrow(() -> unknown(coins, name));
     }
 
     private static ProblemException unknown(CoinList coins, String name) {
+        List<String> tickers =
+                coins.merged().stream().map(coin -> coin.name().ticker()).toList();
         return ApiRequest.notFound("No coin '" + name + "' is mined along"
-                + (coins.tickers().isEmpty() ? "" : ", only " + String.join(", ", coins.tickers()))
+                + (tickers.isEmpty() ? "" : ", only " + String.join(", ", tickers))
                 + "; leave coin out for the pool's own");
     }
 

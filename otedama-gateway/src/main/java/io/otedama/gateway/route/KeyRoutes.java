@@ -14,14 +14,12 @@ import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.AddressView;
 import io.otedama.gateway.view.CoinList;
-import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.Page;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keys and tokens. A credential gives no more than it has, and for no longer. */
@@ -114,16 +112,13 @@ public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock c
 
     /** One that is known, or that a login would open: a credential for anything else opens nothing. */
     private void requireAccount(String subject) {
-        List<CoinViews> all = Stream.concat(
-                        Stream.of(coins.own()), coins.tickers().stream().flatMap(ticker -> coins.find(ticker).stream()))
-                .toList();
         String owner = coins.own()
                 .picture()
                 .worker(subject)
                 .map(WorkerSnapshot::account)
                 .orElse(subject);
         AddressView login = coins.own().address(owner);
-        boolean isAccount = all.stream()
+        boolean isAccount = coins.all().stream()
                 .anyMatch(coin -> subject.equals(coin.address(owner).account())
                         || coin.miner(subject).isPresent());
         if (!isAccount) {

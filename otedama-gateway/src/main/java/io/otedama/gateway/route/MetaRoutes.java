@@ -81,7 +81,9 @@ public final class MetaRoutes implements RouteFamily {
         boolean jobs = request.word("jobs", TRUE_OR_FALSE).equals("true");
         boolean alarms = request.caller().has(Scope.ADMIN_READ);
         List<EventView> found = events.after(seen.orElse(0L)).events().stream()
-                .filter(event -> ofAll || event.isOfChain(coin.chain()))
+                .filter(event -> ofAll
+                        || event.chain(coins.own().name().chain())
+                                .equals(coin.name().chain()))
                 .filter(event -> jobs || !event.isJob())
                 .filter(event -> alarms || !event.isForTheOperator())
                 .map(event -> names ? event : event.withoutNames())

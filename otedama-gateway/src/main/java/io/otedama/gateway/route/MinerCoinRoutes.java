@@ -1,6 +1,6 @@
 package io.otedama.gateway.route;
 
-import io.otedama.MergedCoinStatus;
+import io.otedama.OfflineCoin;
 import io.otedama.WorkerSnapshot;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
@@ -13,14 +13,13 @@ import io.otedama.gateway.view.MinerCoinView;
 import io.otedama.gateway.view.MinerTotals;
 import io.otedama.gateway.view.MinerView;
 import io.otedama.gateway.view.Page;
-import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.MergedName;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an account of the pool's own coin has of those that are mined along. */
-public record MinerCoinRoutes(PoolSource pool, CoinList all) implements RouteFamily {
+public record MinerCoinRoutes(CoinList all) implements RouteFamily {
     /** Addresses of one coin that are told. */
     public static final int MAX_ADDRESSES = 100;
 
@@ -37,22 +36,22 @@ public record MinerCoinRoutes(PoolSource pool, CoinList all) implements RouteFam
             throw MinerRoutes.unknown();
         }
         List<WorkerSnapshot> workers = miner == null ? List.of() : miner.workers();
-        return Reply.ok(Page.whole(pool.merged().stream()
+        return Reply.ok(Page.whole(all.merged().stream()
                 .flatMap(coin -> balances(request, coin, workers))
                 .toList()));
     }
 
     /** One for each address. */
-    private Stream<MinerCoinView> balances(ApiRequest request, MergedCoinStatus coin, List<WorkerSnapshot> workers) {
+    private Stream<MinerCoinView> balances(ApiRequest request, CoinViews views, List<WorkerSnapshot> workers) {
+        OfflineCoin coin = views.name();
         List<String> addresses = workers.stream()
                 .map(worker -> MergedName.account(worker.name(), coin.ticker()))
                 .filter(address -> !address.isEmpty())
                 .distinct()
                 .limit(MAX_ADDRESSES)
                 .toList();
-        CoinViews views = all.find(coin.ticker()).orElseThrow();
         return (addresses.isEmpty() ? Stream.of("") : addresses.stream()).map(address -> {
-            MinerView.Balance balance = address.isEmpty() ? null : balance(request, coin.ticker(), address);
+            MinerView.Balance balance = address.isEmpty() ? null : balance(request, views, address);
             List<WorkerSnapshot> its = workers.stream()
                     .filter(worker -> !address.isEmpty()
                             && MergedName.account(worker.name(), coin.ticker()).equals(address))
@@ -67,9 +66,9 @@ public record MinerCoinRoutes(PoolSource pool, CoinList all) implements RouteFam
     }
 
     /** Anybody can name anybody's address, so naming one opens nothing. */
-    private MinerView.@Nullable Balance balance(ApiRequest request, String ticker, String address) {
+    private MinerView.@Nullable Balance balance(ApiRequest request, CoinViews coin, String address) {
         return request.access().allows(Need.ACCOUNT, request.caller(), address)
-                ? pool.query(ticker)
+                ? coin.query()
                         .map(store ->
                                 MinerView.Balance.of(store.account(address).orElse(null)))
                         .orElse(null)

@@ -1,5 +1,6 @@
 package io.otedama.gateway.route;
 
+import io.otedama.OfflineCoin;
 import io.otedama.chain.Hash256;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
@@ -22,6 +23,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredRound;
 import java.util.List;
+import java.util.Optional;
 
 /** The pool as a whole: itself, its parts, blocks, rounds, luck. */
 public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) implements RouteFamily {
@@ -48,9 +50,10 @@ public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) imple
     }
 
     private List<MergedView> merged(ApiRequest request) {
-        String chain = Coins.merged(coins, request);
+        Optional<OfflineCoin> asked = request.text(ApiRoute.COIN)
+                .map(name -> Coins.named(name, coins.merged(), coins).name());
         return pool.merged().stream()
-                .filter(coin -> chain == null || coin.chain().equals(chain))
+                .filter(coin -> asked.isEmpty() || asked.get().isCalled(coin.chain()))
                 .map(MergedView::of)
                 .toList();
     }

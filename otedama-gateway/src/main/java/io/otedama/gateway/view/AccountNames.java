@@ -4,11 +4,11 @@ import io.otedama.chain.Network;
 import io.otedama.security.WorkerNames;
 
 /** Finds whom somebody means: an account or worker in any spelling that a login takes. Any thread. */
-public record AccountNames(PictureCache pictures) {
+public record AccountNames(CoinList coins) {
     /** The name as the pool knows it; one that is no address, and any before the pool has started, as it is. */
     public String known(String typed) {
         try {
-            PoolPicture picture = pictures.current();
+            PoolPicture picture = coins.own().picture();
             if (picture.miners().containsKey(typed)) {
                 return typed;
             }
@@ -19,18 +19,19 @@ public record AccountNames(PictureCache pictures) {
                     && picture.worker(typed).isPresent()) {
                 return typed;
             }
-            return canonical.equals(typed) ? knownElsewhere(typed, picture) : canonical;
+            return canonical.equals(typed) ? knownElsewhere(typed) : canonical;
         } catch (PictureCache.NotStartedException e) {
             return typed;
         }
     }
 
-    /** An address of a coin that is mined along, when a worker has named it. */
-    private static String knownElsewhere(String typed, PoolPicture picture) {
-        for (Network coin : Network.known()) {
-            String address = WorkerNames.canonical(typed, coin);
-            if (!address.equals(typed)
-                    && picture.ofCoin(coin.rules().ticker()).miners().containsKey(address)) {
+    /** An address of another coin, when a worker has named it. */
+    private String knownElsewhere(String typed) {
+        for (CoinViews coin : coins.merged()) {
+            String address = Network.named(coin.name().chain())
+                    .map(chain -> WorkerNames.canonical(typed, chain))
+                    .orElse(typed);
+            if (!address.equals(typed) && coin.picture().miners().containsKey(address)) {
                 return address;
             }
         }

@@ -1,14 +1,23 @@
 package io.otedama.gateway.view;
 
+import io.otedama.CoinOutlook;
+import io.otedama.LedgerCorrections;
 import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
+import io.otedama.payment.PayoutRun;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.PoolQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The coins of a pool: its own, and those that are mined along. Any thread. */
+/**
+ * The coins of a pool: its own first, then those that are mined along. {@link PoolSource} has one form of each question for the own coin
+ * and one for the others; only this class knows that. Any thread.
+ */
 public final class CoinList {
     private final PoolSource pool;
     private final PictureCache pictures;
@@ -17,41 +26,64 @@ public final class CoinList {
     private final CoinViews own;
     private final Map<OfflineCoin, CoinViews> merged = new ConcurrentHashMap<>();
 
+    /** Where the views of one coin get what they show. Each is asked anew, since the pool may start later than its gateway. */
+    record Source(
+            Supplier<OfflineCoin> name,
+            Supplier<PoolPicture> picture,
+            Supplier<Optional<PoolQuery>> query,
+            Supplier<Optional<PayoutRun>> payouts,
+            Supplier<Optional<LedgerCorrections>> corrections) {}
+
     public CoinList(PoolSource pool, PictureCache pictures, EventTimes memory, PoolClock clock) {
         this.pool = pool;
         this.pictures = pictures;
         this.memory = memory;
         this.clock = clock;
-        this.own = new CoinViews(pool, null, pictures, memory, clock);
+        this.own = views(new Source(this::ownName, pictures::current, pool::query, pool::payouts, pool::corrections));
+    }
+
+    private OfflineCoin ownName() {
+        return pool.coins().stream()
+                .findFirst()
+                .map(coin -> OfflineCoin.of(coin.chain()))
+                .orElseGet(() -> {
+                    // a pool on another machine, whose chain may not be defined here
+                    String chain = pictures.current().snapshot().network();
+                    String ticker = pool.outlooks().stream()
+                            .findFirst()
+                            .map(CoinOutlook::ticker)
+                            .or(() -> Network.named(chain)
+                                    .map(network -> network.rules().ticker()))
+                            .orElse(chain);
+                    return new OfflineCoin(chain, ticker);
+                });
+    }
+
+    private CoinViews views(OfflineCoin coin) {
+        String ticker = coin.ticker();
+        return views(new Source(
+                () -> coin,
+                () -> pictures.current().ofCoin(ticker, pool::merged),
+                () -> pool.query(ticker),
+                () -> pool.payouts(ticker),
+                () -> pool.corrections(ticker)));
+    }
+
+    private CoinViews views(Source source) {
+        return new CoinViews(pool, source, memory, clock);
+    }
+
+    public List<CoinViews> all() {
+        return Stream.concat(Stream.of(own), merged().stream()).toList();
     }
 
     public CoinViews own() {
         return own;
     }
 
-    /** By ticker or chain; whoever names none means the pool's own. */
-    public Optional<CoinViews> find(String name) {
+    public List<CoinViews> merged() {
         return pool.mergedCoins().stream()
-                .filter(coin -> coin.isCalled(name))
-                .findFirst()
-                .map(this::merged)
-                .or(() -> isOwn(name) ? Optional.of(own) : Optional.empty());
-    }
-
-    private boolean isOwn(String name) {
-        String chain = pictures.current().snapshot().network();
-        return Network.named(chain)
-                .map(OfflineCoin::of)
-                .orElse(new OfflineCoin(chain, chain))
-                .isCalled(name);
-    }
-
-    private CoinViews merged(OfflineCoin coin) {
-        return merged.computeIfAbsent(coin, its -> new CoinViews(pool, its, pictures, memory, clock));
-    }
-
-    /** By which clients can name them. */
-    public List<String> tickers() {
-        return pool.mergedCoins().stream().map(OfflineCoin::ticker).toList();
+                .map(coin -> merged.computeIfAbsent(coin, this::views))
+                .toList();
     }
 }

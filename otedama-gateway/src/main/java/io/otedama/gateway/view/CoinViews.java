@@ -22,31 +22,27 @@ import org.jspecify.annotations.Nullable;
 /** One coin of the pool as clients see it: its blocks, rounds and miners. Any thread; may wait for the store. */
 public final class CoinViews {
     private final PoolSource pool;
-    private final @Nullable OfflineCoin merged; // null: the pool's own
-    private final PictureCache pictures;
+    private final CoinList.Source source;
     private final EventTimes memory;
     private final RoundBook rounds;
     private final PoolClock clock;
 
-    CoinViews(
-            PoolSource pool, @Nullable OfflineCoin merged, PictureCache pictures, EventTimes memory, PoolClock clock) {
+    CoinViews(PoolSource pool, CoinList.Source source, EventTimes memory, PoolClock clock) {
         this.pool = pool;
-        this.merged = merged;
-        this.pictures = pictures;
+        this.source = source;
         this.memory = memory;
         this.clock = clock;
         this.rounds = new RoundBook(this::query, clock);
     }
 
-    /** Name of its chain; null for the pool's own, about which everything is that names none. */
-    public @Nullable String chain() {
-        return merged == null ? null : merged.chain();
+    /** Its chain and ticker. */
+    public OfflineCoin name() {
+        return source.name().get();
     }
 
     /** Workers with their accounts of this coin, and its blocks. */
     public PoolPicture picture() {
-        PoolPicture own = pictures.current();
-        return merged == null ? own : own.ofCoin(merged.ticker(), pool::merged);
+        return source.picture().get();
     }
 
     /** Of the whole pool, and of this moment: a picture stands still while the disk hangs. */
@@ -55,15 +51,15 @@ public final class CoinViews {
     }
 
     public Optional<PoolQuery> query() {
-        return merged == null ? pool.query() : pool.query(merged.ticker());
+        return source.query().get();
     }
 
     public Optional<PayoutRun> payouts() {
-        return merged == null ? pool.payouts() : pool.payouts(merged.ticker());
+        return source.payouts().get();
     }
 
     public Optional<LedgerCorrections> corrections() {
-        return merged == null ? pool.corrections() : pool.corrections(merged.ticker());
+        return source.corrections().get();
     }
 
     /** Newest first, the one that goes on included; none without a store. */
@@ -162,15 +158,14 @@ public final class CoinViews {
     /** Empty for a pool that does not tell. */
     public Optional<CoinOutlook> outlook() {
         return pool.outlooks().stream()
-                .filter(coin -> merged == null || coin.ticker().equals(merged.ticker()))
+                .filter(coin -> coin.ticker().equals(name().ticker()))
                 .findFirst();
     }
 
     /** What a login makes of a name for this coin. */
     public AddressView address(String typed) {
-        String chain = merged == null ? picture().snapshot().network() : merged.chain();
-        boolean addresses =
-                merged != null || outlook().filter(CoinOutlook::hasAddresses).isPresent();
-        return AddressView.of(typed, addresses ? Network.named(chain).orElse(null) : null);
+        Optional<Network> chain =
+                outlook().filter(CoinOutlook::hasAddresses).flatMap(coin -> Network.named(name().chain()));
+        return AddressView.of(typed, chain.orElse(null));
     }
 }

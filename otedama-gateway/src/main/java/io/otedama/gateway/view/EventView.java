@@ -5,8 +5,6 @@ import io.otedama.event.PoolEvent;
 import io.otedama.spi.PoolControl;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Something that happened.
@@ -81,10 +79,12 @@ public record EventView(
     }
 
     /**
-     * @param chain that is mined along; null: the pool's own
+     * The chain that it is about.
+     *
+     * @param own that of the pool, which its events do not name
      */
-    public boolean isOfChain(@Nullable String chain) {
-        return Objects.equals(chain, type.equals(MERGED_BLOCK) ? details.get("chain") : null);
+    public String chain(String own) {
+        return type.equals(MERGED_BLOCK) ? String.valueOf(details.get("chain")) : own;
     }
 
     /** True for what the operator alone is told: it accuses somebody. */

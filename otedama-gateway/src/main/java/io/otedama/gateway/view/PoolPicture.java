@@ -29,7 +29,6 @@ public final class PoolPicture {
     private final List<BlockBook.Entry> blocks;
     private final int height;
     private final Map<String, PoolPicture> coins = new ConcurrentHashMap<>();
-    private final Map<String, PoolPicture> chains = new ConcurrentHashMap<>();
     private final Map<WorkerOrder, List<WorkerSnapshot>> sorted = new EnumMap<>(WorkerOrder.class);
     private @Nullable Map<String, WorkerSnapshot> byName;
     private @Nullable Map<Integer, WorkerSnapshot> byId;
@@ -52,35 +51,22 @@ public final class PoolPicture {
     }
 
     /**
-     * The same for a coin that is mined along: the workers that name an address there, each with that as its account. Everything else is
-     * the pool's.
-     */
-    PoolPicture ofCoin(String ticker) {
-        return coins.computeIfAbsent(
-                ticker,
-                t -> new PoolPicture(
-                        snapshot,
-                        workers.stream()
-                                .map(worker -> withAccount(worker, MergedName.account(worker.name(), t)))
-                                .filter(worker -> !worker.account().isEmpty())
-                                .toList(),
-                        blocks,
-                        height));
-    }
-
-    /**
-     * As {@link #ofCoin(String)}, with the blocks of the coin.
+     * The same for a coin that is mined along: the workers that name an address there, each with that as its account. Its blocks are
+     * the coin's, everything else is the pool's.
      *
      * @param merged asked once for each picture
      */
     PoolPicture ofCoin(String ticker, Supplier<List<MergedCoinStatus>> merged) {
-        return chains.computeIfAbsent(ticker, t -> {
+        return coins.computeIfAbsent(ticker, t -> {
             Optional<MergedCoinStatus> status = merged.get().stream()
                     .filter(coin -> coin.ticker().equals(t))
                     .findFirst();
             return new PoolPicture(
                     snapshot,
-                    ofCoin(t).workers,
+                    workers.stream()
+                            .map(worker -> withAccount(worker, MergedName.account(worker.name(), t)))
+                            .filter(worker -> !worker.account().isEmpty())
+                            .toList(),
                     status.map(MergedCoinStatus::blocks).orElse(List.of()),
                     status.map(MergedCoinStatus::height).orElse(0));
         });

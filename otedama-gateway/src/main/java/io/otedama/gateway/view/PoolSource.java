@@ -37,26 +37,26 @@ public interface PoolSource {
 
     /** Of a coin that is mined along, by its ticker or chain. */
     default Optional<PoolQuery> query(String name) {
-        return Optional.empty();
+        return coin(name).flatMap(PoolCoin::query);
     }
 
     Optional<PayoutRun> payouts();
 
     /** The payments of a coin that is mined along, by its ticker or chain. */
     default Optional<PayoutRun> payouts(String name) {
-        return Optional.empty();
+        return coin(name).flatMap(PoolCoin::payouts);
     }
 
     Optional<PoolControl> control();
 
     /** What moves money in the pool's books; empty before the pool has started. */
     default Optional<LedgerCorrections> corrections() {
-        return Optional.empty();
+        return coins().stream().findFirst().map(PoolCoin::corrections);
     }
 
     /** The same of a coin that is mined along, by its ticker or chain. */
     default Optional<LedgerCorrections> corrections(String name) {
-        return Optional.empty();
+        return coin(name).map(PoolCoin::corrections);
     }
 
     /** The pool's guard, whose limits and bans hold here as well; empty before the pool has started. */
@@ -79,9 +79,13 @@ public interface PoolSource {
         return List.of();
     }
 
-    /** For the operator's look at their books and wallets; empty before the pool has started. */
+    /** The coins of a pool in this JVM, its own first; empty before it has started. */
     default List<PoolCoin> coins() {
         return List.of();
+    }
+
+    private Optional<PoolCoin> coin(String name) {
+        return coins().stream().filter(coin -> coin.isCalled(name)).findFirst();
     }
 
     /** Names of the coins that are mined along. */
@@ -114,6 +118,6 @@ public interface PoolSource {
     void removeListener(PoolListener listener);
 
     static PoolSource of(Pool pool) {
-        return new WholePool(pool);
+        return new LocalPool(pool);
     }
 }

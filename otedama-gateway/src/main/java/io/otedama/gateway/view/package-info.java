@@ -7,6 +7,8 @@
  *             --events--> EventTimes (times), EventRing (GET /events, WebSocket)
  * </pre>
  *
+ * <p>{@code CoinList} has one {@code CoinViews} for each coin, the pool's own first, so that a route serves them all alike.
+ *
  * <p>Worker names, user agents and reasons are somebody else's text: they are handed on as they are, JSON carries them.
  */
 @NullMarked

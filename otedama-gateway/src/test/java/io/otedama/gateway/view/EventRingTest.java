@@ -31,9 +31,8 @@ class EventRingTest {
         ring.onEvent(new PoolEvent.JobIssued(3, "a1", 10, true));
 
         assertThat(ring.after(0).events())
-                .filteredOn(event -> event.isOfChain("dogecoin"))
-                .extracting(EventView::at)
-                .containsExactly(1L);
+                .extracting(event -> event.chain("litecoin"))
+                .containsExactly("dogecoin", "namecoin", "litecoin");
     }
 
     private static EventRing ringWith(int events) {

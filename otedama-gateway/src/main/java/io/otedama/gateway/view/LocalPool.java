@@ -1,7 +1,6 @@
 package io.otedama.gateway.view;
 
 import io.otedama.CoinOutlook;
-import io.otedama.LedgerCorrections;
 import io.otedama.MergedCoinStatus;
 import io.otedama.OfflineCoin;
 import io.otedama.Pool;
@@ -18,8 +17,8 @@ import io.otedama.spi.PoolQuery;
 import java.util.List;
 import java.util.Optional;
 
-/** A pool as it is. */
-record WholePool(Pool pool) implements PoolSource {
+/** A pool in this JVM. The core does not know the gateway, so {@link Pool} cannot be a {@link PoolSource} itself. */
+record LocalPool(Pool pool) implements PoolSource {
     @Override
     public PoolState state() {
         return pool.state();
@@ -41,33 +40,13 @@ record WholePool(Pool pool) implements PoolSource {
     }
 
     @Override
-    public Optional<PoolQuery> query(String name) {
-        return pool.query(name);
-    }
-
-    @Override
     public Optional<PayoutRun> payouts() {
         return pool.payouts();
     }
 
     @Override
-    public Optional<PayoutRun> payouts(String name) {
-        return pool.payouts(name);
-    }
-
-    @Override
     public Optional<PoolControl> control() {
         return pool.control();
-    }
-
-    @Override
-    public Optional<LedgerCorrections> corrections() {
-        return pool.corrections();
-    }
-
-    @Override
-    public Optional<LedgerCorrections> corrections(String name) {
-        return pool.coin(name).map(PoolCoin::corrections);
     }
 
     @Override
