@@ -4,6 +4,7 @@ import io.otedama.accounting.MergedJournal;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineBooks;
 import io.otedama.error.JournalException;
+import io.otedama.host.LoggedErrors;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.snapshot.BooksStart;
 import io.otedama.snapshot.CoinSnapshots;
@@ -50,7 +51,7 @@ public record OfflineCoin(String chain, String ticker) {
     /** The books of a stopped pool's coin, to go on with. The caller starts their pipeline. */
     static OfflineBooks open(
             Network chain, ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress) {
-        OfflineBooks pool = OfflineBooks.open(journal, snapshots, progress);
+        OfflineBooks pool = OfflineBooks.open(journal, snapshots, progress, new LoggedErrors());
         return of(chain, pool.chain()).isOwn() ? pool : pool.merged(chain, journal, snapshots);
     }
 

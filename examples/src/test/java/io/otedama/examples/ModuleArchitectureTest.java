@@ -80,6 +80,7 @@ class ModuleArchitectureTest {
             "io.otedama.examples.check",
             "io.otedama.examples.console",
             "io.otedama.examples.data",
+            "io.otedama.examples.data.text",
             "io.otedama.examples.demo",
             "io.otedama.examples.drill",
             "io.otedama.examples.input",

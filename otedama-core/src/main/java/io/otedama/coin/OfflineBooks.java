@@ -4,8 +4,8 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay.Begin;
+import io.otedama.error.ErrorHandler;
 import io.otedama.error.JournalException;
-import io.otedama.host.LoggedErrors;
 import io.otedama.internal.SafeClose;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payout.PayoutBook;
@@ -47,11 +47,12 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
      *
      * @throws JournalException when the journal cannot be read, has lost records, is empty, or is of a chain that is not built in
      */
-    public static OfflineBooks open(ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress) {
+    public static OfflineBooks open(
+            ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress, ErrorHandler errors) {
         new BooksStart(journal, snapshots).checkEnd();
         Accounting books = new OfflineReplay(journal, snapshots, progress, LOG::warn).run(Begin.LATEST, now -> false);
         Network own = chain(books);
-        SharePipeline pipeline = pipeline(journal, books, own);
+        SharePipeline pipeline = pipeline(journal, books, own, errors);
         return new OfflineBooks(pipeline, pipeline, own, paysInCoinbases(books));
     }
 
@@ -92,7 +93,7 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
         return new OfflineBooks(pipeline, new MergedGate(pipeline, merged), coin, false);
     }
 
-    private static SharePipeline pipeline(ShareJournal journal, Accounting books, Network chain) {
+    private static SharePipeline pipeline(ShareJournal journal, Accounting books, Network chain, ErrorHandler errors) {
         PipelineConfig config =
                 PipelineConfig.forCores(1).withRingSize(RING_SLOTS).withDuplicates(0, 1);
         return new SharePipeline(
@@ -103,7 +104,7 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
                 new DuplicateFilter(config.duplicateCapacity(), config.maxSharesPerBlock()),
                 PoolClock.system(),
                 new InMemoryMetrics(),
-                new LoggedErrors(),
+                errors,
                 sequence -> {});
     }
 
