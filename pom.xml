@@ -18,6 +18,7 @@
     <module>format.xml</module>
     <module>otedama-bom</module>
     <module>otedama-core</module>
+    <module>otedama-regtest</module>
     <module>otedama-node</module>
     <module>otedama-storage</module>
     <module>otedama-stratum</module>
@@ -183,6 +184,11 @@
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
+        <artifactId>otedama-regtest</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.otedama</groupId>

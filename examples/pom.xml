@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.otedama</groupId>
+      <artifactId>otedama-regtest</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
       <artifactId>otedama-p2p</artifactId>
     </dependency>
     <dependency>

@@ -30,6 +30,11 @@
       </dependency>
       <dependency>
         <groupId>io.otedama</groupId>
+        <artifactId>otedama-regtest</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
         <artifactId>otedama-node</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>otedama-node</artifactId>
   <name>Otedama Node</name>
-  <description>Talks to coin daemons: JSON-RPC, ZMQ, long poll; and the in-JVM regtest chain.</description>
+  <description>Talks to coin daemons: JSON-RPC, ZMQ, long poll, and their wallets.</description>
 
   <properties>
     <!-- the JDK's HTTP server reads this once per JVM; without it every answer of a test node waits 40 ms -->
@@ -19,6 +19,11 @@
     <dependency>
       <groupId>io.otedama</groupId>
       <artifactId>otedama-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-regtest</artifactId>
+      <!-- only tests use it here; applications that name otedama-node alone are promised the chain -->
     </dependency>
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
@@ -44,22 +49,6 @@
       <groupId>io.otedama</groupId>
       <artifactId>otedama-core</artifactId>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.bitcoinj</groupId>
-      <artifactId>bitcoinj-core</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcprov-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -32,6 +32,7 @@ module io.otedama.core {
     exports io.otedama.internal to
             io.otedama.gateway,
             io.otedama.node,
+            io.otedama.node.regtest,
             io.otedama.p2p,
             io.otedama.storage,
             io.otedama.stratum;

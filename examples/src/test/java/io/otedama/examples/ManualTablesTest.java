@@ -46,8 +46,7 @@ class ManualTablesTest {
             Set<String> methods = client.call("help").asText().lines().collect(Collectors.toSet());
             assertThat(methods).contains("submitblock", "createauxblock");
             return TREE.main().stream()
-                    .filter(file -> file.path().startsWith("otedama-node")
-                            && !file.path().toString().contains("/regtest/"))
+                    .filter(file -> file.path().startsWith("otedama-node"))
                     .flatMap(file -> NAME.matcher(file.text()).results())
                     .map(name -> name.group(1))
                     .filter(methods::contains)

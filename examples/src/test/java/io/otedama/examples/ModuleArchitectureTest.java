@@ -30,8 +30,11 @@ class ModuleArchitectureTest {
     private static final String CORE = "core";
     private static final String EXAMPLES = "examples";
 
+    /** A module of its own, though its package lies below that of the node. */
+    private static final String REGTEST = "node.regtest";
+
     /** Modules beside the core, by the package that each owns. */
-    private static final List<String> ADAPTERS = List.of("gateway", "node", "p2p", "storage", "stratum");
+    private static final List<String> ADAPTERS = List.of("gateway", "node", "p2p", REGTEST, "storage", "stratum");
 
     /** Every package outside the core. A new one enters here first. */
     private static final Set<String> PACKAGES = Set.of(
@@ -114,7 +117,7 @@ class ModuleArchitectureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {CORE, "gateway", "node", "p2p", "storage", "stratum"})
+    @ValueSource(strings = {CORE, "gateway", "node", "p2p", REGTEST, "storage", "stratum"})
     void aModuleSeesItselfAndTheCore(String module) {
         noClasses()
                 .that(DescribedPredicate.describe("are of " + module, type -> isOf(module, type)))
@@ -185,6 +188,9 @@ class ModuleArchitectureTest {
         String name = packageName(type);
         String first =
                 name.equals(ROOT) ? "" : name.substring(ROOT.length() + 1).replaceFirst("\\..*", "");
+        if (name.equals(ROOT + "." + REGTEST)) {
+            first = REGTEST;
+        }
         return module.equals(CORE) ? !named.contains(first) : module.equals(first);
     }
 

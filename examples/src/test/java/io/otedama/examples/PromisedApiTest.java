@@ -9,6 +9,7 @@ import com.sun.tdk.signaturetest.loaders.BinaryClassDescrLoader;
 import io.otedama.Pool;
 import io.otedama.gateway.Gateway;
 import io.otedama.node.CoreNode;
+import io.otedama.node.regtest.RegtestChain;
 import io.otedama.p2p.Federation;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.StratumServer;
@@ -105,13 +106,15 @@ class PromisedApiTest {
             this.used = List.of(used);
         }
 
-        /** Directory or jar of its classes. */
-        private Path classes() {
+        /** Directories or jars of its classes. The regtest chain is promised with the node, which brings it along. */
+        private Stream<Path> classes() {
+            return (this == NODE ? Stream.of(member, RegtestChain.class) : Stream.of(member)).map(Module::location);
+        }
+
+        private static Path location(Class<?> type) {
             try {
-                return Path.of(member.getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .toURI());
+                return Path.of(
+                        type.getProtectionDomain().getCodeSource().getLocation().toURI());
             } catch (URISyntaxException e) {
                 throw new IllegalStateException(e);
             }
@@ -190,8 +193,9 @@ class PromisedApiTest {
     private static String[] arguments(Module module, String... more) throws IOException {
         List<String> all = new ArrayList<>(List.of(more));
         String classes = Stream.concat(Stream.of(module), Stream.of(Module.values()))
+                .flatMap(Module::classes)
                 .distinct()
-                .map(one -> one.classes().toString())
+                .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         all.addAll(List.of("-static", "-BootCP", JDK, "-Classpath", classes));
         all.addAll(List.of("-FileName", module.signatures().toAbsolutePath().toString()));

@@ -132,6 +132,7 @@ class TidyTest {
                         "otedama-core",
                         "otedama-gateway",
                         "otedama-node",
+                        "otedama-regtest",
                         "otedama-storage",
                         "otedama-stratum",
                         "examples");
