@@ -83,6 +83,16 @@ final class JavaSource {
         return (int) text.lines().count();
     }
 
+    /** Lines that hold more than comments and blanks. */
+    long linesOfCode() {
+        StringBuilder kept = new StringBuilder(text);
+        NOT_CODE.matcher(text)
+                .results()
+                .filter(found -> text.charAt(found.start()) == '/')
+                .forEach(comment -> blank(kept, comment.start(), comment.end()));
+        return kept.toString().lines().filter(line -> !line.isBlank()).count();
+    }
+
     /** The text with everything that is not code blanked out, same length, same lines. */
     String code() {
         if (code.isEmpty()) {

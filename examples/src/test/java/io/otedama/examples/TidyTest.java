@@ -26,6 +26,9 @@ class TidyTest {
     private static final int MAX_TEST_LINES = 500;
     private static final int MAX_METHOD_LINES = 40;
 
+    /** Of the main code of all modules, without comments and blanks. Whoever raises it says why in the commit. */
+    private static final long MAX_LINES_OF_CODE = 118_253;
+
     /** Longer than their kind may be: file name without {@code .java}, and why. */
     private static final Map<String, String> LONG_FILES = Map.of();
 
@@ -145,6 +148,14 @@ class TidyTest {
         assertThat(names(all().filter(tooLong)))
                 .as("files with more than %d lines (tests %d)", MAX_MAIN_LINES, MAX_TEST_LINES)
                 .isEqualTo(new TreeSet<>(LONG_FILES.keySet()));
+    }
+
+    @Test
+    void mainCodeStaysBelowItsCeiling() {
+        assertThat(MAIN.stream().mapToLong(JavaSource::linesOfCode).sum())
+                .as(
+                        "lines of main code. Remove as many as you add, or raise MAX_LINES_OF_CODE and say why in the commit")
+                .isLessThanOrEqualTo(MAX_LINES_OF_CODE);
     }
 
     private static Path mainOf(JavaSource file) {
