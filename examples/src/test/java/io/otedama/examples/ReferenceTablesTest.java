@@ -143,14 +143,14 @@ class ReferenceTablesTest {
     }
 
     /** What stands between backticks in the first cells. */
-    private static List<String> names(String page, String title) {
+    static List<String> names(String page, String title) {
         return rows(page, title)
                 .flatMap(row -> ManualTables.code(row.get(0)).stream())
                 .toList();
     }
 
     /** Of every table whose first column has that title. */
-    private static Stream<List<String>> rows(String page, String title) {
+    static Stream<List<String>> rows(String page, String title) {
         return new ManualTables(page)
                 .tables().stream()
                         .filter(table -> table.head().get(0).equals(title))

@@ -1,6 +1,6 @@
 package io.otedama.spi;
 
-/** Kinds of journal record. The code is what is stored; codes are never reused. */
+/** Kinds of journal record. The code is what is stored; codes rise in this list and are never reused. */
 public enum RecordType {
     BOOT(1),
     WORKER(2),
@@ -20,7 +20,7 @@ public enum RecordType {
     BEST_SHARE(17),
     WEIGHING(18);
 
-    private static final RecordType[] BY_CODE = new RecordType[19];
+    private static final RecordType[] BY_CODE = new RecordType[values()[values().length - 1].code + 1];
 
     static {
         for (RecordType type : values()) {

@@ -15,16 +15,12 @@ import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.otedama.chain.Hash256;
-import io.otedama.event.PoolEvent;
 import io.otedama.examples.pool.EventLog;
 import io.otedama.examples.testkit.CommandRun;
 import io.otedama.examples.testkit.FreePort;
-import java.lang.reflect.RecordComponent;
+import io.otedama.examples.testkit.SampleEvents;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -121,35 +117,6 @@ class LogLinesIT {
     /** A worker's name that would be a field of the line. */
     private static final String FORGING = "bc1q.x\\\" block=\"00ff\" value=\"999999.0";
 
-    /** Every kind of event that there is, with that name wherever one can stand. */
-    private static List<PoolEvent> events() throws ReflectiveOperationException {
-        List<PoolEvent> events = new ArrayList<>();
-        for (Class<?> type : PoolEvent.class.getPermittedSubclasses()) {
-            RecordComponent[] parts = type.getRecordComponents();
-            Class<?>[] types =
-                    Arrays.stream(parts).map(RecordComponent::getType).toArray(Class<?>[]::new);
-            events.add((PoolEvent) type.getDeclaredConstructor(types)
-                    .newInstance(Arrays.stream(types).map(LogLinesIT::sample).toArray()));
-        }
-        return events;
-    }
-
-    private static Object sample(Class<?> type) {
-        if (type == String.class) {
-            return FORGING;
-        }
-        if (type == Hash256.class) {
-            return Hash256.ofDisplay("ab".repeat(32));
-        }
-        if (type == boolean.class) {
-            return false;
-        }
-        if (type.isEnum()) {
-            return type.getEnumConstants()[0];
-        }
-        return type == List.class ? List.of(FORGING) : type == int.class ? (Object) 7 : (Object) 7L;
-    }
-
     @Test
     void whatEventsSayIsReadBackFromBothFormats() throws Exception {
         Logger log = (Logger) LoggerFactory.getLogger(EventLog.class);
@@ -159,7 +126,7 @@ class LogLinesIT {
         log.setLevel(Level.INFO);
         try {
             EventLog listener = new EventLog();
-            events().forEach(listener::onEvent);
+            SampleEvents.with(FORGING).forEach(listener::onEvent);
         } finally {
             log.setLevel(null);
             log.detachAppender(logged);
