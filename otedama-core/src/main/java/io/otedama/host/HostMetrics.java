@@ -7,8 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
 
 /**
- * A host's sink, which costs numbers at most, never a share or a block: what an instrument throws is told once, and the pool goes
- * on. An instrument that cannot be made is a mistake of the host's, seen at start. Any thread.
+ * Wraps a host's sink, so that its faults cost numbers at most, never a share or a block. When an instrument throws, this reports
+ * it once, and the pool goes on.
+ * An instrument that cannot be made is a mistake of the host's, seen at start. Any thread.
  */
 public final class HostMetrics implements MetricsSink {
     private final MetricsSink host;

@@ -1,6 +1,6 @@
 /**
- * How a reward is shared out. Rank 5: sees {@code chain}, {@code spi}, {@code ledger}. No clock, no I/O: a book is a function
- * of the records it was told of.
+ * Decides how much of a reward each miner is owed; {@code payment} sends it. Rank 5: sees {@code chain}, {@code spi}, {@code ledger}.
+ * No clock, no I/O: a book is a function of the records it was told of.
  *
  * <pre>
  *   PayoutScheme (by name) --open(parameters, context)--> PayoutBook

@@ -13,7 +13,8 @@
  *
  * <p>Validate hashes shares together once a {@link io.otedama.pipeline.HashTrial} has found that quicker.
  *
- * <p>A stage is a class, not a thread. A stage that throws stops the pool.
+ * <p>Each stage is a class, and a {@code StageGroup} runs several of them on one thread. A stage that throws stops the pool, which could
+ * credit shares wrongly if it went on.
  */
 @NullMarked
 package io.otedama.pipeline;

@@ -15,7 +15,7 @@ public interface BlockRelay extends PoolComponent {
      */
     void attach(CoinNode node, Network network);
 
-    /** Told once, before {@code attach}. */
+    /** The pool calls this once, before {@code attach}. */
     default void host(RelayHost pool) {}
 
     /** The pool has found a block, which goes to its nodes at this moment; or an earlier start has, and no node has taken it. */
