@@ -84,7 +84,7 @@ class NewPartsTest {
         String books =
                 SourceTree.read(ROOT.resolve("otedama-core/src/main/java/io/otedama/accounting/Accounting.java"));
         String fields =
-                SourceTree.read(ROOT.resolve("examples/src/main/java/io/otedama/examples/data/RecordFields.java"));
+                SourceTree.read(ROOT.resolve("examples/src/main/java/io/otedama/examples/data/text/RecordFields.java"));
         for (RecordType type : RecordType.values()) {
             Pattern handled = Pattern.compile("case (\\w+, )*" + type + "\\b");
 
