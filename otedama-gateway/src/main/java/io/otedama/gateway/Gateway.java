@@ -37,7 +37,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool's face over HTTP. Either it has a server of its own, from {@link #start} to {@link #close}, or its host mounts the routes
+ * Serves a pool over HTTP. Either it has a server of its own, from {@link #start} to {@link #close}, or its host mounts the routes
  * on a router that it serves itself ({@link #mountOn}); not both. It owns neither the pool nor the host's Vert.x. It may start before
  * the pool, whose health it tells then; close it before the pool. All methods are thread-safe.
  */
@@ -57,7 +57,7 @@ public final class Gateway implements PoolComponent {
     private final GatewayConfig config;
     private final GatewayParts parts;
     private @Nullable Vertx vertx;
-    private @Nullable GatewayFace face;
+    private @Nullable GatewayAssembly assembly;
     private @Nullable ConnectionWatch watch;
     private volatile @Nullable TlsKeeper certificate;
     private volatile @Nullable InetSocketAddress bound;
@@ -100,8 +100,8 @@ public final class Gateway implements PoolComponent {
             ConnectionWatch connections =
                     new ConnectionWatch(config.limits(), parts.clock(), door::admits, addresses::isProxy);
             watch = connections;
-            GatewayFace made = new GatewayFace(config, parts, own, connections);
-            face = made;
+            GatewayAssembly made = new GatewayAssembly(config, parts, own, connections);
+            assembly = made;
             Router router = router(own, made);
             own.setPeriodic(ConnectionWatch.SWEEP_MILLIS, id -> connections.sweep());
             HttpServer server = own.createHttpServer(options(keeper))
@@ -125,7 +125,7 @@ public final class Gateway implements PoolComponent {
         }
     }
 
-    private Router router(Vertx own, GatewayFace routes) {
+    private Router router(Vertx own, GatewayAssembly routes) {
         Router router = Router.router(own);
         new HostRule(config.listen().getAddress(), config.origins()).mountOn(router);
         routes.mountOn(router);
@@ -158,7 +158,7 @@ public final class Gateway implements PoolComponent {
     }
 
     private void requireNew() {
-        if (face != null || vertx != null) {
+        if (assembly != null || vertx != null) {
             throw new IllegalStateException("a gateway starts once, or is mounted once");
         }
     }
@@ -239,7 +239,7 @@ public final class Gateway implements PoolComponent {
 
     /** Of a started or mounted one. */
     synchronized List<ApiRoute> routes() {
-        return face == null ? List.of() : face.routes();
+        return assembly == null ? List.of() : assembly.routes();
     }
 
     /**
@@ -248,13 +248,13 @@ public final class Gateway implements PoolComponent {
      * @throws IllegalStateException when it was neither started nor mounted
      */
     public synchronized PoolSource.About about() {
-        if (face == null) {
+        if (assembly == null) {
             throw new IllegalStateException("the gateway has not started");
         }
-        PoolSource.About about = face.about();
+        PoolSource.About about = assembly.about();
         InetSocketAddress address = bound;
         return new PoolSource.About(
-                about.card(), about.startedAt(), address == null ? "" : url(address), face.credentials());
+                about.card(), about.startedAt(), address == null ? "" : url(address), assembly.credentials());
     }
 
     private String url(InetSocketAddress address) {
@@ -265,7 +265,7 @@ public final class Gateway implements PoolComponent {
 
     /** WebSocket clients connected now. */
     public synchronized int liveClients() {
-        return face == null ? 0 : face.liveClients();
+        return assembly == null ? 0 : assembly.liveClients();
     }
 
     /** True when it speaks HTTPS. */
@@ -281,8 +281,8 @@ public final class Gateway implements PoolComponent {
      */
     public synchronized void mountOn(Router router, Vertx host) {
         requireNew();
-        GatewayFace made = new GatewayFace(config, parts, host, null);
-        face = made;
+        GatewayAssembly made = new GatewayAssembly(config, parts, host, null);
+        assembly = made;
         List<Route> others = router.getRoutes();
         made.mountOn(router);
         mounted = router.getRoutes().stream()
@@ -301,7 +301,7 @@ public final class Gateway implements PoolComponent {
         bound = null;
         mounted.forEach(Route::remove);
         mounted = List.of();
-        GatewayFace open = face;
+        GatewayAssembly open = assembly;
         if (open != null) {
             open.close();
         }

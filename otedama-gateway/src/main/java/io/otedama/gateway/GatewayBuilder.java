@@ -34,7 +34,7 @@ public final class GatewayBuilder {
 
     GatewayBuilder() {}
 
-    /** Whose face this is. Required. */
+    /** The pool that it serves. Required. */
     public GatewayBuilder pool(Pool whole) {
         return pool(PoolSource.of(whole));
     }
@@ -128,7 +128,7 @@ public final class GatewayBuilder {
         GatewayConfig config = new GatewayConfig(listen, dataDirectory, access, origins, tls, limits, proxies);
         PoolSource source = pool;
         if (source == null) {
-            throw new ConfigurationException("http.pool", "there is none", "Name the pool whose face this is");
+            throw new ConfigurationException("http.pool", "there is none", "Name the pool that it serves");
         }
         return new Gateway(config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit));
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.HttpLimits;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.testkit.VirtualClock;
 import java.net.http.HttpResponse;
@@ -119,7 +119,7 @@ class AccessTableTest {
     @Test
     void nobodyGetsInWithoutAGoodCredential() {
         for (ApiRoute route : rig.gateway.routes()) {
-            int open = route.need() == Need.OPEN ? 200 : 401;
+            int open = route.need() == Permission.OPEN ? 200 : 401;
             assertThat(ask(route, null, RigPool.ALICE).statusCode())
                     .as("no credential: " + route.path())
                     .isEqualTo(open);
@@ -150,7 +150,7 @@ class AccessTableTest {
         }
     }
 
-    private static boolean opens(Need need, String scope) {
+    private static boolean opens(Permission need, String scope) {
         return switch (need) {
             case OPEN -> true;
             case POOL, ACCOUNT, ACCOUNT_OF_WHAT_IS_FOUND -> scope.equals("read") || scope.equals("miner");
@@ -164,7 +164,7 @@ class AccessTableTest {
     void aMinersCredentialOpensHisOwnAccountOnly() {
         String miner = GOOD.get("miner");
         for (ApiRoute route : rig.gateway.routes()) {
-            if (route.need() == Need.ACCOUNT || route.need() == Need.ACCOUNT_OF_WHAT_IS_FOUND) {
+            if (route.need() == Permission.ACCOUNT || route.need() == Permission.ACCOUNT_OF_WHAT_IS_FOUND) {
                 assertThat(ask(route, miner, RigPool.BOB).statusCode())
                         .as(route.path())
                         .isEqualTo(403);

@@ -8,7 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
-import io.otedama.gateway.auth.FailureBrake;
+import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.testkit.VirtualClock;
@@ -24,14 +24,14 @@ class GuessingTest {
     @Test
     void whoGuessesHasToWaitAndWhoHasAGoodCredentialNever() {
         VirtualClock clock = new VirtualClock(1_700_000_000); // nothing is forgotten meanwhile
-        HttpLimits limits = HttpLimits.DEFAULT.withRate(1, 2 * FailureBrake.MAX_FAILURES);
+        HttpLimits limits = HttpLimits.DEFAULT.withRate(1, 2 * FailureThrottle.MAX_FAILURES);
         try (GatewayRig rig =
                 GatewayRig.open(builder -> builder.clock(clock).limits(limits).access(PublicAccess.NONE))) {
             String body = "{\"scopes\":[\"read\"],\"seconds\":60}";
             String token = GatewayRig.json(rig.admin("POST", "/api/v1/admin/tokens", body))
                     .get("token")
                     .textValue();
-            for (int i = 0; i < FailureBrake.MAX_FAILURES; i++) {
+            for (int i = 0; i < FailureThrottle.MAX_FAILURES; i++) {
                 assertThat(rig.getAs("otk_000000000000_guess" + i, "/api/v1/pool")
                                 .statusCode())
                         .isEqualTo(401);
@@ -41,7 +41,7 @@ class GuessingTest {
             assertThat(answer.headers().firstValue("Retry-After")).contains("30");
             assertThat(rig.getAs(rig.adminKey + "x", "/api/v1/pool").statusCode())
                     .isEqualTo(429);
-            for (int i = 0; i < 2 * FailureBrake.MAX_FAILURES; i++) { // more than guests may ask
+            for (int i = 0; i < 2 * FailureThrottle.MAX_FAILURES; i++) { // more than guests may ask
                 assertThat(rig.getAs(rig.adminKey, "/api/v1/pool").statusCode()).isEqualTo(200);
                 assertThat(rig.getAs(token, "/api/v1/pool").statusCode()).isEqualTo(200);
             }

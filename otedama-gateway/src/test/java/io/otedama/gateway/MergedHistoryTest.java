@@ -14,7 +14,7 @@ import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ChainView.BlockPosition;
@@ -248,7 +248,7 @@ class MergedHistoryTest {
     @Test
     void aCoinIsNeverPassedOver() throws Exception {
         for (ApiRoute route : gateway.routes()) {
-            if (!route.method().equals("GET") || route.need().isAdmin() || route.need() == Need.OPEN) {
+            if (!route.method().equals("GET") || route.need().isAdmin() || route.need() == Permission.OPEN) {
                 continue;
             }
             String path = route.path()

@@ -3,7 +3,7 @@ package io.otedama.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.PublicAccess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ class RoutesPageTest {
         assertThat(listed).isEqualTo(served);
     }
 
-    private static String access(Need need) {
+    private static String access(Permission need) {
         return switch (need) {
             case OPEN -> "open";
             case POOL -> "pool";

@@ -6,7 +6,7 @@
  *   "eyJ…"          --> Tokens     ES256 of this pool's own key, issuer, audience,     gateway-token-key.json
  *                                  times within 60 s, not in RevokedTokens             gateway-revoked.json
  *        \-> Caller (subject, scopes, until when)
- *   refused --> FailureBrake       an address that keeps guessing waits
+ *   refused --> FailureThrottle       an address that keeps guessing waits
  * </pre>
  *
  * <p>A key's secret is 256 random bits: nobody can try them all, so a fast hash keeps it as well as a slow one would, and no

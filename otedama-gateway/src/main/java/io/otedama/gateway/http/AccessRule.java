@@ -19,7 +19,7 @@ public record AccessRule(PublicAccess open, UnaryOperator<String> names) {
     /**
      * @param account whose private data it is, or null
      */
-    public boolean allows(Need need, Caller caller, @Nullable String account) {
+    public boolean allows(Permission need, Caller caller, @Nullable String account) {
         return switch (need) {
             case OPEN -> true;
             case POOL -> open != PublicAccess.NONE || caller.has(Scope.READ) || caller.has(Scope.MINER);
@@ -43,7 +43,7 @@ public record AccessRule(PublicAccess open, UnaryOperator<String> names) {
      * @param account whose private data it is, or null
      * @throws ProblemException when the caller may not
      */
-    public void require(Need need, Caller caller, @Nullable String account) {
+    public void require(Permission need, Caller caller, @Nullable String account) {
         if (allows(need, caller, account)) {
             return;
         }

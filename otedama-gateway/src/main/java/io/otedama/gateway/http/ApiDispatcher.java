@@ -52,7 +52,8 @@ final class ApiDispatcher {
         try {
             HttpServerRequest request = context.request();
             InetAddress address = terms.addresses().of(request);
-            boolean probe = route.need() == Need.OPEN; // never told to come back later, nor kept waiting by others
+            boolean probe =
+                    route.need() == Permission.OPEN; // never told to come back later, nor kept waiting by others
             String credential = probe ? credentialOrNone(request) : credential(request);
             ProblemException tooOften = probe ? null : tooOften(address);
             if (tooOften != null && (credential == null || !terms.credentials().isListed(credential))) {
@@ -63,7 +64,7 @@ final class ApiDispatcher {
             Map<String, String> path = new HashMap<>(context.pathParams());
             List<Map.Entry<String, String>> query = context.queryParams().entries();
             Context loop = Vertx.currentContext();
-            boolean taken = terms.rooms().offer(route, credential != null, () -> {
+            boolean taken = terms.pools().offer(route, credential != null, () -> {
                 ReplyWriter.Rendered rendered =
                         work(new Asked(request, address, credential, tooOften), route, path, query, body);
                 loop.runOnContext(back -> ReplyWriter.write(context, rendered));
@@ -188,7 +189,7 @@ final class ApiDispatcher {
     }
 
     private Caller caller(Asked asked, ApiRoute route) {
-        boolean probe = route.need() == Need.OPEN;
+        boolean probe = route.need() == Permission.OPEN;
         if (asked.credential == null || (probe && !terms.credentials().isListed(asked.credential))) {
             return Caller.ANYBODY; // signatures of strangers would cost those who ask for the pool's health their time
         }

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * @param keys that its body may have, a JSON object; none: it takes no body
  * @param query parameters that its query may have
  */
-public record ApiRoute(String method, String path, Need need, List<String> keys, List<String> query, Handler handler) {
+public record ApiRoute(
+        String method, String path, Permission need, List<String> keys, List<String> query, Handler handler) {
     /** Parameter that names the coin which a query is about. */
     public static final String COIN = "coin";
 
@@ -32,25 +33,25 @@ public record ApiRoute(String method, String path, Need need, List<String> keys,
         query = List.copyOf(query);
     }
 
-    public static ApiRoute get(String path, Need need, Handler handler) {
+    public static ApiRoute get(String path, Permission need, Handler handler) {
         return new ApiRoute("GET", path, need, List.of(), List.of(), handler);
     }
 
     public static ApiRoute post(String path, List<String> keys, Handler handler) {
-        return new ApiRoute("POST", path, Need.ADMIN_WRITE, keys, List.of(), handler);
+        return new ApiRoute("POST", path, Permission.ADMIN_WRITE, keys, List.of(), handler);
     }
 
     /** An order without further words. */
     public static ApiRoute order(String path, Handler handler) {
-        return new ApiRoute("POST", path, Need.ADMIN_WRITE, List.of(), List.of(), handler);
+        return new ApiRoute("POST", path, Permission.ADMIN_WRITE, List.of(), List.of(), handler);
     }
 
     public static ApiRoute put(String path, List<String> keys, Handler handler) {
-        return new ApiRoute("PUT", path, Need.ADMIN_WRITE, keys, List.of(), handler);
+        return new ApiRoute("PUT", path, Permission.ADMIN_WRITE, keys, List.of(), handler);
     }
 
     public static ApiRoute delete(String path, Handler handler) {
-        return new ApiRoute("DELETE", path, Need.ADMIN_WRITE, List.of(), List.of(), handler);
+        return new ApiRoute("DELETE", path, Permission.ADMIN_WRITE, List.of(), List.of(), handler);
     }
 
     /** The same, whose query may have these parameters as well. */
@@ -76,7 +77,7 @@ public record ApiRoute(String method, String path, Need need, List<String> keys,
 
     /** In the form of another pool's program, and so outside this API. */
     public boolean isForeign() {
-        return !path.startsWith("/api/v1/") && !path.equals("/metrics") && need != Need.OPEN;
+        return !path.startsWith("/api/v1/") && !path.equals("/metrics") && need != Permission.OPEN;
     }
 
     /** Changes nothing. */
@@ -86,7 +87,7 @@ public record ApiRoute(String method, String path, Need need, List<String> keys,
 
     /** The operator's business: changes the pool, or looks at what is his alone. */
     public boolean isOrder() {
-        return need == Need.ADMIN_READ || need == Need.ADMIN_WRITE;
+        return need == Permission.ADMIN_READ || need == Permission.ADMIN_WRITE;
     }
 
     /** The same with another answer. */

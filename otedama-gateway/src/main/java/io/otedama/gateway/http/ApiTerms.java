@@ -14,4 +14,4 @@ public record ApiTerms(
         RequestLimit limit,
         OriginRule origins,
         Addresses addresses,
-        RequestPools rooms) {}
+        RequestPools pools) {}

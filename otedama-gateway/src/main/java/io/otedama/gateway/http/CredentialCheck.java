@@ -2,7 +2,7 @@ package io.otedama.gateway.http;
 
 import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.Caller;
-import io.otedama.gateway.auth.FailureBrake;
+import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.auth.RefusedException;
 import java.net.InetAddress;
 
@@ -10,13 +10,13 @@ import java.net.InetAddress;
  * Tells who shows a credential, over REST and WebSocket. Whoever guesses has to wait; whoever has a good one never does, whatever
  * others do at the same address. Any thread.
  */
-public record CredentialCheck(Authenticator authenticator, FailureBrake brake) {
+public record CredentialCheck(Authenticator authenticator, FailureThrottle throttle) {
     /**
      * @throws ProblemException when it is not good; when its address has shown too many of those, after which time another one is
      *     looked at
      */
     public Caller check(String credential, InetAddress address) {
-        long waitSeconds = brake.waitSeconds(address);
+        long waitSeconds = throttle.waitSeconds(address);
         if (waitSeconds > 0 && !authenticator.isListed(credential)) {
             throw tooMany(waitSeconds);
         }
@@ -24,7 +24,7 @@ public record CredentialCheck(Authenticator authenticator, FailureBrake brake) {
             return authenticator.check(credential);
         } catch (RefusedException e) {
             if (e.isGuess()) {
-                brake.onRefused(address);
+                throttle.onRefused(address);
             }
             throw waitSeconds > 0
                     ? tooMany(waitSeconds)

@@ -25,7 +25,7 @@ final class GivenKeys {
      * @throws ProblemException which names the key, and the one that was probably meant
      */
     static void requireUnderstood(ApiRoute route, List<Map.Entry<String, String>> query, @Nullable JsonNode body) {
-        if (route.need() == Need.OPEN) {
+        if (route.need() == Permission.OPEN) {
             return; // whoever asks whether the pool lives is answered, whatever else is in the address
         }
         Set<String> seen = new HashSet<>();

@@ -1,7 +1,7 @@
 package io.otedama.gateway.http;
 
 import io.otedama.error.ConfigProblem;
-import io.otedama.gateway.auth.FailureBrake;
+import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.internal.RecordCopy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +50,15 @@ public record HttpLimits(
     public static final int MAX_ADDRESSES = 10_000;
 
     public static final HttpLimits DEFAULT = new HttpLimits(
-            1_024, 128, 50, 200, FailureBrake.MAX_FAILURES, 256, 512, Duration.ofSeconds(10), Duration.ofSeconds(60));
+            1_024,
+            128,
+            50,
+            200,
+            FailureThrottle.MAX_FAILURES,
+            256,
+            512,
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(60));
 
     /** The same with other rates per address. */
     public HttpLimits withRate(int perSecond, int burst) {

@@ -26,7 +26,7 @@ public final class RequestPools implements AutoCloseable {
      * @return false when there is no room for it, or this is closed
      */
     boolean offer(ApiRoute route, boolean hasCredential, Runnable task) {
-        RequestWorkers room = route.need() == Need.OPEN
+        RequestWorkers room = route.need() == Permission.OPEN
                 ? probes
                 : hasCredential ? known : route.path().equals(METRICS) ? metrics : guests;
         return room.offer(task);

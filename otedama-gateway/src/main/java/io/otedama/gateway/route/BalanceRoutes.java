@@ -3,7 +3,7 @@ package io.otedama.gateway.route;
 import io.otedama.CoinOutlook;
 import io.otedama.PoolCoin;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.Page;
@@ -25,7 +25,8 @@ public record BalanceRoutes(PoolSource pool) implements RouteFamily {
 
     @Override
     public List<ApiRoute> routes() {
-        return List.of(ApiRoute.get("/api/v1/admin/balances", Need.ADMIN_READ, request -> Reply.ok(Page.whole(all()))));
+        return List.of(
+                ApiRoute.get("/api/v1/admin/balances", Permission.ADMIN_READ, request -> Reply.ok(Page.whole(all()))));
     }
 
     /**

@@ -3,7 +3,7 @@ package io.otedama.gateway.route;
 import io.otedama.chain.Difficulty;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
@@ -27,14 +27,14 @@ public record ControlRoutes(PoolSource pool) implements RouteFamily {
         return List.of(
                 ApiRoute.get(
                         bans,
-                        Need.ADMIN_READ,
+                        Permission.ADMIN_READ,
                         request -> Reply.ok(Page.whole(control().bans()))),
                 ApiRoute.post(bans, List.of("network", "seconds", "reason"), this::ban),
                 ApiRoute.delete(bans + "/{network}", this::unban),
-                ApiRoute.get("/api/v1/admin/guard/{subject}", Need.ADMIN_READ, this::standing),
+                ApiRoute.get("/api/v1/admin/guard/{subject}", Permission.ADMIN_READ, this::standing),
                 ApiRoute.get(
                         "/api/v1/admin/alarms",
-                        Need.ADMIN_READ,
+                        Permission.ADMIN_READ,
                         request -> Reply.ok(Page.whole(control().alarms()))),
                 ApiRoute.put(difficulty, List.of("difficulty"), this::fixDifficulty),
                 ApiRoute.delete(difficulty, request -> Reply.ok(setDifficulty(request.param("name"), null))),

@@ -7,7 +7,7 @@ import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.auth.Tokens;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
@@ -33,13 +33,13 @@ public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock c
         return List.of(
                 ApiRoute.get(
                         KEYS,
-                        Need.ADMIN_READ,
+                        Permission.ADMIN_READ,
                         request -> Reply.ok(Page.whole(authenticator.keys().list()))),
                 ApiRoute.post(KEYS, List.of("name", "scopes", "subject", "expiresAt"), this::makeKey),
                 ApiRoute.delete(KEYS + "/{id}", this::deleteKey),
                 ApiRoute.get(
                         TOKENS,
-                        Need.ADMIN_READ,
+                        Permission.ADMIN_READ,
                         request -> Reply.ok(Page.whole(authenticator.tokens().list()))),
                 ApiRoute.post(TOKENS, List.of("scopes", "subject", "seconds"), this::makeToken),
                 ApiRoute.delete(TOKENS + "/{id}", this::revokeToken));

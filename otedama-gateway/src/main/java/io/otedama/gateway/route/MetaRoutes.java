@@ -3,7 +3,7 @@ package io.otedama.gateway.route;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RouteFamily;
@@ -61,15 +61,18 @@ public final class MetaRoutes implements RouteFamily {
     @Override
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.get("/api/v1/events", Need.POOL, this::events)
+                ApiRoute.get("/api/v1/events", Permission.POOL, this::events)
                         .taking("after", "jobs")
                         .inPages()
                         .withCoins(),
-                ApiRoute.get("/api/v1/openapi.json", Need.POOL, request -> Reply.text(description, "application/json")),
-                ApiRoute.get("/health/live", Need.OPEN, request -> reply(request, health.live())),
-                ApiRoute.get("/health/ready", Need.OPEN, request -> reply(request, health.ready())),
-                ApiRoute.get("/health/startup", Need.OPEN, request -> reply(request, health.startup())),
-                ApiRoute.get("/metrics", Need.POOL, request -> Reply.text(metrics.get(), PROMETHEUS)));
+                ApiRoute.get(
+                        "/api/v1/openapi.json",
+                        Permission.POOL,
+                        request -> Reply.text(description, "application/json")),
+                ApiRoute.get("/health/live", Permission.OPEN, request -> reply(request, health.live())),
+                ApiRoute.get("/health/ready", Permission.OPEN, request -> reply(request, health.ready())),
+                ApiRoute.get("/health/startup", Permission.OPEN, request -> reply(request, health.startup())),
+                ApiRoute.get("/metrics", Permission.POOL, request -> Reply.text(metrics.get(), PROMETHEUS)));
     }
 
     private Reply events(ApiRequest request) {
@@ -77,7 +80,7 @@ public final class MetaRoutes implements RouteFamily {
         int limit = request.limit();
         CoinViews coin = Coins.of(coins, request);
         boolean ofAll = request.text(ApiRoute.COIN).isEmpty();
-        boolean names = request.access().allows(Need.MINERS, request.caller(), null);
+        boolean names = request.access().allows(Permission.MINERS, request.caller(), null);
         boolean jobs = request.word("jobs", TRUE_OR_FALSE).equals("true");
         boolean alarms = request.caller().has(Scope.ADMIN_READ);
         List<EventView> found = events.after(seen.orElse(0L)).events().stream()

@@ -4,7 +4,7 @@ import io.otedama.OfflineCoin;
 import io.otedama.WorkerSnapshot;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.CoinList;
@@ -25,7 +25,7 @@ public record MinerCoinRoutes(CoinList all) implements RouteFamily {
 
     @Override
     public List<ApiRoute> routes() {
-        return List.of(ApiRoute.get("/api/v1/miners/{account}/merged", Need.ACCOUNT, this::coins));
+        return List.of(ApiRoute.get("/api/v1/miners/{account}/merged", Permission.ACCOUNT, this::coins));
     }
 
     private Reply coins(ApiRequest request) {
@@ -67,7 +67,7 @@ public record MinerCoinRoutes(CoinList all) implements RouteFamily {
 
     /** Anybody can name anybody's address, so naming one opens nothing. */
     private MinerView.@Nullable Balance balance(ApiRequest request, CoinViews coin, String address) {
-        return request.access().allows(Need.ACCOUNT, request.caller(), address)
+        return request.access().allows(Permission.ACCOUNT, request.caller(), address)
                 ? coin.query()
                         .map(store ->
                                 MinerView.Balance.of(store.account(address).orElse(null)))

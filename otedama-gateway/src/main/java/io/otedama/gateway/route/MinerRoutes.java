@@ -3,7 +3,7 @@ package io.otedama.gateway.route;
 import io.otedama.WorkerSnapshot;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RouteFamily;
@@ -38,31 +38,34 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
     @Override
     public List<ApiRoute> routes() {
         List<ApiRoute> ofCoins = List.of(
-                ApiRoute.get("/api/v1/miners", Need.MINERS, this::list)
+                ApiRoute.get("/api/v1/miners", Permission.MINERS, this::list)
                         .taking("sort", "search")
                         .inPages(),
-                ApiRoute.get("/api/v1/miners/{account}", Need.ACCOUNT, request -> Reply.ok(miner(request))),
-                ApiRoute.get("/api/v1/miners/{account}/workers", Need.ACCOUNT, this::workersOf)
+                ApiRoute.get("/api/v1/miners/{account}", Permission.ACCOUNT, request -> Reply.ok(miner(request))),
+                ApiRoute.get("/api/v1/miners/{account}/workers", Permission.ACCOUNT, this::workersOf)
                         .taking("sort", "order", "search")
                         .inPages(),
-                ApiRoute.get("/api/v1/miners/{account}/payments", Need.ACCOUNT, this::paymentsTo)
+                ApiRoute.get("/api/v1/miners/{account}/payments", Permission.ACCOUNT, this::paymentsTo)
                         .inPages(),
-                ApiRoute.get("/api/v1/miners/{account}/credits", Need.ACCOUNT, this::creditsOf)
+                ApiRoute.get("/api/v1/miners/{account}/credits", Permission.ACCOUNT, this::creditsOf)
                         .inPages(),
-                ApiRoute.get("/api/v1/miners/{account}/hashrate", Need.ACCOUNT, this::hashrateOf)
+                ApiRoute.get("/api/v1/miners/{account}/hashrate", Permission.ACCOUNT, this::hashrateOf)
                         .taking("from", "to"),
-                ApiRoute.get("/api/v1/workers", Need.MINERS, request -> Reply.ok(workerPage(request, null)))
+                ApiRoute.get("/api/v1/workers", Permission.MINERS, request -> Reply.ok(workerPage(request, null)))
                         .taking("sort", "order", "search")
                         .inPages(),
                 ApiRoute.get(
                         "/api/v1/addresses/{address}",
-                        Need.POOL,
+                        Permission.POOL,
                         request -> Reply.ok(coin(request).address(request.param("address")))),
-                ApiRoute.get("/api/v1/payments", Need.POOL, this::payments).inPages(),
-                ApiRoute.get("/api/v1/hashrate", Need.POOL, this::hashrate).taking("account", "from", "to"));
+                ApiRoute.get("/api/v1/payments", Permission.POOL, this::payments)
+                        .inPages(),
+                ApiRoute.get("/api/v1/hashrate", Permission.POOL, this::hashrate)
+                        .taking("account", "from", "to"));
         return Stream.concat(
                         ofCoins.stream().map(ApiRoute::withCoins),
-                        Stream.of(ApiRoute.get("/api/v1/workers/{name}", Need.ACCOUNT_OF_WHAT_IS_FOUND, this::worker)))
+                        Stream.of(ApiRoute.get(
+                                "/api/v1/workers/{name}", Permission.ACCOUNT_OF_WHAT_IS_FOUND, this::worker)))
                 .toList();
     }
 
@@ -112,7 +115,7 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
         Optional<WorkerSnapshot> found = picture.worker(name);
         request.access()
                 .require(
-                        Need.ACCOUNT,
+                        Permission.ACCOUNT,
                         request.caller(),
                         found.map(WorkerSnapshot::account).orElse(null));
         return Reply.ok(views.worker(name).orElseThrow(() -> ApiRequest.notFound("No such worker is known")));
@@ -152,7 +155,7 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
     private Reply hashrate(ApiRequest request) {
         Optional<String> account = request.text("account");
         if (account.isPresent()) {
-            request.access().require(Need.ACCOUNT, request.caller(), account.get());
+            request.access().require(Permission.ACCOUNT, request.caller(), account.get());
             return Reply.ok(series(request, account.get()));
         }
         return Reply.ok(series(request, null));

@@ -2,7 +2,7 @@ package io.otedama.gateway.route;
 
 import io.otedama.WorkerSnapshot;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.MinerTotals;
@@ -31,13 +31,14 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) implements Rout
         return List.of(
                 ApiRoute.get(
                         "/pool/pool.status",
-                        Need.POOL,
+                        Permission.POOL,
                         request -> Reply.text(
                                 new CkpoolStatus(views).text(clock.epochMillis()), "text/plain; charset=utf-8")),
-                ApiRoute.get("/users/{account}", Need.ACCOUNT, request -> Reply.ok(ckpool(request.param("account")))),
+                ApiRoute.get(
+                        "/users/{account}", Permission.ACCOUNT, request -> Reply.ok(ckpool(request.param("account")))),
                 ApiRoute.get(
                         "/api/client/{account}",
-                        Need.ACCOUNT,
+                        Permission.ACCOUNT,
                         request -> Reply.ok(publicPool(request.param("account")))));
     }
 

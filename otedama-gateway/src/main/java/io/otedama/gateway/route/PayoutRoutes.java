@@ -3,7 +3,7 @@ package io.otedama.gateway.route;
 import io.otedama.chain.Hash256;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
@@ -31,7 +31,7 @@ public record PayoutRoutes(CoinList coins) implements RouteFamily {
     public List<ApiRoute> routes() {
         List<String> onePayment = List.of("payment");
         List<ApiRoute> routes = List.of(
-                ApiRoute.get(PATH, Need.ADMIN_READ, request -> Reply.ok(payout(request))),
+                ApiRoute.get(PATH, Permission.ADMIN_READ, request -> Reply.ok(payout(request))),
                 ApiRoute.order(PATH + "/approve", request -> round(request, PayoutRun::approve)),
                 ApiRoute.order(PATH + "/run", request -> round(request, PayoutRun::runNow)),
                 ApiRoute.post(PATH + "/hold", List.of("reason"), this::hold),

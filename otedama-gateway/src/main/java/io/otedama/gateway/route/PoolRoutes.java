@@ -4,7 +4,7 @@ import io.otedama.OfflineCoin;
 import io.otedama.chain.Hash256;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.BlockView;
@@ -30,22 +30,26 @@ public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) imple
     @Override
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.get("/api/v1/pool", Need.POOL, request -> Reply.ok(views.pool())),
-                ApiRoute.get("/api/v1/nodes", Need.POOL, request -> Reply.ok(Page.whole(nodes(request)))),
-                ApiRoute.get("/api/v1/components", Need.POOL, request -> Reply.ok(Page.whole(components(request)))),
-                ApiRoute.get("/api/v1/blocks", Need.POOL, this::blocks)
+                ApiRoute.get("/api/v1/pool", Permission.POOL, request -> Reply.ok(views.pool())),
+                ApiRoute.get("/api/v1/nodes", Permission.POOL, request -> Reply.ok(Page.whole(nodes(request)))),
+                ApiRoute.get(
+                        "/api/v1/components", Permission.POOL, request -> Reply.ok(Page.whole(components(request)))),
+                ApiRoute.get("/api/v1/blocks", Permission.POOL, this::blocks)
                         .inPages()
                         .withCoins(),
-                ApiRoute.get("/api/v1/blocks/{hash}", Need.POOL, request -> Reply.ok(shown(request, block(request))))
+                ApiRoute.get(
+                                "/api/v1/blocks/{hash}",
+                                Permission.POOL,
+                                request -> Reply.ok(shown(request, block(request))))
                         .withCoins(),
-                ApiRoute.get("/api/v1/blocks/{hash}/credits", Need.MINERS, this::credits)
+                ApiRoute.get("/api/v1/blocks/{hash}/credits", Permission.MINERS, this::credits)
                         .withCoins(),
-                ApiRoute.get("/api/v1/rounds", Need.POOL, this::rounds)
+                ApiRoute.get("/api/v1/rounds", Permission.POOL, this::rounds)
                         .inPages()
                         .withCoins(),
-                ApiRoute.get("/api/v1/luck", Need.POOL, this::luck).withCoins(),
-                ApiRoute.get("/api/v1/backups", Need.POOL, request -> Reply.ok(Page.whole(pool.backupPools()))),
-                ApiRoute.get("/api/v1/merged", Need.POOL, request -> Reply.ok(Page.whole(merged(request))))
+                ApiRoute.get("/api/v1/luck", Permission.POOL, this::luck).withCoins(),
+                ApiRoute.get("/api/v1/backups", Permission.POOL, request -> Reply.ok(Page.whole(pool.backupPools()))),
+                ApiRoute.get("/api/v1/merged", Permission.POOL, request -> Reply.ok(Page.whole(merged(request))))
                         .withCoins());
     }
 
@@ -79,7 +83,7 @@ public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) imple
     }
 
     private static BlockView shown(ApiRequest request, BlockView block) {
-        return request.access().allows(Need.MINERS, request.caller(), null) ? block : block.withoutNames();
+        return request.access().allows(Permission.MINERS, request.caller(), null) ? block : block.withoutNames();
     }
 
     private BlockView block(ApiRequest request) {

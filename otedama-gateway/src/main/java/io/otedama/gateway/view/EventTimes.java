@@ -39,7 +39,7 @@ public final class EventTimes implements PoolListener {
     /** Of the newest job; null before the first. */
     @Nullable
     Long jobAt() {
-        return Times.orNull(jobAt);
+        return EpochMillis.orNull(jobAt);
     }
 
     @Nullable

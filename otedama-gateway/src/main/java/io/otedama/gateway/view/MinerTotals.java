@@ -45,7 +45,7 @@ public record MinerTotals(String account, List<WorkerSnapshot> workers, Hashrate
     }
 
     private @Nullable Long lastShareAt() {
-        return Times.orNull(workers.stream()
+        return EpochMillis.orNull(workers.stream()
                 .mapToLong(WorkerSnapshot::lastShareMillis)
                 .max()
                 .orElse(0));

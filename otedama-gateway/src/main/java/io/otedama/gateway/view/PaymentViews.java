@@ -67,7 +67,7 @@ public final class PaymentViews {
                     status.reason(),
                     status.openPayments(),
                     status.completedRuns(),
-                    Times.orNull(status.lastRunMillis()),
+                    EpochMillis.orNull(status.lastRunMillis()),
                     status.explained());
         }
     }

@@ -27,7 +27,7 @@ public record Prospects(
             @Nullable Double ever,
             @Nullable Long everAt) {
         static Best of(BestShares best, long nowMillis) {
-            return new Best(orNull(best.today(nowMillis)), orNull(best.ever()), Times.orNull(best.everMillis()));
+            return new Best(orNull(best.today(nowMillis)), orNull(best.ever()), EpochMillis.orNull(best.everMillis()));
         }
 
         static @Nullable Double orNull(double difficulty) {
@@ -67,7 +67,8 @@ public record Prospects(
             }
             long threshold = next.thresholdOf(account);
             Long missing = balance == null ? null : Math.max(0, threshold - balance.payable());
-            return new Payout(payer(coin), next.state().name(), Times.orNull(next.atMillis()), threshold, missing);
+            return new Payout(
+                    payer(coin), next.state().name(), EpochMillis.orNull(next.atMillis()), threshold, missing);
         }
 
         private static Payer payer(CoinOutlook coin) {

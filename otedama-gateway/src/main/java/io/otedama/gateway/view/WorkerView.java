@@ -26,7 +26,7 @@ public record WorkerView(
                 text(worker.fixedDifficulty()),
                 worker.acceptedShares(),
                 worker.rejectedShares(),
-                Times.orNull(worker.lastShareMillis()),
+                EpochMillis.orNull(worker.lastShareMillis()),
                 worker.hashrate(),
                 Prospects.Best.orNull(worker.bestShares().ever()));
     }

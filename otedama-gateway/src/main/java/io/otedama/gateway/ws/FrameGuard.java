@@ -36,7 +36,7 @@ final class FrameGuard extends ChannelInboundHandlerAdapter {
             ReferenceCountUtil.release(message);
             if (!cut) {
                 cut = true;
-                HardEnd.of(context.channel());
+                ConnectionReset.now(context.channel());
             }
         } else if (message instanceof PingWebSocketFrame && !context.channel().isWritable()) {
             ReferenceCountUtil.release(message);

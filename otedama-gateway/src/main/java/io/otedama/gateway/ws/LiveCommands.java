@@ -5,7 +5,7 @@ import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiTerms;
 import io.otedama.gateway.http.Json;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.view.EventRing;
 import java.net.InetAddress;
@@ -45,11 +45,11 @@ record LiveCommands(ApiTerms terms, EventRing events) {
 
     private boolean mayHear(Caller caller, String topic) {
         String account = LiveTopic.accountOf(topic);
-        return terms.access().allows(account == null ? Need.POOL : Need.ACCOUNT, caller, account);
+        return terms.access().allows(account == null ? Permission.POOL : Permission.ACCOUNT, caller, account);
     }
 
     private boolean mayHearNames(Caller caller) {
-        return terms.access().allows(Need.MINERS, caller, null);
+        return terms.access().allows(Permission.MINERS, caller, null);
     }
 
     private void subscribe(LiveClient client, JsonNode message) {

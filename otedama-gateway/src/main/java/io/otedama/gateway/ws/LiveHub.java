@@ -3,7 +3,7 @@ package io.otedama.gateway.ws;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.ApiTerms;
-import io.otedama.gateway.http.Need;
+import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
 import io.otedama.gateway.view.PoolViews;
@@ -189,7 +189,7 @@ public final class LiveHub {
         long nowNs = clock.nanoTime();
         long now = clock.epochMillis();
         each(client -> {
-            boolean nobody = !access.allows(Need.POOL, client.caller(), null);
+            boolean nobody = !access.allows(Permission.POOL, client.caller(), null);
             if (client.stuckNs(nowNs) > STUCK_NS) {
                 client.close(TRY_LATER, "updates are not read");
             } else if (now >= client.caller().untilMillis()) {

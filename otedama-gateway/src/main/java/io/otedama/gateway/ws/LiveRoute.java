@@ -120,7 +120,7 @@ public record LiveRoute(
             }
             socket.pause();
             boolean taken = busy.compareAndSet(false, true)
-                    && terms.rooms().offer(!client.caller().isAnybody(), () -> {
+                    && terms.pools().offer(!client.caller().isAnybody(), () -> {
                         try {
                             hub.onMessage(client, address, text);
                         } finally {

@@ -58,13 +58,13 @@ final class VertxSocket implements LiveSocket {
     public void close(int code, String reason) {
         if (closing.compareAndSet(false, true)) {
             socket.close((short) code, reason);
-            HardEnd.soon(channel);
+            ConnectionReset.soon(channel);
         }
     }
 
     /** Ends it at once. */
     void cut() {
         closing.set(true);
-        HardEnd.of(channel);
+        ConnectionReset.now(channel);
     }
 }

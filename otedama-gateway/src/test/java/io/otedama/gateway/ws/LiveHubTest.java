@@ -6,7 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.auth.ApiKeys;
 import io.otedama.gateway.auth.Authenticator;
-import io.otedama.gateway.auth.FailureBrake;
+import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.auth.Tokens;
 import io.otedama.gateway.http.AccessRule;
@@ -36,22 +36,22 @@ import org.junit.jupiter.api.Test;
 /** Many clients, without sockets. */
 class LiveHubTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
-    private final RequestPools rooms = new RequestPools(1);
+    private final RequestPools pools = new RequestPools(1);
     private final Authenticator authenticator = new Authenticator(null, clock, "test");
     private final EventRing ring = new EventRing(clock.epochMillis());
     private final SilentPool pool = new SilentPool();
-    private final FailureBrake brake = new FailureBrake(clock, 10);
+    private final FailureThrottle throttle = new FailureThrottle(clock, 10);
     private final LiveHub hub = hub(PublicAccess.POOL);
 
     private LiveHub hub(PublicAccess access) {
         ApiTerms terms = new ApiTerms(
                 new AccessRule(access),
                 authenticator,
-                new CredentialCheck(authenticator, brake),
+                new CredentialCheck(authenticator, throttle),
                 new AddressRequestLimit(HttpLimits.DEFAULT, clock),
                 new OriginRule(List.of()),
                 new Addresses(List.of()),
-                rooms);
+                pools);
         EventTimes memory = new EventTimes();
         CoinList coins = new CoinList(pool, new PictureCache(pool, clock), memory, clock);
         PoolViews views = new PoolViews(
@@ -61,7 +61,7 @@ class LiveHubTest {
 
     @AfterEach
     void close() {
-        rooms.close();
+        pools.close();
     }
 
     private LiveClient join(PipeEnd socket, String json) {
@@ -173,11 +173,11 @@ class LiveHubTest {
             say(client, token(key));
         }
         assertThat(socket.sent).hasSize(20).allMatch(text -> text.contains("has expired"));
-        assertThat(brake.waitSeconds(InetAddress.getLoopbackAddress())).isZero();
+        assertThat(throttle.waitSeconds(InetAddress.getLoopbackAddress())).isZero();
         for (int i = 0; i < 10; i++) {
             say(client, token("otk_000000000000_guess"));
         }
-        assertThat(brake.waitSeconds(InetAddress.getLoopbackAddress())).isPositive();
+        assertThat(throttle.waitSeconds(InetAddress.getLoopbackAddress())).isPositive();
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.otedama.PoolSnapshot;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.auth.Authenticator;
-import io.otedama.gateway.auth.FailureBrake;
+import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.AddressRequestLimit;
 import io.otedama.gateway.http.Addresses;
@@ -63,7 +63,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Everything behind the routes, wired together: on a server of the gateway's own, or on its host's. */
-final class GatewayFace implements AutoCloseable {
+final class GatewayAssembly implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
     private static final long TICK_MILLIS = 1_000;
 
@@ -73,7 +73,7 @@ final class GatewayFace implements AutoCloseable {
     private final Authenticator authenticator;
     private final PoolCard card;
     private final long startedAt;
-    private final RequestPools rooms;
+    private final RequestPools pools;
     private final RequestLimit limit;
     private final Addresses addresses;
     private final PictureCache pictures;
@@ -94,14 +94,14 @@ final class GatewayFace implements AutoCloseable {
     /**
      * @param watch of the server's connections; null when they are the host's business
      */
-    GatewayFace(GatewayConfig config, GatewayParts parts, Vertx vertx, @Nullable ConnectionWatch watch) {
+    GatewayAssembly(GatewayConfig config, GatewayParts parts, Vertx vertx, @Nullable ConnectionWatch watch) {
         this.vertx = vertx;
         this.pool = parts.pool();
         this.clock = parts.clock();
         this.log = new RepeatLog(LOG);
         this.authenticator =
                 new Authenticator(config.dataDirectory(), clock, parts.card().name());
-        this.rooms = new RequestPools(config.limits().maxWaitingRequests());
+        this.pools = new RequestPools(config.limits().maxWaitingRequests());
         RequestLimit own =
                 parts.requestLimit() == null ? new AddressRequestLimit(config.limits(), clock) : parts.requestLimit();
         this.limit = new GuardedRequests(pool).with(own);
@@ -126,11 +126,12 @@ final class GatewayFace implements AutoCloseable {
                 new AccessRule(config.access(), new AccountNames(coins)::known),
                 authenticator,
                 new CredentialCheck(
-                        authenticator, new FailureBrake(clock, config.limits().refusedCredentials())),
+                        authenticator,
+                        new FailureThrottle(clock, config.limits().refusedCredentials())),
                 limit,
                 new OriginRule(config.origins()),
                 addresses,
-                rooms);
+                pools);
     }
 
     private List<ApiRoute> routes(GatewayConfig config, GatewayParts parts, PoolViews views, CoinList coins) {
@@ -202,7 +203,7 @@ final class GatewayFace implements AutoCloseable {
 
     /** Event loop. */
     private void tick() {
-        if (ticking.compareAndSet(false, true) && !rooms.offer(true, this::work)) {
+        if (ticking.compareAndSet(false, true) && !pools.offer(true, this::work)) {
             ticking.set(false); // too busy: the next second is as good
         }
     }
@@ -277,7 +278,7 @@ final class GatewayFace implements AutoCloseable {
         vertx.cancelTimer(timer);
         hub.close();
         listeners.forEach(pool::removeListener);
-        rooms.close();
+        pools.close();
         try {
             authenticator.keys().close();
         } catch (PoolException e) {

@@ -1,7 +1,7 @@
 package io.otedama.gateway.http;
 
-/** What a route needs. */
-public enum Need {
+/** The permission that a client needs for a route. */
+public enum Permission {
     /** Nothing, whatever is public. */
     OPEN,
     /** Public with POOL and MINERS; else {@code read} or {@code miner}. */

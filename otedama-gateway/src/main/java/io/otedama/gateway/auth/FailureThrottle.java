@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 
 /** Makes guessing slow: an address with too many refused credentials waits until some are forgotten. Any thread. */
-public final class FailureBrake {
+public final class FailureThrottle {
     /** Refused credentials after which an address waits, unless said otherwise. */
     public static final int MAX_FAILURES = 10;
 
@@ -23,7 +23,7 @@ public final class FailureBrake {
     /**
      * @param maxFailures refused credentials after which an address waits
      */
-    public FailureBrake(PoolClock clock, int maxFailures) {
+    public FailureThrottle(PoolClock clock, int maxFailures) {
         this.clock = clock;
         this.table = new AddressTable<>(
                 MAX_ADDRESSES, () -> new StrikeCounter(maxFailures, maxFailures, FORGET.toNanos(), clock.nanoTime()));

@@ -6,9 +6,9 @@ import io.otedama.testkit.VirtualClock;
 import java.net.InetAddress;
 import org.junit.jupiter.api.Test;
 
-class FailureBrakeTest {
+class FailureThrottleTest {
     private final VirtualClock clock = new VirtualClock(1_700_000_000);
-    private final FailureBrake brake = new FailureBrake(clock, 3);
+    private final FailureThrottle brake = new FailureThrottle(clock, 3);
 
     private static InetAddress address(String text) throws Exception {
         return InetAddress.getByName(text);
@@ -23,7 +23,7 @@ class FailureBrakeTest {
         }
         assertThat(brake.waitSeconds(guesser)).isEqualTo(30);
         assertThat(brake.waitSeconds(address("192.0.2.2"))).isZero();
-        clock.advance(FailureBrake.FORGET);
+        clock.advance(FailureThrottle.FORGET);
         assertThat(brake.waitSeconds(guesser)).isZero();
         brake.onRefused(guesser);
         assertThat(brake.waitSeconds(guesser)).as("one is forgiven at a time").isPositive();
