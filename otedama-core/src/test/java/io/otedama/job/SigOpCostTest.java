@@ -3,6 +3,7 @@ package io.otedama.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hex;
+import io.otedama.job.CoinbaseRoom.SigOpCost;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
