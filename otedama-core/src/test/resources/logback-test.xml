@@ -6,6 +6,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{0} - %msg %kvp%n</pattern>
     </encoder>
   </appender>
+  <logger name="org.apache.ratis" level="${otedama.log:-ERROR}" /> <!-- as in the pool: it warns each second of a member that is away -->
   <root level="${otedama.log:-WARN}">
     <appender-ref ref="STDERR" />
   </root>

@@ -14,7 +14,8 @@
  * removes members, and gives a vote to one that has only followed.
  *
  * <p>The members agree by Apache Ratis. An application that uses this package names {@code ratis-server}, {@code ratis-grpc} and {@code
- * ratis-metrics-default} among its own dependencies.
+ * ratis-metrics-default} among its own dependencies. Ratis warns each second of a member that is away, which health tells once: set the
+ * logger {@code org.apache.ratis} to ERROR.
  */
 @NullMarked
 package io.otedama.storage.replica;

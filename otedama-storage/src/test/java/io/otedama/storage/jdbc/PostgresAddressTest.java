@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.Driver;
 
 class PostgresAddressTest {
     @ParameterizedTest
@@ -37,6 +38,12 @@ class PostgresAddressTest {
         assertThat(PostgresAddress.parse("postgres://db/pool").session())
                 .doesNotContainKey("currentSchema")
                 .containsEntry("prepareThreshold", "0");
+    }
+
+    @Test
+    void theAddressMayAskForStatementsThatTheServerKeeps() {
+        PostgresAddress address = PostgresAddress.parse("postgres://db/pool?prepareThreshold=5");
+        assertThat(Driver.parseURL(address.url(), address.session())).containsEntry("prepareThreshold", "5");
     }
 
     @Test
