@@ -9,18 +9,23 @@ import picocli.CommandLine.Spec;
 
 /** A command that only has subcommands. */
 public abstract class CommandGroup implements Callable<Integer> {
-    /** Begins what is said when the subcommand is missing. */
-    static final String MISSING = "Missing command: ";
-
     @Spec
     private @Nullable CommandSpec spec;
 
     /** Called without a subcommand. */
     @Override
     public final Integer call() {
-        CommandSpec self = Objects.requireNonNull(spec);
-        throw new ParameterException(
-                self.commandLine(),
-                MISSING + String.join(", ", self.subcommands().keySet()));
+        throw new MissingCommandException(Objects.requireNonNull(spec));
+    }
+
+    /** The command line ends where a subcommand belongs. */
+    static final class MissingCommandException extends ParameterException {
+        private static final long serialVersionUID = 1L;
+
+        MissingCommandException(CommandSpec group) {
+            super(
+                    group.commandLine(),
+                    "Missing command: " + String.join(", ", group.subcommands().keySet()));
+        }
     }
 }

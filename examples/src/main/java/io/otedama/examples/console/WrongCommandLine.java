@@ -21,7 +21,7 @@ public final class WrongCommandLine implements IParameterExceptionHandler {
             UnmatchedArgumentException.printSuggestions(wrong, err);
         } else {
             err.println(wrong.getMessage());
-            if (String.valueOf(wrong.getMessage()).startsWith(CommandGroup.MISSING)) {
+            if (wrong instanceof CommandGroup.MissingCommandException) {
                 command.usage(err);
                 return ExitCode.CONFIGURATION;
             }

@@ -26,9 +26,6 @@ final class RpcMessage {
     /** Characters of a node's own text that an exception repeats. */
     static final int MAX_EXCERPT = 200;
 
-    /** Said of an answer that refuses a long request. */
-    static final String TOO_LONG = " with HTTP 413";
-
     private static final int MAX_NESTING = 64;
 
     private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
@@ -106,6 +103,19 @@ final class RpcMessage {
         return reply;
     }
 
+    /** A proxy before the daemon refuses a request for its length. */
+    static final class TooLongException extends NodeException {
+        private static final long serialVersionUID = 1L;
+
+        TooLongException(String said) {
+            super(
+                    said + "; a proxy before it refuses what is as long as a block: let it take "
+                            + RpcRights.PROXY_SIZE,
+                    "Change the proxy",
+                    null);
+        }
+    }
+
     private static NodeException badStatus(String node, String method, Answer answer) {
         String said = node + " answers " + method + " with HTTP " + answer.status();
         return switch (answer.status()) {
@@ -118,12 +128,7 @@ final class RpcMessage {
                                 + " and no /wallet/NAME",
                         "Leave the path out of the URL, or correct it",
                         null);
-            case 413 ->
-                new NodeException(
-                        said + "; a proxy before it refuses what is as long as a block: let it take "
-                                + RpcRights.PROXY_SIZE,
-                        "Change the proxy",
-                        null);
+            case 413 -> new TooLongException(said);
             case 503 ->
                 new NodeException(
                         said + "; it is overloaded or shutting down: " + text(answer), "Try again later", null);

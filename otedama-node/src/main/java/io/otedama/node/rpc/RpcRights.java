@@ -102,11 +102,8 @@ public final class RpcRights {
             client.callUrgently(client.responseTimeout(), "submitblock", unreadable);
         } catch (RpcException e) {
             return true; // the daemon's own words
-        } catch (NodeException e) {
-            if (String.valueOf(e.getMessage()).contains(RpcMessage.TOO_LONG)) {
-                return false;
-            }
-            throw e;
+        } catch (RpcMessage.TooLongException e) {
+            return false;
         }
         return true;
     }

@@ -53,7 +53,7 @@ final class DiskTrouble {
 
     private String describe(IOException cause) {
         String reason = String.valueOf(cause.getMessage());
-        if (reason.startsWith(NioDisk.ELSEWHERE)) {
+        if (cause instanceof NioDisk.OtherDirectoryException) {
             return reason;
         }
         String lower = reason.toLowerCase(Locale.ROOT);

@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public class NioDisk implements JournalDisk {
     private static final String LOCK = "LOCK";
-    /** How the message begins when another directory lies at the path. */
-    static final String ELSEWHERE = "another directory lies at ";
-
     private static final int COPIED_AT_ONCE = 1 << 20;
 
     private final Path directory;
@@ -210,10 +207,18 @@ public class NioDisk implements JournalDisk {
     private void checkPlace() throws IOException {
         Object expected = locked;
         if (expected != null && !expected.equals(identity())) {
-            throw new IOException(
-                    ELSEWHERE + directory + " now, as after a disk was mounted late: nothing is written there. Restart"
-                            + " the pool to go on with that one; what it wrote until now is in the"
-                            + " directory below");
+            throw new OtherDirectoryException(directory);
+        }
+    }
+
+    /** Another directory lies at the path than the one that was locked. */
+    static final class OtherDirectoryException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        OtherDirectoryException(Path directory) {
+            super("another directory lies at " + directory
+                    + " now, as after a disk was mounted late: nothing is written there."
+                    + " Restart the pool to go on with that one; what it wrote until now is in the directory below");
         }
     }
 
