@@ -41,7 +41,7 @@ public final class Pool implements AutoCloseable {
     private final MemoryShortage memory = new MemoryShortage();
     private final Object lifecycle = new Object();
     private final List<Supplier<@Nullable ComponentHealth>> beside = new CopyOnWriteArrayList<>();
-    private volatile @Nullable RunningPool starting;
+    private volatile @Nullable PoolParts parts;
     private volatile @Nullable RunningPool running;
     private volatile PoolState state = PoolState.NEW;
     private volatile @Nullable PoolState last; // how it ended; written under the lock
@@ -78,17 +78,14 @@ public final class Pool implements AutoCloseable {
 
     private void startParts() {
         moveTo(PoolState.STARTING);
-        RunningPool pool = null;
         try {
-            pool = new RunningPool(settings, events, failFast(), beside);
-            starting = pool;
-            pool.start();
+            PoolParts made = new PoolParts(settings, events, failFast(), beside);
+            parts = made;
+            running = made.start();
         } catch (RuntimeException | Error e) {
-            end(pool, PoolState.FAILED);
+            end(PoolState.FAILED);
             throw e;
         }
-        starting = null;
-        running = pool;
         if (state == PoolState.STARTING) {
             moveTo(PoolState.RUNNING);
         }
@@ -139,14 +136,13 @@ public final class Pool implements AutoCloseable {
         if (pool == null) {
             throw new IllegalStateException("the pool has not started");
         }
-        return pool.snapshot(state);
+        return pool.snapshot(state, settings.clock.epochMillis());
     }
 
     /** How the pool is, for an orchestrator or a monitor, in every state of its life. Any thread; asks every part. */
     public PoolHealth health() {
-        RunningPool started = running;
-        RunningPool pool = started == null ? starting : started;
-        return pool == null ? PoolHealth.of(state, false, List.of(), List.of()) : pool.health(state, started != null);
+        PoolParts pool = parts;
+        return pool == null ? PoolHealth.of(state, false, List.of(), List.of()) : pool.health(state, running != null);
     }
 
     /**
@@ -165,7 +161,7 @@ public final class Pool implements AutoCloseable {
 
     /** Who is let in, and what is known of whom: for faces beside the front ends; empty before the pool has started. Any thread. */
     public Optional<Guard> guard() {
-        return Optional.ofNullable(running).map(pool -> pool.guard);
+        return Optional.ofNullable(running).map(RunningPool::guard);
     }
 
     /** Hears of every later event, on the pool's event thread. Any thread. */
@@ -196,7 +192,7 @@ public final class Pool implements AutoCloseable {
     /** How the coins are that are mined along, in the order of the settings; empty before the pool has started. Any thread; asks the books. */
     public List<MergedCoinStatus> merged() {
         RunningPool pool = running;
-        return pool == null ? List.of() : pool.merged();
+        return pool == null ? List.of() : pool.merging().status();
     }
 
     /** What miners may expect of each coin, in the order of {@link #coins}. Any thread; asks nobody. */
@@ -245,9 +241,9 @@ public final class Pool implements AutoCloseable {
      */
     @Override
     public void close() {
-        RunningPool unfinished = starting;
-        if (unfinished != null) {
-            unfinished.abandon();
+        PoolParts pool = parts;
+        if (pool != null) {
+            pool.abandon();
         }
         synchronized (lifecycle) {
             PoolState before = state;
@@ -255,14 +251,15 @@ public final class Pool implements AutoCloseable {
                 if (before != PoolState.FAILED && before != PoolState.NEW) {
                     moveTo(PoolState.DRAINING);
                 }
-                end(running, before == PoolState.FAILED ? PoolState.FAILED : PoolState.STOPPED);
+                end(before == PoolState.FAILED ? PoolState.FAILED : PoolState.STOPPED);
             }
         }
         tellTermination();
     }
 
     /** An interrupt would break off whatever a part still has to finish: it waits until all are closed. */
-    private void end(@Nullable RunningPool pool, PoolState how) {
+    private void end(PoolState how) {
+        PoolParts pool = parts;
         boolean interrupted = Thread.interrupted();
         try {
             if (pool == null) {

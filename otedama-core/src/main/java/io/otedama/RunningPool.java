@@ -1,239 +1,43 @@
 package io.otedama;
 
-import io.otedama.block.BlockMeters;
-import io.otedama.block.BlockSubmission;
-import io.otedama.block.ProposedBlocks;
-import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
-import io.otedama.coin.CoinBooks;
 import io.otedama.coin.CoinSummary;
-import io.otedama.coin.PoolBlocks;
-import io.otedama.error.ErrorHandler;
-import io.otedama.event.EventBus;
 import io.otedama.host.PoolMeters;
-import io.otedama.internal.SafeClose;
-import io.otedama.job.ExtranonceAllocator;
 import io.otedama.job.Job;
-import io.otedama.job.JobFactory;
 import io.otedama.job.JobTable;
-import io.otedama.job.TemplateFollower;
 import io.otedama.metrics.MetricsSnapshot;
-import io.otedama.pipeline.PipelineIngress;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.security.Guard;
-import io.otedama.security.GuardKeeper;
-import io.otedama.session.FrontEnd;
-import io.otedama.session.SessionKeeper;
-import io.otedama.session.SessionTerms;
-import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
-import io.otedama.spi.CoinNode;
-import io.otedama.spi.CoinbaseSplitSource;
-import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
-import io.otedama.watch.PortWatch;
-import io.otedama.watch.StartPatience;
-import io.otedama.watch.WorkWatch;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** The parts of a started pool, wired together. {@link Pool} guards its life cycle. */
-final class RunningPool {
-    private static final Logger LOG = LoggerFactory.getLogger(Pool.class);
-    private static final long DRAIN_MS = 5_000;
+/** What a pool shows once {@link PoolParts#start} has finished. Any thread. */
+record RunningPool(
+        Network network,
+        ProofOfWork algorithm,
+        PoolCoins coins,
+        PoolMerging merging,
+        JobTable jobs,
+        WorkerTable workers,
+        SharePipeline ring,
+        PoolMeters meters,
+        PoolHealthCheck health,
+        Guard guard,
+        PoolControl control) {
 
-    private final PoolSettings settings;
-    private final EventBus events;
-    private final ErrorHandler errors;
-    private final CoinNode node;
-    private final JobTable jobs = new JobTable();
-    private final WorkerTable workers;
-    private final StartPatience patience;
-    private final @Nullable SessionKeeper sessions;
-    private final PoolMeters meters;
-    private final WorkWatch work;
-    private final PoolHealthCheck health;
-    final Guard guard;
-    private final @Nullable GuardKeeper guardKeeper;
-    private final AttackWatch attacks;
-    private final PortWatch ports;
-    private final PoolRelay relay;
-
-    private @Nullable Network network;
-    private @Nullable ProofOfWork algorithm;
-    private @Nullable PoolBooks books;
-    private @Nullable PoolCoins coins;
-    private @Nullable PoolMerging merging;
-    private @Nullable SharePipeline pipeline;
-    private @Nullable PipelineIngress ingress;
-    private @Nullable BlockSubmission submission;
-    private @Nullable TemplateFollower follower;
-
-    RunningPool(
-            PoolSettings settings,
-            EventBus events,
-            ErrorHandler errors,
-            List<Supplier<@Nullable ComponentHealth>> beside) {
-        this.settings = settings;
-        this.events = events;
-        this.errors = errors;
-        this.node = Objects.requireNonNull(settings.node);
-        this.workers = new WorkerTable(settings.config.maxWorkers());
-        this.sessions = settings.sessionStore == null
-                ? null
-                : new SessionKeeper(settings.sessionStore, workers, settings.clock);
-        this.meters = new PoolMeters(settings.metrics, errors);
-        this.work = new WorkWatch(settings.clock);
-        this.health = new PoolHealthCheck(settings, jobs, work, beside);
-        this.guard = new Guard(settings.config.guard(), settings.clock, meters.sink(), events::publish);
-        this.guardKeeper = settings.guardStore == null ? null : new GuardKeeper(guard, settings.guardStore);
-        this.attacks = new AttackWatch(settings, meters.sink(), workers, events, errors);
-        this.patience = new StartPatience(node, settings.config.startTimeout());
-        this.ports = new PortWatch(settings.config.workTimeout(), health::hasWork, errors);
-        this.relay = new PoolRelay(settings, health, attacks);
-    }
-
-    void start() {
-        relay.offerLeftBlocks(node, errors);
-        Network chain = settings.network == null ? patience.awaitNetwork() : settings.network;
-        settings.beginOn(chain);
-        ProofOfWork pow = settings.algorithm(chain);
-        byte[] poolScript = settings.payoutScript(chain);
-        network = chain;
-        algorithm = pow;
-
-        PoolBooks known = new PoolBooks(settings, chain, pow, workers, meters.sink(), errors);
-        books = known;
-        health.add(known::health);
-        SharePipeline ring = known.pipeline();
-        pipeline = ring;
-        PoolCoins earned = new PoolCoins(settings, chain, known, workers, events, errors);
-        coins = earned;
-        merging = new PoolMerging(settings, earned.merged(), relay);
-        known.open(earned.books());
-        startStores();
-        earned.start(health);
-        known.absentCoins().forEach(coin -> health.add(() -> coin));
-        CoinBooks own = earned.own().books();
-        CoinbaseSplitSource splits = own.splits(node, poolScript).orElse(settings.splits);
-
-        BlockSubmission blocks = openBlocks(own);
-        relay.attach(node, chain, pow);
-        startWork(
-                ring,
-                pow,
-                new JobFactory(
-                        settings.extranonce, poolScript, settings.config.coinbaseTag(), splits, blocks, known.boot()),
-                splits);
-        relay.start(blocks); // a node may give no work before it has the others' blocks
-        patience.awaitFirstJob(jobs);
-        blocks.resume();
-        attacks.start();
-        ports.open(settings.frontEnds);
-        health.start(errors);
-        earned.books().forEach(CoinBooks::pay);
-    }
-
-    private BlockSubmission openBlocks(CoinBooks own) {
-        meters.watch(own);
-        BlockMeters outcomes = new BlockMeters(meters.sink(), settings.clock);
-        health.add(outcomes::health);
-        BlockSubmission solved = new BlockSubmission(
-                node.submitters(),
-                settings.blockDirectory(),
-                new PoolBlocks(own, events, settings.clock, node.templates()),
-                errors,
-                outcomes);
-        submission = solved;
-        health.add(solved::health);
-        return solved;
-    }
-
-    private void startStores() {
-        if (sessions != null) {
-            sessions.start();
-            health.add(sessions::health);
-        }
-        if (guardKeeper != null) {
-            guardKeeper.start(); // who is banned is known before the first miner comes
-            health.add(guardKeeper::health);
-        }
-    }
-
-    private void startWork(SharePipeline ring, ProofOfWork pow, JobFactory factory, CoinbaseSplitSource splits) {
-        factory.keepVersionsOf(Objects.requireNonNull(network));
-        JobPublishing publishing =
-                new JobPublishing(jobs, ring, events, settings, pow.shareMultiplier(), network, splits, meters.sink());
-        TemplateFollower templates =
-                new TemplateFollower(factory, jobs, publishing, settings.follower, settings.clock, errors);
-        follower = templates;
-        SessionTerms terms = terms(pow, splits.perOwner(), templates);
-        PipelineIngress entry = new PipelineIngress(
-                ring, terms, jobs, new ExtranonceAllocator(settings.extranonce), pow, meters.sink());
-        ingress = entry;
-        entry.protect(guard);
-        health.attach(ring, entry);
-        meters.watch(ring, entry, workers, jobs, settings.clock);
-        BlockSubmission solved = Objects.requireNonNull(submission);
-        publishing.attach(entry, factory.customJobs(jobs, ProposedBlocks.at(node.submitters(), solved, pow)));
-        settings.frontEnds.forEach(frontEnd -> frontEnd.attach(entry));
-        PoolCoins earned = coins();
-        node.templates().subscribe(update -> {
-            templates.onTemplate(update); // first: miners wait for it
-            solved.onTip(update.template().previousBlock());
-            work.onTemplate(update.template());
-            earned.own().books().onTip(update.template().height() - 1, update.reorg());
-            relay.onTemplate(update.template());
-        });
-        Objects.requireNonNull(merging).start(pow, factory, templates, health, meters.sink(), errors);
-        templates.start();
-        earned.books().forEach(CoinBooks::follow);
-        node.start();
-    }
-
-    private SessionTerms terms(ProofOfWork pow, boolean perOwner, TemplateFollower templates) {
-        int rollable = MergedCoin.rollable(Objects.requireNonNull(network), settings.merged);
-        SessionTerms terms = new SessionTerms(
-                settings.vardiff,
-                pow.shareMultiplier(),
-                settings.floor(),
-                settings.maxDifficulty,
-                settings.config.versionMask() & rollable,
-                settings.extranonce.extranonce1Size(),
-                settings.extranonce.extranonce2Size(),
-                settings.authenticator(network, errors),
-                perOwner,
-                workers,
-                settings.clock,
-                templates::requestRedifficulty);
-        return terms.rolling(rollable).on(pow.name(), settings.firmware);
-    }
-
-    /** Makes a start that still waits for the node give up soon. Any thread. */
-    void abandon() {
-        patience.abandon();
-    }
-
-    PoolSnapshot snapshot(PoolState state) {
-        CoinSummary summary = coins().own().summary();
-        long now = settings.clock.epochMillis();
-        SharePipeline ring = Objects.requireNonNull(pipeline);
+    PoolSnapshot snapshot(PoolState state, long now) {
+        CoinSummary summary = coins.own().summary();
         MetricsSnapshot numbers = meters.snapshot();
         return new PoolSnapshot(
                 state,
-                Objects.requireNonNull(network).name(),
-                Objects.requireNonNull(algorithm).name(),
+                network.name(),
+                algorithm.name(),
                 jobs.newest(),
-                ingress == null ? 0 : ingress.connections(),
+                health.connections(),
                 ring.hashrate().snapshot(now),
                 workers.list().stream()
                         .map(w -> WorkerSnapshot.of(w, now))
@@ -248,116 +52,12 @@ final class RunningPool {
                 health.components());
     }
 
-    PoolHealth health(PoolState state, boolean hasStarted) {
-        return health.report(state, hasStarted);
-    }
-
-    PoolControl control() {
-        return new LiveControl(workers, settings.frontEnds, guard, attacks);
-    }
-
-    PoolCoins coins() {
-        return Objects.requireNonNull(coins);
-    }
-
     List<CoinOutlook> outlooks() {
         Job job = jobs.newest();
-        PoolCoin own = coins().own();
+        PoolCoin own = coins.own();
         CoinOutlook first = job == null
                 ? own.outlook(null, 0, 0)
                 : own.outlook(job.networkTarget(), job.coinbaseValue(), job.subsidy());
-        return Stream.concat(Stream.of(first), Objects.requireNonNull(merging).outlooks())
-                .toList();
-    }
-
-    List<MergedCoinStatus> merged() {
-        return Objects.requireNonNull(merging).status();
-    }
-
-    /**
-     * The order matters: no new work, then the ring runs dry so that every miner has his answer, then the miners leave.
-     * Until the last connection is gone a solved block may come; only then submission ends, and with it what records it.
-     */
-    void close() {
-        SafeClose.close(relay::drain);
-        if (ingress != null) {
-            ingress.stopAccepting();
-        }
-        SafeClose.close(attacks);
-        SafeClose.close(health);
-        meters.close();
-        if (coins != null) {
-            coins.stopPaying();
-        }
-        SafeClose.close(ports);
-        SafeClose.close(follower);
-        if (ingress != null) {
-            ingress.awaitUnparked(DRAIN_MS);
-        }
-        drainRing();
-        settings.frontEnds.forEach(SafeClose::close);
-        drainRing(); // a miner that left has no answer, but an expensive hash of its last share may be a block
-        SafeClose.close(submission);
-        SafeClose.close(merging);
-        SafeClose.close(relay);
-        SafeClose.close(coins);
-        drainRing(); // the records of the last blocks
-        if (books != null && follower != null) {
-            books.finish();
-        }
-        SafeClose.close(books);
-        SafeClose.close(pipeline);
-        SafeClose.together(sessions, guardKeeper, node, coins == null ? null : coins::stopFilling);
-        settings.closeParts();
-    }
-
-    private void drainRing() {
-        if (pipeline != null && !pipeline.drain(DRAIN_MS)) {
-            LOG.warn("what waits in the pipeline could not be finished before the pool closed");
-        }
-    }
-
-    /** The operator's hand on a running pool. Any thread. */
-    private record LiveControl(WorkerTable workers, List<FrontEnd> frontEnds, Guard guard, AttackWatch attacks)
-            implements PoolControl {
-        @Override
-        public List<Ban> bans() {
-            return guard.bans(MAX_LISTED_BANS);
-        }
-
-        @Override
-        public Ban ban(String network, Duration duration, String reason) {
-            return guard.ban(network, duration, reason);
-        }
-
-        @Override
-        public boolean unban(String network) {
-            return guard.unban(network);
-        }
-
-        @Override
-        public Optional<Standing> standing(String addressOrWorker) {
-            return guard.standing(addressOrWorker);
-        }
-
-        @Override
-        public List<Alarm> alarms() {
-            return attacks.alarms();
-        }
-
-        @Override
-        public boolean fixDifficulty(String name, @Nullable Difficulty difficulty) {
-            Worker worker = workers.find(name);
-            if (worker == null) {
-                return false;
-            }
-            worker.fixDifficulty(difficulty);
-            return true;
-        }
-
-        @Override
-        public void drain() {
-            frontEnds.forEach(FrontEnd::drain);
-        }
+        return Stream.concat(Stream.of(first), merging.outlooks()).toList();
     }
 }

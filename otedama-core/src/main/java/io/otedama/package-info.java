@@ -11,6 +11,9 @@
  *          \-> OfflineLedger, LedgerAudit: the books once more, for commands and audits; OfflinePayouts: pays from them;
  *             OfflineHandPayments: books what was paid without them
  * </pre>
+ *
+ * <p>{@code Pool} guards the life cycle. {@code PoolParts} makes, starts and closes the parts; its start returns a {@code RunningPool}, which
+ * answers questions.
  */
 @NullMarked
 package io.otedama;
