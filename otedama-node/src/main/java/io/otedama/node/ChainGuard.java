@@ -141,4 +141,18 @@ final class ChainGuard {
         network = mined;
         return null;
     }
+
+    /** No node tells which chain it is on, but one says that it is still starting. */
+    private static final class StartingException extends NodeException {
+        private static final long serialVersionUID = 1L;
+
+        StartingException(String message) {
+            super(message);
+        }
+
+        @Override
+        public boolean isTransient() {
+            return true;
+        }
+    }
 }

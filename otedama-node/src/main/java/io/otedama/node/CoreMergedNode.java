@@ -110,7 +110,7 @@ public final class CoreMergedNode implements MergedNode {
             CoinDaemon daemon = daemons.get((first + i) % daemons.size());
             try {
                 MergedWork work = daemon.ask(rpc -> rpc.auxBlock(address));
-                tip.follow(daemon, new Freshness.Offer(work.height(), work.previousBlock()));
+                tip.follow(daemon, new TipComparison.Offer(work.height(), work.previousBlock()));
                 remember(work.hash(), daemon);
                 active = daemon;
                 height = work.height();

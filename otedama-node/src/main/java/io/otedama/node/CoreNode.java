@@ -47,7 +47,7 @@ public final class CoreNode implements CoinNode {
     private final DaemonWatch watch;
     private final LongPoll longPoll;
     private final ZmqBlockSubscriber zmq;
-    private final HintInbox inbox = new HintInbox();
+    private final PendingHint inbox = new PendingHint();
     private final PoolClock clock;
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.NEW);
 

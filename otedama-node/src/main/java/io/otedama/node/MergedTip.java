@@ -2,7 +2,7 @@ package io.otedama.node;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
-import io.otedama.node.Freshness.Offer;
+import io.otedama.node.TipComparison.Offer;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +31,7 @@ final class MergedTip {
     /**
      * The daemon offers this work.
      *
-     * @throws NodeException when it is old, as {@link Freshness} judges it
+     * @throws NodeException when it is old, as {@link TipComparison} judges it
      */
     synchronized void follow(CoinDaemon daemon, Offer offered) {
         Offer before = present;
@@ -46,11 +46,12 @@ final class MergedTip {
 
     private boolean take(CoinDaemon daemon, Offer offered) {
         try {
-            Freshness.Present work = new Freshness.Present(present, chainWork, daemon == source, daemon != source);
-            if (Freshness.judge(daemon, work, offered) == Freshness.Verdict.STALE) {
+            TipComparison.Present work =
+                    new TipComparison.Present(present, chainWork, daemon == source, daemon != source);
+            if (TipComparison.judge(daemon, work, offered) == TipComparison.Verdict.STALE) {
                 return false;
             }
-            chainWork = Freshness.workOf(daemon, offered);
+            chainWork = TipComparison.workOf(daemon, offered);
             present = offered;
             source = daemon;
             return true;

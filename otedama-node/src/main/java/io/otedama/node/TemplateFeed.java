@@ -15,8 +15,12 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.TemplateListener;
 import io.otedama.spi.TemplateSource;
 import io.otedama.spi.TemplateUpdate;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * order.
  *
  * <pre>
- *   hints (ZMQ, long poll, watch, refresh) -> HintInbox --+
- *   nothing for poll -> getbestblockhash differs ---------+-> DaemonSelector -> getblocktemplate -> Freshness
+ *   hints (ZMQ, long poll, watch, refresh) -> PendingHint --+
+ *   nothing for poll -> getbestblockhash differs ---------+-> DaemonSelector -> getblocktemplate -> TipComparison
  *   template older than refresh --------------------------+        ^                |                  |
  *                                                                  +--- failed: next node              v
  *                                                                             listeners <- TemplateUpdate, or nothing
@@ -50,8 +54,8 @@ final class TemplateFeed implements TemplateSource {
     private final NodeTiming timing;
     private final PoolClock clock;
     private final ErrorHandler errors;
-    private final HintInbox inbox;
-    private final PresentWork present;
+    private final PendingHint inbox;
+    private final CurrentTemplate present;
     private final boolean emptyBlocks;
     private final WorkCalls work = new WorkCalls();
     private final List<TemplateListener> listeners = new CopyOnWriteArrayList<>();
@@ -67,7 +71,7 @@ final class TemplateFeed implements TemplateSource {
             List<CoinDaemon> daemons,
             ChainGuard guard,
             LongPoll longPoll,
-            HintInbox inbox,
+            PendingHint inbox,
             NodeTiming timing,
             PoolClock clock,
             ErrorHandler errors,
@@ -81,7 +85,7 @@ final class TemplateFeed implements TemplateSource {
         this.clock = clock;
         this.errors = errors;
         this.emptyBlocks = emptyBlocks;
-        this.present = new PresentWork(daemons, timing, clock);
+        this.present = new CurrentTemplate(daemons, timing, clock);
     }
 
     @Override
@@ -114,7 +118,7 @@ final class TemplateFeed implements TemplateSource {
     private void run() {
         try {
             while (!inbox.isClosed()) {
-                HintInbox.Pending pending = inbox.take(timing.poll().toNanos());
+                PendingHint.Pending pending = inbox.take(timing.poll().toNanos());
                 if (!inbox.isClosed()) {
                     errors.guard(THREAD, () -> step(pending));
                 }
@@ -125,7 +129,7 @@ final class TemplateFeed implements TemplateSource {
     }
 
     /** Tries the nodes in the selector's order until one is done with what is pending. */
-    private void step(HintInbox.Pending pending) {
+    private void step(PendingHint.Pending pending) {
         NodeException last = null;
         for (int attempt = 0; attempt < daemons.size() && !inbox.isClosed(); attempt++) {
             CoinDaemon daemon = selector.choose(active, present.isContested());
@@ -151,7 +155,7 @@ final class TemplateFeed implements TemplateSource {
         }
     }
 
-    private boolean isFetchDue(CoinDaemon daemon, HintInbox.Pending pending) {
+    private boolean isFetchDue(CoinDaemon daemon, PendingHint.Pending pending) {
         NodeTemplate known = fetched;
         if (daemon != active || known == null || pending.forced()) {
             return true;
@@ -213,7 +217,7 @@ final class TemplateFeed implements TemplateSource {
     private void fetch(CoinDaemon daemon, boolean forced) {
         NodeTemplate answer = work.ask(daemon, network());
         BlockTemplate template = answer.template();
-        Freshness.Verdict verdict = present.judge(daemon, template);
+        TipComparison.Verdict verdict = present.judge(daemon, template);
         if (daemon != active) {
             LOG.info("work comes from {} now, height {}", daemon, template.height());
         }
@@ -223,16 +227,16 @@ final class TemplateFeed implements TemplateSource {
         lost = false;
         daemon.succeeded();
         longPoll.follow(daemon.longPoll(template.previousBlock()));
-        if (verdict == Freshness.Verdict.STALE) {
+        if (verdict == TipComparison.Verdict.STALE) {
             staleOffer(daemon, template);
             return;
         }
-        boolean newTip = verdict != Freshness.Verdict.SAME_TIP;
+        boolean newTip = verdict != TipComparison.Verdict.SAME_TIP;
         boolean news = newTip || forced || present.isWorthReplacing(template);
         state = new FeedState(daemon, template.previousBlock(), template.height(), fetchedNs, "");
         if (news) {
             present.replace(template, daemon);
-            deliver(new TemplateUpdate(template, verdict == Freshness.Verdict.REORG, daemon.name()));
+            deliver(new TemplateUpdate(template, verdict == TipComparison.Verdict.REORG, daemon.name()));
         }
         present.lookUpTip(daemon, template, newTip);
     }
@@ -242,7 +246,7 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private void staleOffer(CoinDaemon daemon, BlockTemplate offered) {
-        String trouble = Freshness.Offer.of(offered).ignored(daemon, state.height());
+        String trouble = TipComparison.Offer.of(offered).ignored(daemon, state.height());
         if (!state.trouble().equals(trouble)) {
             LOG.warn("{}", trouble);
         }
@@ -296,5 +300,35 @@ final class TemplateFeed implements TemplateSource {
                         .map(daemon -> daemon.probe().trouble())
                         .filter(trouble -> !trouble.isEmpty())
                         .collect(Collectors.joining("; ")));
+    }
+
+    /**
+     * Asks daemons for work. Where a template says more than the pool understands, the daemon judges a block before miners work on one: a
+     * newer daemon may only be more talkative, or want others to be paid. Feed thread.
+     */
+    @SuppressWarnings("removal")
+    private static final class WorkCalls {
+        private static final Logger LOG = LoggerFactory.getLogger(TemplateFeed.class);
+
+        /** Unknown fields with which blocks were taken, or not judged. */
+        private final Map<CoinDaemon, Set<String>> tried = new HashMap<>();
+
+        /**
+         * @throws NodeException when the daemon gives no work, or none that the pool can use
+         */
+        NodeTemplate ask(CoinDaemon daemon, Network network) {
+            NodeTemplate answer = daemon.ask(rpc -> rpc.template(network));
+            Set<String> known = tried.computeIfAbsent(daemon, d -> new HashSet<>());
+            List<String> unknown = BlockTrial.unknownParts(answer);
+            if (!known.containsAll(unknown)) {
+                BlockTrial trial = daemon.ask(rpc -> BlockTrial.of(rpc, answer));
+                if (trial.outcome() == BlockTrial.Outcome.REFUSED) {
+                    throw new NodeException(daemon + ": " + trial.about(answer));
+                }
+                LOG.warn("{}: {}", daemon, trial.about(answer));
+                known.addAll(unknown);
+            }
+            return answer;
+        }
     }
 }

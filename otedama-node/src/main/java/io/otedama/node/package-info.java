@@ -7,9 +7,9 @@
  *        +--------------------+----------------------+----------------------+
  *   TemplateSource        BlockSubmitter          ChainView              health
  *   TemplateFeed          RpcBlockSubmitter       RpcChainView           NodeHealth
- *    | HintInbox &lt;- notify    (SubmitVerdicts)        |                     |
+ *    | PendingHint &lt;- notify  (SubmitVerdicts)        |                     |
  *    | DaemonSelector        | never held back        |                     |
- *    | Freshness             |                        |                     |
+ *    | TipComparison         |                        |                     |
  *    +---------------+-------+------------------------+                     |
  *                CoinDaemon, one per node  &lt;---- DaemonWatch (Probe) -------+
  *                    |  ChainGuard: no node of another chain gets past

@@ -1,14 +1,23 @@
 package io.otedama.examples.pool;
 
+import io.otedama.PoolHealth;
+import io.otedama.PoolSnapshot;
+import io.otedama.PoolState;
 import io.otedama.StoreProjector;
 import io.otedama.error.PoolException;
+import io.otedama.event.PoolListener;
 import io.otedama.examples.console.CommandOutput;
 import io.otedama.examples.settings.DataDirectory;
 import io.otedama.examples.settings.PoolSettings;
 import io.otedama.examples.store.CoinStore;
 import io.otedama.gateway.notify.FollowerNotifier;
+import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.Threads;
+import io.otedama.payment.PayoutRun;
 import io.otedama.snapshot.FollowedSnapshots;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PoolControl;
+import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.replica.Membership.Role;
@@ -16,8 +25,12 @@ import io.otedama.storage.replica.Replica;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.watch.TroubleTimes;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -130,5 +143,60 @@ final class FollowerWork implements AutoCloseable {
             projector.close();
             store.close();
         }
+    }
+
+    /**
+     * What people and load balancers see of this machine while another one runs the pool. Any thread.
+     *
+     * @param member who leads
+     * @param follows whether another machine does
+     * @param times since when its trouble lasts, as far as somebody has looked
+     */
+    private record FollowerPage(Supplier<ComponentHealth> member, BooleanSupplier follows, TroubleTimes times)
+            implements PoolSource {
+        @Override
+        public PoolState state() {
+            return PoolState.NEW;
+        }
+
+        /** Not ready, so that miners are sent to the one that leads; nothing is wrong either. */
+        @Override
+        public PoolHealth health() {
+            ComponentHealth health = member.get();
+            return new PoolHealth(
+                    state(),
+                    true,
+                    true,
+                    false,
+                    List.of(health.detail()),
+                    times.stamp(List.of(health), System.currentTimeMillis()));
+        }
+
+        @Override
+        public PoolSnapshot snapshot() {
+            throw new IllegalStateException((follows.getAsBoolean() ? "another machine" : "nobody") + " runs the pool: "
+                    + member.get().detail());
+        }
+
+        @Override
+        public Optional<PoolQuery> query() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<PayoutRun> payouts() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<PoolControl> control() {
+            return Optional.empty();
+        }
+
+        @Override
+        public void addListener(PoolListener listener) {}
+
+        @Override
+        public void removeListener(PoolListener listener) {}
     }
 }

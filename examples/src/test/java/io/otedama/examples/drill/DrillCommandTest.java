@@ -3,6 +3,7 @@ package io.otedama.examples.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.examples.console.ExitCode;
+import io.otedama.examples.drill.DrillCommand.Distribution;
 import io.otedama.examples.testkit.CommandRun;
 import java.util.List;
 import java.util.stream.LongStream;

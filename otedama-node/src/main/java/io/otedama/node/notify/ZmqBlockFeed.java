@@ -130,4 +130,20 @@ final class ZmqBlockFeed {
         }
         return TipHint.ofTip(address, Hash256.ofInternal(Hex.reversed(rest[0])));
     }
+
+    /**
+     * Watches the counter that a publisher puts after each message of a topic (4 bytes, little-endian, wraps). One thread.
+     */
+    static final class SequenceCheck {
+        private boolean started;
+        private int expected;
+
+        /** True when messages were lost before this one, or the publisher started anew. */
+        boolean isGap(int sequence) {
+            boolean gap = started && sequence != expected;
+            started = true;
+            expected = sequence + 1;
+            return gap;
+        }
+    }
 }

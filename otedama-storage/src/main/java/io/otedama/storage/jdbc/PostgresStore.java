@@ -7,14 +7,21 @@ import io.otedama.spi.JournalSource;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ReportStore;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
+import org.postgresql.PGConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The queryable store on a PostgreSQL server, for several readers on several machines. Several pools share a server, each with a schema
@@ -27,13 +34,13 @@ import org.postgresql.Driver;
 public final class PostgresStore extends JdbcStore implements ReportStore {
     private final PostgresAddress address;
     private final PostgresDatabase database;
-    private final PostgresNews news;
+    private final ListenNotify news;
 
     private PostgresStore(PostgresAddress address, PostgresDatabase database) {
         super(database);
         this.address = address;
         this.database = database;
-        this.news = new PostgresNews(address);
+        this.news = new ListenNotify(address);
     }
 
     private static PostgresStore at(String url, boolean readOnly) {
@@ -117,7 +124,7 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
                 write.setLong(2, System.currentTimeMillis()); // also larger when the table was made anew
                 write.setBytes(3, content);
                 write.executeUpdate();
-                return tell.execute(PostgresNews.tell(address));
+                return tell.execute(ListenNotify.tell(address));
             }
         });
     }
@@ -164,6 +171,69 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
                     "PostgresStore needs org.postgresql:postgresql, com.zaxxer:HikariCP and"
                             + " com.github.ben-manes.caffeine:caffeine on the class path: add them to your build",
                     e);
+        }
+    }
+
+    /**
+     * Hears on a connection of its own when a pool has left a report. Where that is impossible, as on a read replica, it waits its time:
+     * whoever asks then learns the same, a little later. One thread.
+     */
+    private static final class ListenNotify implements AutoCloseable {
+        private static final Logger LOG = LoggerFactory.getLogger(PostgresStore.class);
+
+        private final PostgresAddress address;
+        private @Nullable Connection connection;
+
+        ListenNotify(PostgresAddress address) {
+            this.address = address;
+        }
+
+        /** Says to all who listen that there is a report; within the transaction that has left it. */
+        static String tell(PostgresAddress address) {
+            return "NOTIFY " + address.quotedSchema();
+        }
+
+        void await(int millis) throws InterruptedException {
+            long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+            try {
+                Connection open = connection == null ? listen() : connection;
+                if (open.unwrap(PGConnection.class).getNotifications(millis).length == 0) {
+                    execute(open, "SELECT 1"); // a line that is dead says nothing either
+                }
+            } catch (SQLException e) {
+                LOG.debug("{}: news are asked for, not heard", address, e);
+                close();
+                TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+            }
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }
+
+        private Connection listen() throws SQLException {
+            Connection opened = address.connect();
+            connection = opened;
+            execute(opened, "LISTEN " + address.quotedSchema());
+            return opened;
+        }
+
+        private static void execute(Connection connection, String sql) throws SQLException {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(sql);
+            }
+        }
+
+        @Override
+        public void close() {
+            Connection open = connection;
+            connection = null;
+            if (open != null) {
+                try {
+                    open.close();
+                } catch (SQLException e) {
+                    LOG.debug("{}: a connection did not close cleanly", address, e);
+                }
+            }
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.Threads;
 import io.otedama.metrics.FreeSpace;
+import io.otedama.security.RepeatLog;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.PoolClock;
@@ -9,7 +11,9 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -275,6 +279,45 @@ public final class FileJournal implements ShareJournal {
             resource.close();
         } catch (Exception e) {
             LOG.warn("closing the journal: {}", e.getMessage());
+        }
+    }
+
+    /** Calls a task in even distances on a thread of its own, until it is stopped. */
+    static final class BackgroundForce implements AutoCloseable {
+        private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(FileJournal.class));
+        private final long windowNanos;
+        private final Runnable task;
+        private final Thread thread = Threads.of("otedama-journal-force", this::run);
+        private volatile boolean stopped;
+
+        BackgroundForce(Duration window, Runnable task) {
+            this.windowNanos = window.toNanos();
+            this.task = task;
+        }
+
+        void start() {
+            thread.start();
+        }
+
+        private void run() {
+            while (!stopped) {
+                LockSupport.parkNanos(this, windowNanos);
+                try {
+                    task.run();
+                } catch (RuntimeException
+                        | Error e) { // without this thread a power loss could cost hours instead of moments
+                    log.error(
+                            "force", "the journal was not forced to the disk, tried again soon: " + e.getMessage(), e);
+                }
+            }
+        }
+
+        /** Returns when the thread has ended. */
+        @Override
+        public void close() {
+            stopped = true;
+            LockSupport.unpark(thread);
+            Threads.awaitEnd(thread);
         }
     }
 }

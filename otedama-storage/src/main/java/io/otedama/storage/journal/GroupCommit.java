@@ -2,6 +2,7 @@ package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -244,5 +245,21 @@ final class GroupCommit {
             LOG.warn("the journal's clean end could not be marked, nothing is lost: {}", e.getMessage());
         }
         mark.write(acknowledged, forced, writer.segment().salt());
+    }
+
+    /**
+     * Tells records that decide about money from those of which a power loss may cost the last ones, if the operator chose so.
+     * What follows from them is out in the world at once: a transaction, a coinbase. Not thread-safe.
+     */
+    private static final class MoneyRecords {
+        private final ShareRecord share = new ShareRecord();
+
+        boolean has(RecordView record) {
+            return switch (record.type()) {
+                case SHARE -> ((ShareRecord) share.wrap(record)).isBlock();
+                case WORKER, JOB, BEST_SHARE -> false;
+                default -> true;
+            };
+        }
     }
 }

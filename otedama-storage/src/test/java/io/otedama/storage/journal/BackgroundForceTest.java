@@ -2,6 +2,7 @@ package io.otedama.storage.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.storage.journal.FileJournal.BackgroundForce;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
  * never, unless the node that gave us our tip has itself gone back and no other node has as much. A chain loses work only
  * because somebody, or a rule that not all nodes have, calls blocks invalid.
  */
-final class Freshness {
-    private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
+final class TipComparison {
+    private static final Logger LOG = LoggerFactory.getLogger(TipComparison.class);
 
     /** What a template means for the work we have. */
     enum Verdict {
@@ -64,7 +64,7 @@ final class Freshness {
      */
     record Present(@Nullable Offer offer, BigInteger chainWork, boolean mayGoBack, boolean orphaned) {}
 
-    private Freshness() {}
+    private TipComparison() {}
 
     /**
      * @param daemon who offers the template; asked when the tip changed

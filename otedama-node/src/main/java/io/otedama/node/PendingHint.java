@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * One slot that collects hints while the feed is busy, so that a storm of notifications costs one fetch. Filled by any
  * thread, emptied by the feed.
  */
-final class HintInbox implements TipListener {
+final class PendingHint implements TipListener {
     private @Nullable TipHint hint;
     private boolean forced;
     private boolean closed;

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The work that miners have, who gave it, and what may take its place. Feed thread. */
-final class PresentWork {
+final class CurrentTemplate {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateFeed.class);
     private static final HeaderState UNKNOWN_TIP = new HeaderState(0, 0);
 
@@ -29,7 +29,7 @@ final class PresentWork {
     private @Nullable BlockTemplate rival; // older work that is offered in its place, null: none is
     private long rivalSinceNs;
 
-    PresentWork(List<CoinDaemon> daemons, NodeTiming timing, PoolClock clock) {
+    CurrentTemplate(List<CoinDaemon> daemons, NodeTiming timing, PoolClock clock) {
         this.daemons = daemons;
         this.timing = timing;
         this.clock = clock;
@@ -40,14 +40,14 @@ final class PresentWork {
      *
      * @throws NodeException when the node must be asked and does not answer, or contradicts itself
      */
-    Freshness.Verdict judge(CoinDaemon daemon, BlockTemplate offered) {
-        Freshness.Present present = new Freshness.Present(
-                template == null ? null : Freshness.Offer.of(template),
+    TipComparison.Verdict judge(CoinDaemon daemon, BlockTemplate offered) {
+        TipComparison.Present present = new TipComparison.Present(
+                template == null ? null : TipComparison.Offer.of(template),
                 tip.chainWork(),
                 mayGoBack(daemon),
                 isOrphaned(daemon));
-        Freshness.Verdict verdict = Freshness.judge(daemon, present, Freshness.Offer.of(offered));
-        if (verdict != Freshness.Verdict.STALE) {
+        TipComparison.Verdict verdict = TipComparison.judge(daemon, present, TipComparison.Offer.of(offered));
+        if (verdict != TipComparison.Verdict.STALE) {
             rival = null;
         } else {
             rivalSinceNs = rival == null ? clock.nanoTime() : rivalSinceNs;
