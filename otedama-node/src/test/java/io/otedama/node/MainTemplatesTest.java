@@ -61,8 +61,12 @@ class MainTemplatesTest {
     private ObjectNode answer;
     private Pool pool;
 
+    /** Those of the jar: other tests make chains of their own known to the process. */
     static Stream<String> coins() {
-        return Network.known().stream().filter(chain -> !chain.test()).map(Network::name);
+        return Network.known().stream()
+                .filter(chain -> !chain.test())
+                .map(Network::name)
+                .filter(name -> Network.class.getResource(name + ".txt") != null);
     }
 
     private void daemonOf(String coin) throws IOException {
