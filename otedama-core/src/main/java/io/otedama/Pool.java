@@ -156,12 +156,12 @@ public final class Pool implements AutoCloseable {
 
     /** What an operator may do to the pool; empty before it has started. Any thread. */
     public Optional<PoolControl> control() {
-        return Optional.ofNullable(running).map(RunningPool::control);
+        return Optional.ofNullable(running).map(pool -> pool.parts().control());
     }
 
     /** Who is let in, and what is known of whom: for faces beside the front ends; empty before the pool has started. Any thread. */
     public Optional<Guard> guard() {
-        return Optional.ofNullable(running).map(RunningPool::guard);
+        return Optional.ofNullable(running).map(pool -> pool.parts().guard);
     }
 
     /** Hears of every later event, on the pool's event thread. Any thread. */

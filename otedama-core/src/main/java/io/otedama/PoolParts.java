@@ -50,14 +50,14 @@ final class PoolParts {
     private final EventBus events;
     private final ErrorHandler errors;
     private final CoinNode node;
-    private final JobTable jobs = new JobTable();
-    private final WorkerTable workers;
+    final JobTable jobs = new JobTable();
+    final WorkerTable workers;
     private final StartPatience patience;
     private final @Nullable SessionKeeper sessions;
-    private final PoolMeters meters;
+    final PoolMeters meters;
     private final WorkWatch work;
-    private final PoolHealthCheck health;
-    private final Guard guard;
+    final PoolHealthCheck health;
+    final Guard guard;
     private final @Nullable GuardKeeper guardKeeper;
     private final AttackWatch attacks;
     private final PortWatch ports;
@@ -119,9 +119,7 @@ final class PoolParts {
 
         BlockSubmission blocks = openBlocks(own);
         relay.attach(node, chain, pow);
-        PoolControl control = new LiveControl(workers, settings.frontEnds, guard, attacks);
-        RunningPool pool =
-                new RunningPool(chain, pow, earned, along, jobs, workers, ring, meters, health, guard, control);
+        RunningPool pool = new RunningPool(this, chain, pow, earned, along, ring);
         JobFactory factory = new JobFactory(
                 settings.extranonce, poolScript, settings.config.coinbaseTag(), splits, blocks, known.boot());
         startWork(pool, factory, splits, blocks);
@@ -215,6 +213,10 @@ final class PoolParts {
     /** Makes a start that still waits for the node give up soon. Any thread. */
     void abandon() {
         patience.abandon();
+    }
+
+    PoolControl control() {
+        return new LiveControl(workers, settings.frontEnds, guard, attacks);
     }
 
     PoolHealth health(PoolState state, boolean hasStarted) {
