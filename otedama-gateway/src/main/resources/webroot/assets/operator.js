@@ -25,8 +25,8 @@ export function operatorPage(context) {
   const money = h("div", { class: "column" }, token() ? loading()
     : h("p", { class: "empty" }, "Debts, wallets and payments need your key. ", h("button", { type: "button", class: "primary", click: context.openToken }, "Enter a token")));
   const look = () => load(context, money, "admin/balances", async ({ items }) => {
-    const all = await Promise.all(items.map(async (coin, place) => {
-      const path = (order) => query("admin/payout" + order, { coin: place === 0 ? null : coin.ticker });
+    const all = await Promise.all(items.map(async (coin) => {
+      const path = (order) => query("admin/payout" + order, { coin: coin.ticker });
       return { coin, path, payout: coin.nextPayout.state ? await get(path(""), context.signal).catch(context.failed) : null };
     }));
     redraw(money, all, () => all.map((one) => coinPanel(one, order)));

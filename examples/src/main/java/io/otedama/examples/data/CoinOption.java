@@ -36,13 +36,10 @@ public final class CoinOption {
         List<OfflineCoin> coins = OfflineCoin.ofPool(journal, snapshots, strange::add);
         for (OfflineCoin coin : coins) {
             Optional<Network> chain = coin.network(journal, snapshots);
-            if (chain.map(OfflineCoin::of)
-                    .filter(named -> named.isCalled(typed))
-                    .isPresent()) {
-                return coin;
-            }
-            if (chain.isEmpty() && !typed.isEmpty() && coin.isCalled(typed)) {
-                throw undefined(coin.chain());
+            // the pool's own has the name of its chain only
+            boolean isMeant = chain.map(OfflineCoin::of).orElse(coin).isCalled(typed) || coin.isCalled(typed);
+            if (isMeant && !typed.isEmpty()) {
+                return chain.map(known -> coin).orElseThrow(() -> undefined(coin.chain()));
             }
         }
         for (String chain : strange) {

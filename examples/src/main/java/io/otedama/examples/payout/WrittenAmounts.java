@@ -25,7 +25,7 @@ final class WrittenAmounts {
     private final Pattern amount;
 
     /**
-     * @param ticker of the coin that was paid; empty when it is not known
+     * @param ticker of the coin that was paid
      */
     WrittenAmounts(String ticker) {
         this.ticker = ticker;
@@ -57,20 +57,13 @@ final class WrittenAmounts {
         return units.matcher(text)
                 .results()
                 .map(MatchResult::group)
-                .filter(unit -> !isCoin(unit))
+                .filter(unit -> !ticker.equalsIgnoreCase(unit))
                 .findFirst();
     }
 
     /** The remedy for another unit. */
     String rightUnit() {
-        return "Write amounts in " + (ticker.isEmpty() ? "coins" : ticker);
-    }
-
-    private boolean isCoin(String unit) {
-        return ticker.isEmpty()
-                ? Network.known().stream()
-                        .anyMatch(chain -> chain.rules().ticker().equalsIgnoreCase(unit))
-                : ticker.equalsIgnoreCase(unit);
+        return "Write amounts in " + ticker;
     }
 
     /** Whether a number can be read in no other way than with a comma before its decimals. */

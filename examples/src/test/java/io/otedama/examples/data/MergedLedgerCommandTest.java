@@ -97,6 +97,9 @@ class MergedLedgerCommandTest {
         assertThat(ledger("explain", "7", "--coin", "BTC").err())
                 .as("the pool's own coin has a name, too")
                 .contains("7 is no block of this pool");
+        assertThat(ledger("show", "--coin", "").exitCode())
+                .as("a script's empty variable means no coin")
+                .isEqualTo(ExitCode.CONFIGURATION);
         CommandRun unknown = ledger("explain", "7", "--coin", "bitcoin");
         assertThat(unknown.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(unknown.err()).contains("this pool has not mined 'bitcoin' along. Use one of NMC, or leave it out");
