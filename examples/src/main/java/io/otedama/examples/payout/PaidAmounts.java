@@ -50,7 +50,7 @@ public final class PaidAmounts {
     }
 
     /**
-     * @param ticker of the coin that was paid; empty when it is not known
+     * @param ticker of the coin that was paid
      * @return base units by miner
      * @throws ConfigurationException with every mistake
      */
