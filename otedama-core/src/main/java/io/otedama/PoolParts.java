@@ -29,8 +29,8 @@ import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
+import io.otedama.watch.NodeWait;
 import io.otedama.watch.PortWatch;
-import io.otedama.watch.StartPatience;
 import io.otedama.watch.WorkWatch;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +52,7 @@ final class PoolParts {
     private final CoinNode node;
     final JobTable jobs = new JobTable();
     final WorkerTable workers;
-    private final StartPatience patience;
+    private final NodeWait patience;
     private final @Nullable SessionKeeper sessions;
     final PoolMeters meters;
     private final WorkWatch work;
@@ -90,7 +90,7 @@ final class PoolParts {
         this.guard = new Guard(settings.config.guard(), settings.clock, meters.sink(), events::publish);
         this.guardKeeper = settings.guardStore == null ? null : new GuardKeeper(guard, settings.guardStore);
         this.attacks = new AttackWatch(settings, meters.sink(), workers, events, errors);
-        this.patience = new StartPatience(node, settings.config.startTimeout());
+        this.patience = new NodeWait(node, settings.config.startTimeout());
         this.ports = new PortWatch(settings.config.workTimeout(), health::hasWork, errors);
         this.relay = new PoolRelay(settings, health, attacks);
     }

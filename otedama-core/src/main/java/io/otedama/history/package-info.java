@@ -1,5 +1,5 @@
 /**
- * What the journal says, as rows for a {@code QueryStore}. Rank 8. Not exported.
+ * Turns journal records into rows for a {@code QueryStore}, so that a question need not read the journal. Rank 8. Not exported.
  *
  * <pre>
  *   record -> StoreProjection -> BlockRows, PaymentRows, RoundRows -> StoreBatch

@@ -1,5 +1,6 @@
 /**
- * What a host has given the pool, kept from harming it: a host's code may throw, hang or answer nonsense. Rank 10. Not exported.
+ * Wraps the parts that the embedding application, the host, gives the pool, because its code may throw, hang or answer nonsense.
+ * Rank 10. Not exported.
  *
  * <pre>
  *   its authenticator    HostAuthenticator, OwnAccounts: nobody mines under the name of an account of the pool

@@ -1,8 +1,9 @@
 /**
- * Whether a pool has work for its miners, and what follows from it. Rank 8. Not exported.
+ * Watches whether a pool has fresh work, and closes the miners' ports while it has none, so that they go to their next pool. Rank 8.
+ * Not exported.
  *
  * <pre>
- *   start      StartPatience    how long the node may take
+ *   start      NodeWait         how long the node may take
  *   templates  WorkWatch        is work fresh, is the clock right -&gt; health, PortWatch: closes and opens the miners' ports
  *   workers    WatchedWorkers   whose shares are looked at for attacks
  * </pre>

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * between, such as reading a long journal, is no fault of the node. A node that says itself that it is still starting is waited for as
  * long as it says so: after a power failure it replays blocks for minutes.
  */
-public final class StartPatience {
-    private static final Logger LOG = LoggerFactory.getLogger(StartPatience.class);
+public final class NodeWait {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeWait.class);
     private static final long NETWORK_RETRY_MS = 300;
     private static final long JOB_POLL_MS = 10;
 
@@ -27,7 +27,7 @@ public final class StartPatience {
     private boolean told; // the starting thread's
     private volatile boolean abandoned;
 
-    public StartPatience(CoinNode node, Duration timeout) {
+    public NodeWait(CoinNode node, Duration timeout) {
         this.node = node;
         this.timeout = timeout;
     }

@@ -8,7 +8,7 @@ import io.otedama.error.NodeException;
 import io.otedama.job.JobTable;
 import io.otedama.spi.CoinNode;
 import io.otedama.testkit.FakeNode;
-import io.otedama.watch.StartPatience;
+import io.otedama.watch.NodeWait;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** After a power failure a daemon replays blocks for longer than any time-out, and says so all the while. */
-class StartPatienceTest {
+class NodeWaitTest {
     private static final int TIMES = 3;
 
     private final AtomicInteger asked = new AtomicInteger();
@@ -29,7 +29,7 @@ class StartPatienceTest {
                 return method.invoke(new FakeNode(FakeNode.HARD_BITS), args);
             });
 
-    private final StartPatience patience = new StartPatience(node, Duration.ofNanos(1));
+    private final NodeWait patience = new NodeWait(node, Duration.ofNanos(1));
 
     private static final class StartingNode extends NodeException {
         private static final long serialVersionUID = 1L;
@@ -52,7 +52,7 @@ class StartPatienceTest {
 
     @Test
     void aNodeMayHaveAllTheTimeOfTheWorld() {
-        StartPatience endless = new StartPatience(node, ChronoUnit.FOREVER.getDuration());
+        NodeWait endless = new NodeWait(node, ChronoUnit.FOREVER.getDuration());
         assertThat(endless.awaitNetwork()).isEqualTo(Network.BITCOIN_REGTEST);
     }
 
