@@ -33,9 +33,10 @@ class NewPartsTest {
         }
 
         assertThat(Network.known()).extracting(Network::name).containsAll(coins);
-        assertThat(ReferenceTablesTest.rows("chains.md", "coin")
-                        .flatMap(row -> Stream.of(row.get(0).split(", ")))
-                        .map(coin -> coin.toLowerCase(Locale.ROOT).replace(' ', '-')))
+        assertThat(new ManualTables("chains.md")
+                        .tables().get(0).rows().stream()
+                                .flatMap(row -> Stream.of(row.get(0).split(", ")))
+                                .map(coin -> coin.toLowerCase(Locale.ROOT).replace(' ', '-')))
                 .containsAll(coins);
     }
 

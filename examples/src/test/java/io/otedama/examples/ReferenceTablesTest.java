@@ -150,7 +150,7 @@ class ReferenceTablesTest {
     }
 
     /** Of every table whose first column has that title. */
-    static Stream<List<String>> rows(String page, String title) {
+    private static Stream<List<String>> rows(String page, String title) {
         return new ManualTables(page)
                 .tables().stream()
                         .filter(table -> table.head().get(0).equals(title))
