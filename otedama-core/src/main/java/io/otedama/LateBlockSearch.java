@@ -29,7 +29,6 @@ import java.util.function.Predicate;
  * Finds the blocks of a journal that are not shared as they were earned. A block was told late when its job is one of an earlier start, and
  * its own share is not there. One thread.
  */
-@SuppressWarnings("removal")
 final class LateBlockSearch {
     /** They share a block in the same way whatever shares came before it. */
     private static final Set<String> TIMELESS = Set.of("", "solo", "pps");
@@ -107,8 +106,7 @@ final class LateBlockSearch {
 
     /** Of a merged chain a job does not say the height. */
     private Optional<Job> job(Start start, BlockRecord block) {
-        return start.job(block.jobNumber())
-                .filter(job -> !journal.hasTargetsInShares() || job.height() == block.height());
+        return start.job(block.jobNumber()).filter(job -> !journal.isPoolPaid() || job.height() == block.height());
     }
 
     private boolean hasShare(Start start, BlockRecord block) {

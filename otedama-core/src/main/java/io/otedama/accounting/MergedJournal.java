@@ -26,7 +26,6 @@ import io.otedama.spi.WorkerRecord;
  * @param chain name of the chain in {@link MergedRecord}s
  * @param ticker of the chain in the names of workers
  */
-@SuppressWarnings("removal")
 public record MergedJournal(JournalSource pool, String chain, String ticker) implements JournalSource {
     /** What a record of the pool's journal is here. */
     RecordView translate(RecordView record) {
@@ -88,11 +87,6 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
 
     @Override
     public boolean isPoolPaid() {
-        return false;
-    }
-
-    @Override
-    public boolean hasTargetsInShares() {
         return false;
     }
 

@@ -29,7 +29,6 @@ import java.util.Set;
  *
  * <p>A mature block is final, and so is its round. Cuts up to it are forgotten.
  */
-@SuppressWarnings("removal")
 public final class RoundRows {
     /** Blocks outside the chain that are remembered; what was mined for older ones is the next block's for good. */
     public static final int MAX_DEAD = 1_024;
@@ -61,7 +60,7 @@ public final class RoundRows {
     private List<StoredRound> known = List.of();
 
     /**
-     * @param hasTargetsInShares as {@link io.otedama.spi.JournalSource#hasTargetsInShares}
+     * @param hasTargetsInShares false on a merged chain, where {@link TargetRecord}s say how hard its blocks are
      */
     public RoundRows(boolean hasTargetsInShares) {
         this.hasTargetsInShares = hasTargetsInShares;

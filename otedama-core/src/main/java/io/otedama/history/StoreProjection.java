@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  *          \-> blocks and their credits, payments, rounds, work, workers -> StoreBatch
  * </pre>
  */
-@SuppressWarnings("removal")
 public final class StoreProjection {
     private static final int INITIAL_RECORD_BYTES = 1_024;
     private static final int STATE_FORMAT = 1;
@@ -60,7 +59,7 @@ public final class StoreProjection {
 
     public StoreProjection(JournalSource journal) {
         books = new Accounting(journal, this::onPosting);
-        rounds = new RoundRows(journal.hasTargetsInShares());
+        rounds = new RoundRows(journal.isPoolPaid());
         blocks = new BlockRows(books);
         payments = new PaymentRows(books);
     }

@@ -51,7 +51,6 @@ import org.slf4j.spi.LoggingEventBuilder;
  * Reads and writes the books of one coin for its payments. Questions and records pass the ring in order, so a question that follows a
  * record sees its effect. A status that is lost is found missing, and written again, by the next round. Any thread; waits.
  */
-@SuppressWarnings("removal")
 record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long waitMs) {
     private static final Logger LOG = LoggerFactory.getLogger(PaymentLedger.class);
 
@@ -268,7 +267,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
 
     /** Else nothing but its blocks says how high the chain is. */
     private boolean hasJobs() {
-        return pipeline.journal().hasTargetsInShares();
+        return pipeline.journal().isPoolPaid();
     }
 
     private PaymentJournal journal() {

@@ -23,8 +23,9 @@ public interface JournalSource {
     long firstSequence();
 
     /**
-     * Whether work that is nobody's counts for the pool where blocks are shared. In the books of a chain that is mined along, it is the
-     * work of miners that have named no address there: it counts for nobody, unless nobody has named one.
+     * Whether this is the journal of the pool's own chain: work that is nobody's counts for the pool where blocks are shared, and jobs and
+     * shares say how high the chain is and how hard its blocks are. On a chain that is mined along, such work is of miners that have named
+     * no address there: it counts for nobody, unless nobody has named one.
      */
     default boolean isPoolPaid() {
         return true;
@@ -34,10 +35,10 @@ public interface JournalSource {
      * Whether jobs and shares are work on this chain, and say how high it is and how hard its blocks are. Of a chain that is mined along,
      * its own blocks and {@link TargetRecord}s do.
      *
-     * @deprecated for the pool's own modules alone; a journal of an application leaves it as it is
+     * @deprecated {@link #isPoolPaid} says the same
      */
     @Deprecated(forRemoval = true)
     default boolean hasTargetsInShares() {
-        return true;
+        return isPoolPaid();
     }
 }
