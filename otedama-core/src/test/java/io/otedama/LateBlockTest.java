@@ -1,6 +1,7 @@
 package io.otedama;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.otedama.LedgerAudit.LateBlock;
 import io.otedama.LedgerAudit.LateBlock.Fault;
@@ -8,6 +9,7 @@ import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockClaim.Finding;
 import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
+import io.otedama.ledger.BlockBook;
 import io.otedama.spi.BlockRecord.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -135,14 +137,88 @@ class LateBlockTest extends TwoMachines {
         events.clear();
         tell(late);
         long found = late.finding().epochMillis();
-        assertThat(pool.snapshot().blocks())
-                .hasSize(1)
-                .allMatch(block -> block.status() != Status.FOUND || block.foundMillis() == found);
+        assertThat(pool.snapshot().blocks()).hasSize(1).allMatch(block -> block.foundMillis() == found);
         until(() -> events.stream().anyMatch(PoolEvent.BlockFound.class::isInstance));
         assertThat(events)
                 .filteredOn(PoolEvent.BlockFound.class::isInstance)
                 .extracting(PoolEvent::epochMillis)
                 .containsExactly(found);
+        mature(late.block().hash());
+        assertThat(books().blocks()).extracting(BlockBook.Entry::foundMillis).containsExactly(found);
+        start("b", "prop");
+        start("b", "prop"); // from a snapshot
+        assertThat(pool.snapshot().blocks())
+                .extracting(BlockBook.Entry::status, BlockBook.Entry::foundMillis)
+                .containsExactly(tuple(Status.MATURE, found));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anEndBetweenItsRecordsChangesNothing(int written) throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", "prop");
+        shares(CAROL, 2);
+
+        tellUntil(late, written); // of WEIGHING and BLOCK
+        start("b", "prop");
+        Hash256 next = block(CAROL);
+        judge(next, Status.IN_CHAIN);
+        start("b", "prop", next);
+        tell(late);
+        tell(late);
+        mature(late.block().hash(), next);
+
+        assertThat(owed(books(), ALICE, BOB, CAROL)).containsExactly(BLOCK / 4 * 3, BLOCK / 4, BLOCK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void norWhereItsCoinbaseHasPaid(int written) throws Exception {
+        BlockClaim late = coinbaseThatPaysAlice();
+        start("b", "pplns");
+        shares(CAROL, 2);
+
+        tellUntil(late, written); // of SPLIT, WEIGHING and BLOCK
+        start("b", "pplns");
+        tell(late);
+        mature(late.block().hash());
+
+        OfflineLedger books = books();
+        assertThat(paid(books, ALICE)).isEqualTo(BLOCK / 100 * 99);
+        assertThat(owed(books, ALICE, CAROL, "pool:fee", UNSHARED)).containsExactly(0L, 0L, BLOCK / 100, 0L);
+    }
+
+    /** The journal takes so many records, and no more. Nobody hears that it has the block: they would delete its claim. */
+    private void tellUntil(BlockClaim late, int records) {
+        assertThat(pool.snapshot().blocks()).as("the ring is empty").isEmpty();
+        long last = journal.appends() + records;
+        long refused = journal.refused();
+        journal.failAppend = n -> n > last;
+        PoolCoin coin = pool.coins().get(0);
+
+        CompletableFuture<?> first = coin.recover(late);
+        until(() -> journal.refused() > refused);
+
+        assertThat(List.of(first, coin.recover(late)))
+                .noneMatch(told -> told.isDone() && !told.isCompletedExceptionally());
+    }
+
+    @Test
+    void whoTellsItAgainHearsWhenTheJournalHasItAfterAll() throws Exception {
+        BlockClaim late = roundOfAliceAndBob("prop");
+        start("b", "prop");
+        tellUntil(late, 1);
+
+        journal.failAppend = n -> false;
+        nextJob(); // what waits goes before it
+
+        until(() -> pool.coins()
+                .get(0)
+                .recover(late)
+                .handle((kept, lost) -> lost == null)
+                .join());
+        mature(late.block().hash());
+        assertThat(owed(books(), ALICE, BOB)).containsExactly(BLOCK / 4 * 3, BLOCK / 4);
     }
 
     /** Bob's name never reached the journal, and Carol has his number now. */

@@ -45,11 +45,11 @@ public final class Accounting implements AutoCloseable {
 
     private final CreditBook credits = new CreditBook();
     private final BestShareBook bests = new BestShareBook();
-    private final BlockBook blocks = new BlockBook();
     private final AccountTable accounts = new AccountTable();
     private final WorkerAccounts workers = new WorkerAccounts(accounts);
     private final CoinbaseSplits splits = new CoinbaseSplits();
     private final BookRules rules = new BookRules();
+    private final BlockBook blocks = new BlockBook(rules::recall);
     private final JournalOrigin origin = new JournalOrigin(rules);
     private final Ledger ledger;
     private final PaymentBook payments;

@@ -12,8 +12,8 @@ import io.otedama.spi.BootRecord;
  *   3   from there on shares outlive a change of terms, and accounts can be one
  *   4   from the first BOOT of format 2 on a block is weighed when it is found, and only the round of an orphan counts for another one
  *   5   from the first BOOT of format 3 on an orphan that lies deep leaves, once its round cannot count any more
- *   6   from the first BOOT of format 4 on the books recall payments that are over, and what operators said about transactions;
- *       a block that is told late brings its weights, and one whose split is unknown is owed to nobody
+ *   6   from the first BOOT of format 4 on the books recall payments that are over, what operators said about transactions, and
+ *       when a block was found; a block that is told late brings its weights, and one whose split is unknown is owed to nobody
  * </pre>
  */
 final class BookRules {

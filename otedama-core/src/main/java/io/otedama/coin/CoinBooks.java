@@ -206,7 +206,10 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
      * may be final.
      */
     public CompletableFuture<?> onRecovered(BlockClaim claim) {
-        return blocks.containsKey(claim.block().hash()) ? CompletableFuture.completedFuture(null) : late.tell(claim);
+        Hash256 hash = claim.block().hash();
+        return blocks.containsKey(hash) && !late.wasTold(hash)
+                ? CompletableFuture.completedFuture(null)
+                : late.tell(claim);
     }
 
     @Override

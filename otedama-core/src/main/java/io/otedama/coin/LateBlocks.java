@@ -72,7 +72,9 @@ final class LateBlocks implements AutoCloseable {
         CompletableFuture<Object> told = new CompletableFuture<>();
         CompletableFuture<Object> before = underWay.putIfAbsent(claim.block().hash(), told);
         if (before != null) {
-            return before;
+            return before.isCompletedExceptionally() && !closed
+                    ? askBooks(claim.block().hash())
+                    : before;
         }
         CompletableFuture<Object> done = new CompletableFuture<>();
         try {
@@ -83,6 +85,21 @@ final class LateBlocks implements AutoCloseable {
             told.completeExceptionally(new PoolException("the pool has closed", e));
         }
         return told;
+    }
+
+    /** Whether this start has heard of it here: the journal may not have it yet. */
+    boolean wasTold(Hash256 hash) {
+        return underWay.containsKey(hash);
+    }
+
+    /** The journal has refused the block's record, which the pipeline tries again. */
+    private CompletableFuture<?> askBooks(Hash256 hash) {
+        Runnable question = () -> {
+            if (!gate.ask(books -> books.blocks().find(hash) != null)) {
+                throw new PoolException("the journal does not take block " + hash + " yet");
+            }
+        };
+        return CompletableFuture.runAsync(question, thread);
     }
 
     /**

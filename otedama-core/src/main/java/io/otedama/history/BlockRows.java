@@ -80,7 +80,7 @@ public final class BlockRows {
                         entry.status(),
                         entry.coinbaseValue(),
                         books.accounts().name(finder),
-                        entry.foundMillis()));
+                        entry.statusMillis()));
     }
 
     /**

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,15 +17,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockBook {
     private final Map<Hash256, Entry> byHash = new LinkedHashMap<>();
+    private final BooleanSupplier recalls;
 
-    public BlockBook() {}
+    /** One that knows of a block the time of its last status only. */
+    public BlockBook() {
+        this(() -> false);
+    }
+
+    /**
+     * @param recalls whether the books go by rules under which a block keeps the time of its finding
+     */
+    public BlockBook(BooleanSupplier recalls) {
+        this.recalls = recalls;
+    }
 
     /** Takes a status. A block that is found again is still one block, and keeps what the chain said about it. */
     public void apply(BlockRecord record) {
-        if (record.status() == Status.FOUND) {
-            byHash.putIfAbsent(record.hash(), Entry.of(record));
-        } else {
-            byHash.put(record.hash(), Entry.of(record));
+        Entry known = byHash.get(record.hash());
+        if (known == null || record.status() != Status.FOUND) {
+            long foundMillis = known != null && recalls.getAsBoolean() ? known.foundMillis : record.epochMillis();
+            byHash.put(record.hash(), Entry.of(record, foundMillis).judgedAt(record.epochMillis()));
         }
     }
 
@@ -31,10 +44,13 @@ public final class BlockBook {
         out.putInt(byHash.size());
         for (Entry e : byHash.values()) {
             out.putHash(e.hash).putInt(e.height).putText(e.status.name()).putInt(e.workerId);
-            out.putLong(e.jobNumber)
+            out.putLong(e.jobNumber())
                     .putLong(e.foundMillis)
                     .putLong(e.coinbaseValue)
-                    .putLong(e.splitId);
+                    .putLong(e.splitId());
+            if (recalls.getAsBoolean()) {
+                out.putLong(e.statusMillis);
+            }
         }
     }
 
@@ -50,7 +66,7 @@ public final class BlockBook {
                     in.getLong(),
                     in.getLong(),
                     in.getLong());
-            byHash.put(entry.hash, entry);
+            byHash.put(entry.hash, recalls.getAsBoolean() ? entry.judgedAt(in.getLong()) : entry);
         }
     }
 
@@ -75,31 +91,78 @@ public final class BlockBook {
     }
 
     /**
+     * The work on which a block was found.
+     *
+     * @param splitId whom its coinbase pays
+     */
+    public record Origin(long jobNumber, long splitId) {}
+
+    /**
      * One block.
      *
-     * @param foundMillis time of the record that gave this status
+     * @param foundMillis when it was found; where an older version has judged it, when that did so last
+     * @param statusMillis when it got this status
      * @param coinbaseValue base units
-     * @param splitId whom its coinbase pays
      */
     public record Entry(
             Hash256 hash,
             int height,
             Status status,
             int workerId,
-            long jobNumber,
+            Origin origin,
             long foundMillis,
-            long coinbaseValue,
-            long splitId) {
-        static Entry of(BlockRecord r) {
+            long statusMillis,
+            long coinbaseValue) {
+        /** The report of an older pool to a gateway has one time, and no origin. */
+        public Entry {
+            origin = Objects.requireNonNullElseGet(origin, () -> new Origin(0, 0));
+            statusMillis = statusMillis == 0 ? foundMillis : statusMillis;
+        }
+
+        /** One that got its status when it was found. */
+        public Entry(
+                Hash256 hash,
+                int height,
+                Status status,
+                int workerId,
+                long jobNumber,
+                long foundMillis,
+                long coinbaseValue,
+                long splitId) {
+            this(
+                    hash,
+                    height,
+                    status,
+                    workerId,
+                    new Origin(jobNumber, splitId),
+                    foundMillis,
+                    foundMillis,
+                    coinbaseValue);
+        }
+
+        static Entry of(BlockRecord r, long foundMillis) {
             return new Entry(
                     r.hash(),
                     r.height(),
                     r.status(),
                     r.workerId(),
                     r.jobNumber(),
-                    r.epochMillis(),
+                    foundMillis,
                     r.coinbaseValue(),
                     r.splitId());
+        }
+
+        private Entry judgedAt(long millis) {
+            return new Entry(hash, height, status, workerId, origin, foundMillis, millis, coinbaseValue);
+        }
+
+        public long jobNumber() {
+            return origin.jobNumber;
+        }
+
+        /** Whom its coinbase pays. */
+        public long splitId() {
+            return origin.splitId;
         }
     }
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * A block of the pool.
  *
  * @param finder account of the worker who found it; empty when it is not known, or nobody's business
- * @param foundAt null when neither the store nor the gateway has seen it being found
+ * @param foundAt null for some blocks of older versions, without a store
  * @param statusAt when the chain last said something else of it
  * @param confirmations null when it is not in the chain
  * @param effortPercent of its round: work done over work needed on average, below 100 is lucky

@@ -107,9 +107,9 @@ public final class CoinViews {
         boolean inChain = status == Status.IN_CHAIN || status == Status.MATURE;
         Long foundAt = memory.foundAt(block.hash());
         if (foundAt == null && round != null) {
-            foundAt = round.endMillis();
+            foundAt = Math.min(round.endMillis(), block.foundMillis()); // the round of a late block ends later
         }
-        if (foundAt == null && status == Status.FOUND) {
+        if (foundAt == null && (status == Status.FOUND || block.foundMillis() != block.statusMillis())) {
             foundAt = block.foundMillis();
         }
         int height = picture.height();
@@ -120,7 +120,7 @@ public final class CoinViews {
                 block.coinbaseValue(),
                 picture.accountOf(block.workerId()),
                 foundAt,
-                block.foundMillis(),
+                block.statusMillis(),
                 inChain && height > 0 ? Math.max(height - block.height(), 1) : null,
                 round == null ? null : RoundView.effort(round));
     }

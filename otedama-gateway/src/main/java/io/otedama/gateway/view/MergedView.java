@@ -41,7 +41,7 @@ public record MergedView(
                                 last.height(),
                                 last.hash().toString(),
                                 last.status().name(),
-                                last.foundMillis()),
+                                last.statusMillis()),
                 coin.immature(),
                 coin.payable(),
                 coin.paying(),

@@ -2,7 +2,11 @@ package io.otedama.gateway.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
+import io.otedama.ledger.BlockBook;
+import io.otedama.ledger.BlockBook.Entry;
+import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ComponentHealth;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,6 +34,17 @@ class ReportFormatTest {
                                 .replace('\'', '"')),
                 PoolEvent[].class);
         assertThat(events).containsExactly(null, new PoolEvent.StateChanged(2, "RUNNING"));
+    }
+
+    @Test
+    void aBlockKeepsBothItsTimesAndThatOfAnOlderPoolHasOne() throws IOException {
+        Entry block = new Entry(Hash256.ZERO, 7, Status.MATURE, 1, new BlockBook.Origin(2, 3), 100, 200, 50);
+        byte[] older = ReportFormat.write(
+                Map.of("hash", Hash256.ZERO, "status", "MATURE", "jobNumber", 2, "foundMillis", 200));
+
+        assertThat(ReportFormat.read(ReportFormat.write(block), Entry.class)).isEqualTo(block);
+        assertThat(ReportFormat.read(older, Entry.class))
+                .isEqualTo(new Entry(Hash256.ZERO, 0, Status.MATURE, 0, 0, 200, 0, 0));
     }
 
     @Test
