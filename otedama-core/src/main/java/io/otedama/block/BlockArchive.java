@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The found blocks of one chain on disk: the last resort when every node is away and the pool dies. Disk thread only, but for the
- * constructor and its health.
+ * constructor and its troubles.
  *
  * <pre>
  *   HEIGHT-HASH.block        on its way to nodes or journal; the next start submits and records it again
@@ -121,7 +121,7 @@ final class BlockArchive {
         }
     }
 
-    private void notRead(Path file, Exception e) {
+    void notRead(Path file, Exception e) {
         unreadable.put(file, file + " cannot be read: " + e);
         errors.onError(NAME + " " + file, e, false);
     }

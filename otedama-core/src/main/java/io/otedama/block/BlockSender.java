@@ -194,6 +194,11 @@ public final class BlockSender implements AutoCloseable {
         });
     }
 
+    /** What an earlier start has left there cannot be read: a trouble until the file is gone. */
+    public void onUnreadable(Path file, Exception why) {
+        archive.notRead(file, why);
+    }
+
     /** The next start has nothing to do with a block that nodes and journal have. */
     private void settle(SubmissionReport report, CompletableFuture<?> recorded, Runnable settled) {
         if (report.isSettled()) {

@@ -128,11 +128,11 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     /**
      * Sends a solved block that no share has brought, or not yet, once: the books hear of it from that share. Any thread.
      */
-    void forward(FoundBlock block) {
-        if (recent.contains(block.hash()) || !forwarded.add(block.hash())) {
+    void forward(Hash256 hash, FoundBlock block) {
+        if (recent.contains(hash) || !forwarded.add(hash)) {
             return;
         }
-        sender.forward(block.hash(), block::toBytes);
+        sender.forward(hash, block::toBytes);
     }
 
     /** A node gives work on this block now. Any thread. */

@@ -2,13 +2,11 @@ package io.otedama.block;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
-import io.otedama.internal.RecordCopy;
 import io.otedama.job.DeclaredBlocks;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.FoundBlock;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +42,7 @@ public final class ProposedBlocks implements DeclaredBlocks {
                 .isMetBy(algorithm.hash(header).toBytes(), 0);
         if (solved) {
             Hash256 name = algorithm.blockNames().hash(header);
-            submission.forward(RecordCopy.with(block, Map.of("hash", name)));
+            submission.forward(name, block);
         }
         return solved;
     }

@@ -101,7 +101,7 @@ final class ChildBlocks {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, chainId + "-*.auxpow")) {
                 files.forEach(this::resumeOlder);
             } catch (IOException e) {
-                errors.onError("proofs in " + directory, e, false);
+                sender.onUnreadable(directory, e);
             }
         }
     }
@@ -115,7 +115,7 @@ final class ChildBlocks {
             CompletableFuture<?> recorded = listener.onRecovered(number, claim);
             sender.resend(claim.block().hash(), Arrays.copyOf(whole, end), recorded, () -> delete(file));
         } catch (IOException | RuntimeException e) {
-            errors.onError("proof " + file, e, false);
+            sender.onUnreadable(file, e);
         }
     }
 

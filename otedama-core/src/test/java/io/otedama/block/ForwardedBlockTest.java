@@ -40,7 +40,7 @@ class ForwardedBlockTest {
                 new BlockSubmission(List.of(node), null, new BlockRecorder(), (where, error, fatal) -> {}, meters)) {
             for (Solution solution : List.of(first, first, second, first)) {
                 FoundBlock block = BlockAssembler.assemble(solution);
-                submission.forward(block);
+                submission.forward(block.hash(), block);
             }
         }
         assertThat(taken).containsExactly(first.blockHash(), second.blockHash());

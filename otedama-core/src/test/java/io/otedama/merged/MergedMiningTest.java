@@ -345,6 +345,18 @@ class MergedMiningTest {
     }
 
     @Test
+    void aDamagedProofOfAnOlderVersionIsATrouble() throws Exception {
+        mining.close();
+        Files.write(directory.resolve("98-" + Hash256.ZERO + ".auxpow"), new byte[3]);
+
+        mining = open();
+
+        await().atMost(SOON)
+                .until(() -> mining.health().parts().get(1).cause().equals("the file of a found block cannot be read"));
+        errors.clear();
+    }
+
+    @Test
     void aFolderThatTakesNoProofsIsATroubleUntilItDoes() throws Exception {
         mining.close();
         directory = directory.resolve("other");

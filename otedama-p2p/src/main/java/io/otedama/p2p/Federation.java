@@ -58,7 +58,7 @@ public final class Federation implements BlockRelay {
     private final boolean lookUp;
     private volatile TipWatch tips;
     private final WorkQueue work = new WorkQueue(MAX_WAITING);
-    private @Nullable MemberBlockSubmission submission;
+    private @Nullable OwnDaemons submission;
     private @Nullable BlockExchange exchange;
     private final Map<Hash256, MergedExchange> merged = new ConcurrentHashMap<>();
     private @Nullable Links links;
@@ -154,7 +154,7 @@ public final class Federation implements BlockRelay {
 
     @Override
     public void attach(CoinNode node, Network network) {
-        MemberBlockSubmission own = MemberBlockSubmission.of(node);
+        OwnDaemons own = OwnDaemons.of(node);
         submission = own;
         tips = new TipWatch(System::nanoTime, watch, ProofCheck.decides(network));
         FetchContext with =

@@ -24,7 +24,7 @@ import java.util.concurrent.Executor;
 final class MergedExchange implements AutoCloseable {
     private final Hash256 chain;
     private final Executor own;
-    private final MemberBlockSubmission submission;
+    private final OwnDaemons submission;
     private final BlockExchange blocks;
     private final Map<Link, Link> links = new HashMap<>();
 
@@ -34,8 +34,8 @@ final class MergedExchange implements AutoCloseable {
     MergedExchange(MergedNode node, Network network, Executor own) {
         this.chain = network.id();
         this.own = own;
-        this.submission = new MemberBlockSubmission(
-                node::submitters, node.chain(), () -> {}); // the pool asks for work each second
+        this.submission =
+                new OwnDaemons(node::submitters, node.chain(), () -> {}); // the pool asks for work each second
         this.blocks = new BlockExchange(new FetchContext(
                 submission,
                 own,

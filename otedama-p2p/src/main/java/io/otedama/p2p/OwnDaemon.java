@@ -40,7 +40,7 @@ final class OwnDaemon {
     /** What a daemon has is not asked again so soon after it did not answer: others wait. */
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private static final Logger LOG = LoggerFactory.getLogger(MemberBlockSubmission.class);
+    private static final Logger LOG = LoggerFactory.getLogger(OwnDaemons.class);
 
     private final NodeSubmitter sender;
     private final BlockSubmitter submitter;

@@ -1,6 +1,7 @@
 package io.otedama.examples.pool;
 
 import io.otedama.Pool;
+import io.otedama.PoolCoin;
 import io.otedama.block.BlockClaim;
 import io.otedama.error.PoolException;
 import io.otedama.examples.settings.DataDirectory;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,15 +87,20 @@ public final class BlockNotes {
     /** Completes when the journal has the block. */
     static CompletableFuture<?> recover(Pool pool, String note) {
         Matcher merged = MERGED.matcher(note);
-        boolean isOwn = !merged.matches();
-        BlockClaim claim = BlockClaim.parse(
-                isOwn ? note : new String(Base64.getDecoder().decode(merged.group(2)), StandardCharsets.UTF_8));
-        return pool.coins().stream()
-                .skip(isOwn ? 0 : 1)
-                .filter(coin -> isOwn
-                        || coin.chain().rules().chainId().equals(OptionalInt.of(Integer.parseInt(merged.group(1)))))
-                .findFirst()
-                .<CompletableFuture<?>>map(coin -> coin.recover(claim))
+        if (!merged.matches()) {
+            return recover(pool.coins().stream(), note);
+        }
+        OptionalInt chainId = OptionalInt.of(Integer.parseInt(merged.group(1)));
+        return recover(
+                pool.coins().stream()
+                        .skip(1)
+                        .filter(coin -> coin.chain().rules().chainId().equals(chainId)),
+                new String(Base64.getDecoder().decode(merged.group(2)), StandardCharsets.UTF_8));
+    }
+
+    private static CompletableFuture<?> recover(Stream<PoolCoin> its, String claim) {
+        return its.findFirst()
+                .<CompletableFuture<?>>map(coin -> coin.recover(BlockClaim.parse(claim)))
                 .orElseGet(() -> CompletableFuture.failedFuture(
                         new PoolException("the pool has not started, or does not mine that chain")));
     }

@@ -3,7 +3,9 @@ package io.otedama.p2p.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultMessageSizeEstimator;
 import io.netty.channel.MessageSizeEstimator;
 import io.netty.channel.WriteBufferWaterMark;
@@ -14,6 +16,7 @@ import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.otedama.p2p.wire.Message;
+import io.otedama.p2p.wire.Message.CompactBlock;
 import io.otedama.p2p.wire.MessageCodec;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +104,54 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
             out.writeInt(0);
             MessageCodec.write(message, out);
             out.setInt(start, out.writerIndex() - start - 4);
+        }
+    }
+
+    /**
+     * Lets what is written in one turn of the event loop go out together, as one TLS record when it fits. Nothing waits for more to come,
+     * and a found block not even for the end of the turn. Event loop.
+     */
+    private static final class SharedFlush extends ChannelOutboundHandlerAdapter {
+        /** The most that a TLS record has: there is nothing to gain with more. */
+        private static final int RECORD_BYTES = 16 * 1024;
+
+        private boolean due;
+        private boolean urgent;
+
+        @Override
+        public void write(ChannelHandlerContext context, Object written, ChannelPromise promise) {
+            urgent |= written instanceof CompactBlock
+                    || (written instanceof Message message && message.sizeBytes() >= RECORD_BYTES);
+            var unused = context.write(written, promise);
+        }
+
+        @Override
+        public void flush(ChannelHandlerContext context) {
+            if (urgent) {
+                flushNow(context);
+            } else if (!due) {
+                due = true;
+                context.executor().execute(() -> flushIfDue(context)); // behind all that waits to be written now
+            }
+        }
+
+        private void flushIfDue(ChannelHandlerContext context) {
+            if (due) {
+                flushNow(context);
+            }
+        }
+
+        private void flushNow(ChannelHandlerContext context) {
+            due = false;
+            urgent = false;
+            context.flush();
+        }
+
+        /** The other side learns why. */
+        @Override
+        public void close(ChannelHandlerContext context, ChannelPromise promise) {
+            flushIfDue(context);
+            var unused = context.close(promise);
         }
     }
 }

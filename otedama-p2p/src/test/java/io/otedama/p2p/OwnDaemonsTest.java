@@ -21,7 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class MemberBlockSubmissionTest {
+class OwnDaemonsTest {
     private final FakeNode well = new FakeNode(FakeNode.EASY_BITS);
 
     /** The first of two daemons does not answer. */
@@ -92,7 +92,7 @@ class MemberBlockSubmissionTest {
     @Test
     void aDaemonThatHangsKeepsNoBlockFromTheOthers() throws Exception {
         HalfHanging node = new HalfHanging();
-        try (MemberBlockSubmission submission = MemberBlockSubmission.of(node)) {
+        try (OwnDaemons submission = OwnDaemons.of(node)) {
             BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
             for (int block = 0; block < 20; block++) {
                 submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
@@ -117,7 +117,7 @@ class MemberBlockSubmissionTest {
                 return List.of(this);
             }
         };
-        try (MemberBlockSubmission submission = MemberBlockSubmission.of(node)) {
+        try (OwnDaemons submission = OwnDaemons.of(node)) {
             BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
             submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
             assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Answer.Silence("gone"));
@@ -144,7 +144,7 @@ class MemberBlockSubmissionTest {
                 };
             }
         };
-        try (MemberBlockSubmission submission = MemberBlockSubmission.of(node)) {
+        try (OwnDaemons submission = OwnDaemons.of(node)) {
             BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
             submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
             assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Answer.ParentMissing());
@@ -155,9 +155,9 @@ class MemberBlockSubmissionTest {
     @Test
     void blocksThatMembersAskForKeepNoNewOneOut() throws Exception {
         HalfHanging node = new HalfHanging();
-        try (MemberBlockSubmission submission = MemberBlockSubmission.of(node)) {
+        try (OwnDaemons submission = OwnDaemons.of(node)) {
             BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
-            for (int question = 0; question < 2 * MemberBlockSubmission.MAX_WAITING; question++) {
+            for (int question = 0; question < 2 * OwnDaemons.MAX_WAITING; question++) {
                 submission.fetch(Hash256.ZERO, raw -> {});
             }
             submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
@@ -173,10 +173,10 @@ class MemberBlockSubmissionTest {
                 return List.of(this);
             }
         };
-        try (MemberBlockSubmission submission = MemberBlockSubmission.of(node)) {
+        try (OwnDaemons submission = OwnDaemons.of(node)) {
             BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
             submission.submit(new byte[0], Hash256.ZERO, Hash256.ZERO, answer -> {}); // hangs
-            byte[] large = new byte[(int) (MemberBlockSubmission.MAX_WAITING_BYTES / 8)];
+            byte[] large = new byte[(int) (OwnDaemons.MAX_WAITING_BYTES / 8)];
             for (int block = 0; block < 20; block++) {
                 submission.submit(large, Hash256.ZERO, Hash256.ZERO, answers::add);
             }

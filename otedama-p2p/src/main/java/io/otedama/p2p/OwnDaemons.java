@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * wait for these. Each daemon has a {@link io.otedama.block.NodeSubmitter} here, so that none waits for one that hangs. The first that takes a block is enough for
  * the answer, the others get it too.
  */
-final class MemberBlockSubmission implements OwnNodes, AutoCloseable {
+final class OwnDaemons implements OwnNodes, AutoCloseable {
     /** Blocks and questions that wait. */
     static final int MAX_WAITING = 64;
 
@@ -48,7 +48,7 @@ final class MemberBlockSubmission implements OwnNodes, AutoCloseable {
     private static final long OTHERS_MS = 15_000;
 
     private static final long CLOSE_WAIT_MS = 3_000;
-    private static final Logger LOG = LoggerFactory.getLogger(MemberBlockSubmission.class);
+    private static final Logger LOG = LoggerFactory.getLogger(OwnDaemons.class);
 
     private final Supplier<List<BlockSubmitter>> submitters;
     private final ChainView chain;
@@ -64,15 +64,15 @@ final class MemberBlockSubmission implements OwnNodes, AutoCloseable {
      * @param submitters of the daemons; asked each time
      * @param taken told of each block that a daemon has taken
      */
-    MemberBlockSubmission(Supplier<List<BlockSubmitter>> submitters, ChainView chain, Runnable taken) {
+    OwnDaemons(Supplier<List<BlockSubmitter>> submitters, ChainView chain, Runnable taken) {
         this.submitters = submitters;
         this.chain = chain;
         this.taken = taken;
     }
 
     /** For the pool's own chain. */
-    static MemberBlockSubmission of(CoinNode node) {
-        return new MemberBlockSubmission(
+    static OwnDaemons of(CoinNode node) {
+        return new OwnDaemons(
                 node::submitters, node.chain(), () -> node.templates().refresh());
     }
 
