@@ -19,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class OwnDaemonsTest {
@@ -121,6 +122,37 @@ class OwnDaemonsTest {
             BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
             submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
             assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Answer.Silence("gone"));
+        }
+    }
+
+    @Test
+    void aDaemonThatIsBusyIsAskedAgain() throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        HalfHanging node = new HalfHanging() {
+            @Override
+            public SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
+                if (calls.incrementAndGet() == 1) {
+                    throw new NodeException("it is busy");
+                }
+                return SubmitResult.ACCEPTED;
+            }
+
+            @Override
+            public List<BlockSubmitter> submitters() {
+                return List.of(this);
+            }
+
+            @Override
+            public ChainView chain() {
+                return block -> ChainView.BlockPosition.inChain(1);
+            }
+        };
+        try (OwnDaemons submission = OwnDaemons.of(node)) {
+            BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+
+            submission.submit(new byte[80], Hash256.ZERO, Hash256.ZERO, answers::add);
+
+            assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new Answer.Judged(SubmitResult.ACCEPTED));
         }
     }
 
