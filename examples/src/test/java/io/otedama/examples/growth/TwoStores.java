@@ -49,7 +49,7 @@ final class TwoStores implements AutoCloseable {
             Pattern.compile("/health/|/metrics|/api/v1/(components|nodes|events|openapi|admin/keys)");
 
     private static final Pattern OF_THE_MOMENT = Pattern.compile(
-            "\"((?i:hashrate)\\w*|startedAt|jobId|jobAt|difficultyExplanation|next)\":(\\{[^}]*}|\"[^\"]*\"|[^,}]*)");
+            "\"((?i:hashrate)\\w*|startedAt|jobId|jobAt|blockSeconds|dayEarnings|workAgeSeconds|runtime|lastupdate|SPS\\w+|difficultyExplanation|next)\":(\\{[^}]*}|\"[^\"]*\"|[^,}]*)");
 
     /** A gateway and its admin key. */
     private record Door(Gateway gateway, String key) {}
@@ -198,6 +198,7 @@ final class TwoStores implements AutoCloseable {
 
     private String ask(Door door, String route) throws IOException {
         String path = route.replace("{account}", FakeAddresses.of(7))
+                .replace("{address}", FakeAddresses.of(7))
                 .replace("{name}", FakeAddresses.of(7) + ".rig")
                 .replace("{hash}", block);
         URI address =

@@ -2,7 +2,7 @@ package io.otedama.examples.soak;
 
 import java.util.Set;
 
-/** Submits as fast as the socket takes it, far above the pace that the pool allows; reads all answers. Is only slowed down. */
+/** Submits as fast as the socket takes it, far above the pace that the pool allows; reads all answers. What is above the pace is refused or waits. */
 final class Flooder extends MinerPeer {
     /** A second at the pool's pace, and more on a busy machine, where the others wait for the answers to these, too. */
     private static final int MAX_UNANSWERED = 300;
@@ -11,7 +11,7 @@ final class Flooder extends MinerPeer {
     private static final int MAX_UNANSWERED_CREDITED = 100;
 
     private static final int MAX_WAITING_BYTES = 1 << 16;
-    private static final Set<Integer> ANSWERS = Set.of(Requests.OK, 21, 23);
+    private static final Set<Integer> ANSWERS = Set.of(Requests.OK, 20, 21, 23);
 
     private final int maxUnanswered;
 

@@ -22,6 +22,9 @@ final class HonestMiner extends MinerPeer {
     private long lastNs = System.nanoTime();
     private double credit;
 
+    /** Halved when a block comes before it is full: on a fast machine the others find several a second. */
+    private int batch;
+
     /**
      * How a miner behaves.
      *
@@ -63,6 +66,7 @@ final class HonestMiner extends MinerPeer {
     HonestMiner(Swarm swarm, String name, Manner manner) {
         super(swarm, name, manner.password, manner.rollsVersion);
         this.manner = manner;
+        this.batch = manner.batch;
     }
 
     @Override
@@ -80,15 +84,18 @@ final class HonestMiner extends MinerPeer {
         pingIfQuiet(nowNs);
         search(nowNs);
         boolean mayAsk = requests.count() < (manner.batch == 1 ? 1 : MAX_UNANSWERED);
-        if (mayAsk && found.size() >= manner.batch && waiting() < MAX_WAITING_BYTES) {
-            for (int i = 0; i < manner.batch; i++) {
+        if (mayAsk && found.size() >= batch && waiting() < MAX_WAITING_BYTES) {
+            while (!found.isEmpty()) {
                 submit("a good share", found.remove(), manner.stringIds, ANSWERS);
             }
+            batch = Math.min(manner.batch, 2 * batch);
         }
     }
 
     private void search(long nowNs) {
-        found.removeIf(share -> !share.job().previousBlock.equals(job.previousBlock));
+        if (found.removeIf(share -> !share.job().previousBlock.equals(job.previousBlock))) {
+            batch = Math.max(1, batch / 2);
+        }
         credit += (nowNs - lastNs) * (double) manner.hashesPerSecond / TimeUnit.SECONDS.toNanos(1);
         credit = Math.min(credit, manner.hashesPerSecond);
         lastNs = nowNs;
