@@ -1,7 +1,18 @@
 package io.otedama.stratum.v1;
 
+import java.util.HexFormat;
+
 /** Numbers as ASCII bytes, without allocating. */
 final class AsciiNumber {
+    /** By byte. The digits of a nonce are random, so the processor would guess a third of all comparisons wrong. */
+    private static final byte[] HEX_DIGITS = new byte[256];
+
+    static {
+        for (int c = 0; c < HEX_DIGITS.length; c++) {
+            HEX_DIGITS[c] = (byte) (HexFormat.isHexDigit(c) ? HexFormat.fromHexDigit(c) : -1);
+        }
+    }
+
     private AsciiNumber() {}
 
     /**
@@ -27,11 +38,7 @@ final class AsciiNumber {
 
     /** Value of a hex digit in either case, -1 when it is none. */
     static int hexDigit(byte c) {
-        if (c >= '0' && c <= '9') {
-            return c - '0';
-        }
-        int lower = c | 0x20;
-        return lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
+        return HEX_DIGITS[c & 0xff];
     }
 
     private static int digits(long value) {
