@@ -8,6 +8,7 @@
 # minutes, to try it out; what that writes is no result.
 # POOL_FLAGS: JVM flags of pool and floor, by default the collector that costs a pool least.
 # CKPOOL: path of a ckpool (docs/benchmarks.md) to measure beside Otedama in the step of that name, which is left out without it.
+# CKPOOL_DIFFICULTY: at which it accepts every hash; -1 for a ckpool that takes whole numbers only.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -151,13 +152,14 @@ start_members() { # a pool that leads a second one and a witness
 
 start_ckpool() { # BLOCK_EVERY
   start_bare 60
+  local easy=${CKPOOL_DIFFICULTY:-0.0000000002}
   local free=$server # a moment later: ckpool does not choose a port itself
   stop_all
   start_node "$1"
   mkdir -p "$work/ckpool"
   cat >"$work/ckpool.conf" <<JSON
 {"btcd": [{"url": "$server", "auth": "bench", "pass": "bench"}], "btcaddress": "$address", "serverurl": ["$free"],
- "mindiff": -1, "startdiff": -1, "highdiff": -1, "zmqblock": "ipc://$work/none", "logdir": "$work/ckpool/logs"}
+ "mindiff": $easy, "startdiff": $easy, "highdiff": $easy, "zmqblock": "ipc://$work/none", "logdir": "$work/ckpool/logs"}
 JSON
   start_until 's/.*Network diff set.*/ready/p' ckpool bash -c 'exec "$0" "$@" 2>&1' \
     "$CKPOOL" -q -c "$work/ckpool.conf" -s "$work/ckpool" -n bench
