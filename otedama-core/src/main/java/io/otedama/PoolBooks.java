@@ -69,6 +69,7 @@ final class PoolBooks implements AutoCloseable {
         this.filter = new DuplicateFilter(
                 settings.config.pipeline().duplicateCapacity(),
                 settings.config.pipeline().maxSharesPerBlock());
+        filter.reserve(Runtime.getRuntime().maxMemory() / 2);
         this.ring = new SharePipeline(
                 settings.config.pipeline(),
                 pow,

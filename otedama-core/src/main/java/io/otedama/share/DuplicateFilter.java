@@ -17,6 +17,9 @@ public final class DuplicateFilter {
     /** Two kilobytes: as many shares as a set holds clear it many times over. */
     private static final int CLEARED_WORDS = 256;
 
+    /** Of 16 bytes an entry, in a table that may be a third full. */
+    private static final int MAX_ENTRY_BYTES = 48;
+
     private final int initialCapacity;
     private final int maxCapacity;
     // most recently current first; a block that is current again moves to the front and is the last to be forgotten
@@ -37,6 +40,24 @@ public final class DuplicateFilter {
             sets[i] = new HashSegments(0, maxCapacity);
         }
         spare = new HashSegments(0, maxCapacity);
+    }
+
+    /**
+     * Takes the memory of all sets now. Else each of the first five blocks takes that of one, and every share waits meanwhile: a tenth of a
+     * second for a set of four million. Call it before any share comes.
+     *
+     * @param mostBytes sets that might need more than this together are left as they are
+     */
+    public void reserve(long mostBytes) {
+        if ((BLOCKS_KEPT + 1L) * initialCapacity * MAX_ENTRY_BYTES > mostBytes) {
+            return;
+        }
+        for (int i = 0; i < BLOCKS_KEPT; i++) {
+            if (blocks[i] == null) {
+                sets[i].reset(initialCapacity);
+            }
+        }
+        spare.reset(initialCapacity);
     }
 
     /** There is work on this previous block from now on; a known one keeps its set. */
