@@ -2,9 +2,11 @@ package io.otedama.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.SeededRandom;
 import io.otedama.share.DuplicateFilter.Result;
+import java.lang.management.ManagementFactory;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -105,6 +107,25 @@ class DuplicateFilterTest {
             bytes[9] = (byte) (key >>> 8);
         }
         return bytes;
+    }
+
+    @Test
+    void theFirstBlocksTakeNoMemoryThatWasReserved() {
+        assertThat(allocatedByFirstBlocks(Long.MAX_VALUE)).isLessThan(100_000);
+        assertThat(allocatedByFirstBlocks(1_000_000))
+                .as("too little to reserve")
+                .isGreaterThan(10_000_000);
+    }
+
+    private static long allocatedByFirstBlocks(long mostBytes) {
+        DuplicateFilter filter = new DuplicateFilter(100_000, 1_000_000);
+        filter.reserve(mostBytes);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int b = 1; b <= 2 * DuplicateFilter.BLOCKS_KEPT; b++) {
+            filter.onPreviousBlock(block(b));
+        }
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     @Test
