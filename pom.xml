@@ -24,6 +24,7 @@
     <module>otedama-stratum</module>
     <module>otedama-p2p</module>
     <module>otedama-gateway</module>
+    <module>otedama-pool</module>
     <module>examples</module>
     <module>examples/custom-payout</module>
     <module>examples/wasm-algorithm</module>
@@ -235,6 +236,18 @@
         <groupId>io.otedama</groupId>
         <artifactId>otedama-gateway</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
+        <artifactId>otedama-pool</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
+        <artifactId>otedama-pool</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>

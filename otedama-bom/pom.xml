@@ -58,6 +58,11 @@
         <artifactId>otedama-gateway</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
+        <artifactId>otedama-pool</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

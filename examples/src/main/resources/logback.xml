@@ -6,7 +6,7 @@
 -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener" />
-  <conversionRule conversionWord="fields" class="io.otedama.examples.console.LogFields" />
+  <conversionRule conversionWord="fields" class="io.otedama.pool.console.LogFields" />
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

@@ -1,26 +1,4 @@
-/**
- * Runnable pools, to read and to run.
- *
- * <pre>
- *   PoolMain -- run, proxy, mine, profile   the commands of this package
- *           \-- check                       what would go wrong                    check
- *           \-- demo                        a pool with a chain and miners         demo
- *           \-- journal, ledger, store …    what a data directory says             data
- *           \-- payout                      what is paid                           payout
- *           \-- replica                     the machines of one pool               replica
- *           \-- drill                       what happens when one of them dies     drill
- *
- *   each of them, downwards only:  pool      the pool assembled from its settings
- *                                  settings  every key and its default
- *                                  input     what people type
- *                                  console   what they see
- *
- *   EmbeddedPool: the same in twenty lines, for an application of your own
- * </pre>
- *
- * <p>Standard output carries only lines for scripts ({@code CommandOutput#contract}); everything else goes to standard
- * error.
- */
+/** The smallest pool, to copy from: {@link io.otedama.examples.EmbeddedPool}. */
 @NullMarked
 package io.otedama.examples;
 

@@ -2,10 +2,10 @@ package io.otedama.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.examples.testkit.PoolProcess;
-import io.otedama.examples.testkit.TestMiner;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.pool.testkit.TestMiner;
 import io.otedama.pow.Sha256dProofOfWork;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -5,10 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.otedama.examples.testkit.FirstAccountScheme;
-import io.otedama.examples.testkit.PoolProcess;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.testkit.FirstAccountScheme;
+import io.otedama.pool.testkit.PluginJar;
+import io.otedama.pool.testkit.PoolProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -66,7 +67,7 @@ class PackagesCheck {
         assertThat(Files.getPosixFilePermissions(inRoot(DATA)))
                 .as("a new volume gets the rights of this directory")
                 .contains(PosixFilePermission.OTHERS_WRITE);
-        PluginFolderIT.writePlugin(inRoot(DATA + "/plugins/scheme.jar"));
+        PluginJar.write(inRoot(DATA + "/plugins/scheme.jar"));
         List<String> command = words(image.get("Entrypoint"));
         assertThat(command)
                 .as("the class path ends with plug-ins: their jars replace nothing of the pool")
@@ -91,7 +92,7 @@ class PackagesCheck {
             assertThat(pool.awaitExit()).as(pool.err()).isEqualTo(2);
             assertThat(pool.err()).contains("address");
         }
-        PluginFolderIT.writePlugin(inRoot("/opt/otedama/plugins/scheme.jar"));
+        PluginJar.write(inRoot("/opt/otedama/plugins/scheme.jar"));
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
                 PoolProcess pool = start(command, settings(node))) {
             assertThat(pool.awaitPort()).isPositive();

@@ -4,23 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.error.StoreException;
-import io.otedama.examples.console.ExitCode;
-import io.otedama.examples.settings.DataDirectory;
-import io.otedama.examples.testkit.FirstAccountScheme;
-import io.otedama.examples.testkit.PoolProcess;
-import io.otedama.payout.PayoutScheme;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.FirstAccountScheme;
+import io.otedama.pool.testkit.PluginJar;
+import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.storage.jdbc.SqliteStore;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,8 +37,8 @@ class PluginFolderIT {
     void anOldVersionBesideTheNewOneIsNamed() throws Exception {
         Path jar = Files.copy(Path.of("target", "otedama-pool.jar"), directory.resolve("otedama-pool.jar"));
         Path plugins = Files.createDirectory(directory.resolve("plugins"));
-        writePlugin(plugins.resolve("scheme-1.jar"));
-        writePlugin(plugins.resolve("scheme-2.jar"));
+        PluginJar.write(plugins.resolve("scheme-1.jar"));
+        PluginJar.write(plugins.resolve("scheme-2.jar"));
         try (PoolProcess run = PoolProcess.startJar(jar, "check")) {
             assertThat(run.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(run.err()).contains(FirstAccountScheme.class.getName(), "scheme-1.jar", "scheme-2.jar");
@@ -58,7 +52,7 @@ class PluginFolderIT {
         Path plugins = Files.createDirectory(directory.resolve("plugins"));
         String[] demo = {"demo", "--miners", "0", "--http", "off", "--listen", "127.0.0.1:0"};
 
-        writePlugin(plugins.resolve("scheme.jar"));
+        PluginJar.write(plugins.resolve("scheme.jar"));
         Files.writeString(plugins.resolve("broken.jar"), "no jar");
         Path data = directory.resolve("data");
         try (PoolProcess run =
@@ -83,18 +77,5 @@ class PluginFolderIT {
 
     private static String[] with(String[] words, String... more) {
         return Stream.of(words, more).flatMap(Arrays::stream).toArray(String[]::new);
-    }
-
-    static void writePlugin(Path jar) throws IOException {
-        String file = FirstAccountScheme.class.getName().replace('.', '/') + ".class";
-        try (OutputStream out = Files.newOutputStream(jar);
-                ZipOutputStream zip = new ZipOutputStream(out);
-                InputStream bytes = FirstAccountScheme.class.getClassLoader().getResourceAsStream(file)) {
-            zip.putNextEntry(new ZipEntry(file));
-            assertThat(bytes).isNotNull();
-            bytes.transferTo(zip);
-            zip.putNextEntry(new ZipEntry("META-INF/services/" + PayoutScheme.class.getName()));
-            zip.write(FirstAccountScheme.class.getName().getBytes(StandardCharsets.UTF_8));
-        }
     }
 }

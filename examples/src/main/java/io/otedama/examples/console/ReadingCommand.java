@@ -1,4 +1,0 @@
-package io.otedama.examples.console;
-
-/** Marks a command that may take long and changes nothing: a signal ends it wherever it is. */
-public interface ReadingCommand {}

@@ -1,0 +1,70 @@
+package io.otedama.pool;
+
+import io.otedama.error.StoreException;
+import io.otedama.gateway.remote.ReportedPool;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.run.GatewayRun;
+import io.otedama.pool.settings.GatewayOptions;
+import io.otedama.storage.jdbc.PostgresStore;
+import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Shows a pool that runs elsewhere. */
+@Command(
+        name = "gateway",
+        description =
+                "Shows a pool that runs on another machine, from its PostgreSQL store alone: page, REST and WebSocket.",
+        footer = {
+            "",
+            "Example:",
+            "  gateway --store 'jdbc:postgresql://db.example/pool?user=reader&password=$${DB_PASSWORD}'",
+            "",
+            "Prints 'http: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."
+        })
+final class GatewayCommand implements Callable<Integer> {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayCommand.class);
+
+    private final CommandOutput output;
+    private final StopSignal stop;
+
+    @Mixin
+    private final GatewayOptions options = new GatewayOptions();
+
+    GatewayCommand(CommandOutput output, StopSignal stop) {
+        this.output = output;
+        this.stop = stop;
+    }
+
+    @Override
+    public Integer call() {
+        GatewayOptions.Settings settings = options.load(new EnvironmentText(System::getenv));
+        try (PostgresStore store = settings.store().openToRead();
+                ReportedPool pool = new ReportedPool(store, store);
+                GatewayRun http = new GatewayRun(settings.http())) {
+            pool.start();
+            http.open(pool, output);
+            http.announce(output);
+            warnOfRights(store);
+            stop.requested().join();
+        }
+        return ExitCode.OK;
+    }
+
+    /** Whoever gets hold of this machine has its login. */
+    private void warnOfRights(PostgresStore store) {
+        try {
+            if (store.mayWrite()) {
+                output.note("otedama-pool: the user of " + options.written("store")
+                        + " may change the pool's tables: a gateway needs one that may only read");
+            }
+        } catch (StoreException e) {
+            LOG.debug("the store is away", e); // which is told by whoever waits for it
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.otedama.pool;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pipeline.HashTrial;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.demo.HashSpeed;
+import io.otedama.pool.input.Problems;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.session.PoissonVardiff;
+import io.otedama.session.VardiffConfig;
+import io.otedama.stratum.client.CpuMiner;
+import io.otedama.stratum.client.MiningSource;
+import io.otedama.stratum.client.StratumClient;
+import io.otedama.stratum.client.StratumClientBuilder;
+import io.otedama.stratum.client.sv2.Sv2Client;
+import io.otedama.stratum.proxy.UpstreamAddress;
+import java.math.BigInteger;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** A CPU miner for any pool, until it is stopped. */
+@Command(
+        name = "mine",
+        description = "Mines at a pool with this machine's processor: to try a pool, not to earn.",
+        footer = {
+            "",
+            "Examples:",
+            "  mine --user ADDRESS.rig                                       at the pool on this machine",
+            "  mine --pool stratum+ssl://pool.example:3335 --user ADDRESS    encrypted",
+            "  mine --pool pool.example:3336/KEY --user ADDRESS              over Stratum V2",
+            "",
+            "Connects again when the pool goes away. Stops on SIGINT and SIGTERM, and, with exit code 1, when the pool"
+                    + " refuses the login.",
+            "Its last line is 'mine: accepted=N refused=R hashes=H'."
+        })
+@SuppressWarnings("removal")
+final class MineCommand implements Callable<Integer> {
+    private static final int MAX_THREADS = 256;
+    private static final int EXTRANONCE_BYTES = 4;
+    private static final int MAX_PORT = 65_535;
+    private static final Pattern V1 =
+            Pattern.compile("(?i)(?:(?:stratum\\+)?(tcp|ssl|tls)://)?(\\[[0-9a-f:.]+]|[^:/\\s]+):([0-9]{1,5})/?");
+
+    private final CommandOutput output;
+    private final StopSignal stop;
+
+    @Option(
+            names = "--pool",
+            paramLabel = "URL",
+            defaultValue = "stratum+tcp://127.0.0.1:3333",
+            description = "HOST:PORT or stratum+tcp://HOST:PORT, stratum+ssl://HOST:PORT with TLS,"
+                    + " HOST:PORT/KEY for Stratum V2. Default ${DEFAULT-VALUE}.")
+    private String pool = "";
+
+    @Option(
+            names = {"--user", "--address"},
+            paramLabel = "NAME",
+            required = true,
+            description = "User name: at most pools an address of the mined chain, or ADDRESS.WORKER.")
+    private String user = "";
+
+    @Option(names = "--password", paramLabel = "TEXT", description = "For Stratum V1. Default x, which says nothing.")
+    private @Nullable String password;
+
+    @Option(
+            names = "--algorithm",
+            paramLabel = "NAME",
+            defaultValue = "sha256d",
+            description =
+                    "What the pool mines: sha256d (default), scrypt, x11, skein, qubit, odo or the name of a plug-in.")
+    private String algorithm = "";
+
+    @Option(names = "--threads", paramLabel = "N", defaultValue = "1", description = "Processor threads. Default 1.")
+    private int threads;
+
+    @Option(
+            names = "--shares",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "Ends when the pool has accepted N shares. Default: on SIGINT or SIGTERM.")
+    private long shares;
+
+    MineCommand(CommandOutput output, StopSignal stop) {
+        this.output = output;
+        this.stop = stop;
+    }
+
+    @Override
+    public Integer call() {
+        Problems problems = new Problems(key -> "--" + key);
+        ProofOfWork pow = problems.attempt(key -> key, () -> ProofOfWorks.byName(algorithm));
+        if (threads < 1 || threads > MAX_THREADS) {
+            problems.add("threads", "is " + threads, "Use 1 to " + MAX_THREADS);
+        }
+        if (shares < 0) {
+            problems.add("shares", "is " + shares, "Use 1 or more, or leave it out");
+        }
+        boolean v2 = pool.strip().matches("(?i)stratum2\\+tcp://.*|[^/]+/[^/]+");
+        UpstreamAddress upstream =
+                v2 ? problems.attempt(key -> "pool", () -> UpstreamAddress.parse(pool.strip())) : null;
+        if (v2 && password != null) {
+            problems.add(
+                    "password", "is not known to Stratum V2", "Put what it says behind the user name: ADDRESS.d=1");
+        }
+        StratumClientBuilder v1 = v2 ? null : problems.attempt(key -> key, this::v1);
+        problems.throwIfAny();
+        MiningRun run = new MiningRun(pool.strip(), shares, output, stop);
+        ProofOfWork quickest = HashTrial.quickest(Objects.requireNonNull(pow));
+        long speed = HashSpeed.measure(quickest, threads);
+        return upstream == null
+                ? mine(run, Objects.requireNonNull(v1), quickest, speed)
+                : mine(run, upstream, quickest, speed);
+    }
+
+    /** Where it connects, as pools and other miners write it. */
+    private StratumClientBuilder v1() {
+        Matcher url = V1.matcher(pool.strip());
+        int port = url.matches() ? Integer.parseInt(url.group(3)) : 0;
+        if (port < 1 || port > MAX_PORT) {
+            throw new ConfigurationException(
+                    "pool", "'" + pool + "' is no address of a pool", "Write HOST:PORT, such as 127.0.0.1:3333");
+        }
+        StratumClientBuilder client = StratumClient.builder()
+                .server(url.group(2).replaceAll("[\\[\\]]", ""), port)
+                .user(user)
+                .password(password == null ? "x" : password);
+        return url.group(1) == null || url.group(1).equalsIgnoreCase("tcp") ? client : client.tls();
+    }
+
+    private int mine(MiningRun run, StratumClientBuilder settings, ProofOfWork pow, long speed) {
+        Difficulty fitting = new PoissonVardiff(VardiffConfig.defaults())
+                .difficultyFor(BigInteger.valueOf(speed), pow.shareMultiplier());
+        if (fitting != null) {
+            settings.suggestedDifficulty(fitting); // else a pool for large machines waits for days for the first share
+        }
+        try (StratumClient client = settings.proofOfWork(pow).listener(run).build()) {
+            return run.mine(client::start, miner(client, pow));
+        }
+    }
+
+    private int mine(MiningRun run, UpstreamAddress upstream, ProofOfWork pow, long speed) {
+        try (Sv2Client client = Sv2Client.builder()
+                .server(upstream.host(), upstream.port())
+                .authority(upstream.authority())
+                .user(user)
+                .extended(EXTRANONCE_BYTES)
+                .nominalHashRate((float) speed)
+                .listener(run)
+                .build()) {
+            return run.mine(client::start, miner(client, pow));
+        }
+    }
+
+    private CpuMiner miner(MiningSource client, ProofOfWork pow) {
+        return CpuMiner.builder(client, pow).threads(threads).build();
+    }
+}

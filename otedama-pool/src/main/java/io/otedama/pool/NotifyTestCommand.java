@@ -1,0 +1,60 @@
+package io.otedama.pool;
+
+import io.otedama.gateway.notify.Notifier;
+import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.ReadingCommand;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.settings.PoolOptions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Finds out whether news arrive before there are any. */
+@Command(
+        name = "test",
+        description = "Sends a message to everybody that 'notify' in pool.yaml names.",
+        footer = {
+            "",
+            "Prints 'notify: NAME ok' or 'notify: NAME failed' for each. Exit code 1 when one has failed.",
+            "",
+            "Example:  notify test --config pool.yaml"
+        })
+final class NotifyTestCommand implements Callable<Integer>, ReadingCommand {
+    private final CommandOutput output;
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            required = true,
+            description = "Settings in YAML; see pool.yaml.")
+    private Path config = Path.of("");
+
+    NotifyTestCommand(CommandOutput output) {
+        this.output = output;
+    }
+
+    @Override
+    public Integer call() {
+        List<NotifyTarget> targets = PoolOptions.ofFile(config)
+                .load(new EnvironmentText(System::getenv))
+                .news();
+        if (targets.isEmpty()) {
+            output.note("otedama-pool: nobody is named. Write 'notify' into pool.yaml");
+            return ExitCode.CONFIGURATION;
+        }
+        boolean failed = false;
+        for (NotifyTarget target : targets) {
+            String fault = Notifier.test(target);
+            output.contract("notify: " + target.name() + (fault == null ? " ok" : " failed"));
+            if (fault != null) {
+                output.note("otedama-pool: " + target.name() + ": " + fault);
+                failed = true;
+            }
+        }
+        return failed ? ExitCode.FAILURE : ExitCode.OK;
+    }
+}

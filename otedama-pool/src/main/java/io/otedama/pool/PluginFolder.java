@@ -1,0 +1,80 @@
+package io.otedama.pool;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.net.URISyntaxException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.jar.JarFile;
+
+/**
+ * Payout schemes and proofs of work of third parties: jars in the folder {@code plugins} beside the runnable jar are on the class path.
+ * The runnable jar's manifest names this class, which is called before the main one.
+ */
+public final class PluginFolder {
+    private static final String FOLDER = "plugins";
+
+    private PluginFolder() {}
+
+    /** Called by the virtual machine, which has no other way to add a jar to the class path of {@code java -jar}. */
+    public static void agentmain(String unused, Instrumentation machine) throws URISyntaxException {
+        Path jar = Path.of(PluginFolder.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        for (Path plugin : jarsIn(jar.resolveSibling(FOLDER))) {
+            try {
+                machine.appendToSystemClassLoaderSearch(new JarFile(plugin.toFile()));
+            } catch (IOException e) {
+                say(unreadable(plugin, e));
+            }
+        }
+    }
+
+    private static String unreadable(Path plugin, IOException e) {
+        return plugin + " cannot be read and is left out: " + e.getMessage();
+    }
+
+    /** In a container the folder is on the class path, where Java leaves out without a word what it cannot read. */
+    static List<String> leftOut(String classPath) {
+        List<String> leftOut = new ArrayList<>();
+        for (String entry : classPath.split(File.pathSeparator, -1)) {
+            Path jar = entry.endsWith(".jar") ? Path.of(entry).toAbsolutePath() : null;
+            if (jar != null && jar.resolveSibling("").endsWith(FOLDER)) {
+                try {
+                    new JarFile(jar.toFile()).close();
+                } catch (IOException e) {
+                    leftOut.add(unreadable(jar, e));
+                }
+            }
+        }
+        return leftOut;
+    }
+
+    /** In alphabetical order. */
+    private static Set<Path> jarsIn(Path folder) {
+        TreeSet<Path> jars = new TreeSet<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.jar")) {
+            files.forEach(jars::add);
+        } catch (NoSuchFileException e) {
+            return Set.of(); // most pools have no plug-ins
+        } catch (IOException | DirectoryIteratorException e) {
+            say(folder + " is no folder that this user can read: there are no plug-ins");
+        }
+        return jars;
+    }
+
+    /** The pool runs all the same: settings that need a plug-in name it. */
+    private static void say(String message) {
+        System.err.println("otedama-pool: " + message);
+    }
+}

@@ -1,0 +1,163 @@
+package io.otedama.pool;
+
+import io.otedama.PoolSnapshot;
+import io.otedama.chain.Amount;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Network;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.pool.check.AmountUnitsCheck;
+import io.otedama.pool.check.PoolCheck;
+import io.otedama.pool.input.ListenAddress;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.run.GatewayRun;
+import io.otedama.pool.run.PoolRun;
+import io.otedama.pool.settings.MergedSettings;
+import io.otedama.pool.settings.OpenPort;
+import io.otedama.pool.settings.PayingWallet;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.PoolSettings.ShareDifficulty;
+import io.otedama.pool.settings.Sv2Port;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.spi.MiningJob;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Says in six lines of the log what a pool does, once it has begun, and warns of what will keep it from going on. */
+public final class StartReport {
+    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+
+    private final PoolSettings settings;
+    private final Problems problems;
+    private final Problems hints;
+
+    /**
+     * @param keyNames how the user wrote a key
+     */
+    StartReport(PoolSettings settings, UnaryOperator<String> keyNames) {
+        this.settings = settings;
+        this.problems = new Problems(keyNames);
+        this.hints = new Problems(keyNames);
+    }
+
+    void tell(PoolRun run) {
+        PoolSnapshot pool = run.pool().snapshot();
+        LOG.info(
+                "mines {} ({}) with {}",
+                pool.network(),
+                pool.algorithm(),
+                settings.nodes().stream().map(node -> "node " + node.name()).collect(Collectors.joining(", ")));
+        LOG.info("{}", money());
+        LOG.info(
+                "{}",
+                settings.data() == null
+                        ? "keeps no books: without data nothing outlives this process"
+                        : "keeps its books in "
+                                + settings.data().toAbsolutePath().normalize());
+        LOG.info(
+                "miners connect to {}{}",
+                String.join(", ", ports(run)),
+                run.httpUrl().map(url -> "; dashboard at " + url).orElse(""));
+        LOG.info("{}", difficulty(settings.difficulty(), pool));
+        Network network = Network.known().stream()
+                .filter(known -> known.name().equals(pool.network()))
+                .findFirst()
+                .orElse(null);
+        findTroubles(network);
+        LOG.info("payouts: {}", payouts());
+        settings.merged().forEach(StartReport::tell);
+        problems.list().forEach(problem -> LOG.warn("{}", problem));
+        hints.list().forEach(hint -> LOG.warn("{}", hint));
+    }
+
+    /** The pool runs already, whatever comes of looking ahead. */
+    private void findTroubles(@Nullable Network network) {
+        try {
+            new PoolCheck(settings, problems, hints).find(network);
+            AmountUnitsCheck.find(settings, hints);
+        } catch (RuntimeException e) {
+            LOG.warn("what may go wrong later could not be looked for", e);
+        }
+    }
+
+    private static void tell(MergedSettings coin) {
+        PayingWallet wallet = coin.wallet();
+        LOG.info(
+                "{} is mined along: {}",
+                coin.chain().name(),
+                wallet == null
+                        ? "its books say what miners are owed, no wallet pays it"
+                        : "miners are paid " + paying(wallet));
+    }
+
+    private String money() {
+        return settings.payout() == null
+                ? "every reward goes to " + settings.address() + ", whoever finds the block"
+                : "miners share the rewards by " + GatewayRun.words(settings.payout()) + "; the pool's part goes to "
+                        + settings.address();
+    }
+
+    private List<String> ports(PoolRun run) {
+        List<String> ports = new ArrayList<>();
+        for (OpenPort port : OpenPort.of(settings, run.server())) {
+            Difficulty fixed = port.wished().difficulty().fixed();
+            ports.add(
+                    port.address() + (port.isTls() ? " (TLS)" : "") + (fixed == null ? "" : " at difficulty " + fixed));
+        }
+        Sv2Port sv2 = settings.sv2();
+        if (sv2 != null && !sv2.listen().equals(settings.listen())) {
+            ports.add(ListenAddress.show(sv2.listen(), run.server().sv2Address().getPort()) + " (Stratum V2)");
+        }
+        return ports;
+    }
+
+    /** In plain digits: who wrote 500.000 may have meant half a million. */
+    private static String difficulty(ShareDifficulty difficulty, PoolSnapshot pool) {
+        Difficulty first = difficulty.fixed() == null ? difficulty.vardiff().startDifficulty() : difficulty.fixed();
+        MiningJob job = pool.job();
+        Difficulty network = job == null
+                ? Difficulty.MAX
+                : Difficulty.of(Difficulty.exactly(
+                        job.easiestTarget(),
+                        ProofOfWorks.byName(pool.algorithm()).shareMultiplier()));
+        return (difficulty.fixed() == null
+                        ? "share difficulty begins at " + first + " and follows each miner"
+                        : "share difficulty is " + first + " for every miner")
+                + (first.compareTo(network) > 0
+                        ? "; as long as the network's is less, the power of two below that is used: "
+                                + network.toPowerOfTwo()
+                        : "");
+    }
+
+    /** In coins: the settings count base units. */
+    public static String paying(PayingWallet wallet) {
+        PaymentPolicy policy = wallet.policy();
+        Duration every = policy.interval().isZero() ? policy.checkInterval() : policy.interval();
+        return "out of the wallet at " + wallet.endpoint().name() + ", from " + Amount.toCoins(policy.threshold())
+                + " coins on, every " + every.toSeconds() + " s";
+    }
+
+    /** What is missing for them. */
+    private String payouts() {
+        if (settings.payout() == null) {
+            return "none, as no payout is set";
+        }
+        if (settings.wallet() == null) {
+            return "what the coinbase does not pay is owed until a wallet is named";
+        }
+        List<String> missing = problems.list().stream()
+                .filter(problem ->
+                        problem.key().contains("allet") && !problem.key().startsWith("merged"))
+                .map(problem -> problem.key())
+                .distinct()
+                .toList();
+        return missing.isEmpty()
+                ? paying(settings.wallet())
+                : "cannot be made before this is mended: " + String.join(", ", missing);
+    }
+}

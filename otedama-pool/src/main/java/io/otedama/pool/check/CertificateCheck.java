@@ -1,0 +1,114 @@
+package io.otedama.pool.check;
+
+import io.otedama.error.PoolException;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.FederationSettings;
+import io.otedama.pool.settings.HttpPort;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.security.TlsFiles;
+import io.otedama.security.TlsKeeper;
+import io.otedama.security.TlsMaterial;
+import io.otedama.stratum.StratumPort;
+import java.net.URI;
+import java.security.cert.CertificateParsingException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Looks whether the certificate is good now, for a while, and for the names that miners and browsers will ask for. */
+record CertificateCheck(PoolSettings settings, Problems problems, Problems hints) {
+    private static final String KEY = "tls";
+
+    /** Kinds of names in a certificate, RFC 5280. */
+    private static final int DNS_NAME = 2;
+
+    private static final int IP_ADDRESS = 7;
+    private static final Pattern NUMERIC = Pattern.compile("[0-9.]+|.*:.*");
+
+    /** Says nothing when there is no certificate. */
+    void check(Instant now) {
+        TlsFiles tls = settings.ports().tls();
+        if (tls == null) {
+            return;
+        }
+        try {
+            TlsMaterial material = TlsMaterial.read(tls);
+            if (!material.isValidAt(now)) {
+                problems.add(KEY, "is a certificate that is not valid now: " + material, "Renew it");
+            } else if (TlsKeeper.expiresSoon(material, now)) {
+                hints.add(
+                        KEY, "expires on " + material.expiresAt(), "Renew it; the pool takes the new files by itself");
+            }
+            checkNames(names(material));
+        } catch (PoolException e) {
+            problems.add(KEY, String.valueOf(e.getMessage()), "Give a certificate and its key");
+        }
+    }
+
+    private void checkNames(List<String> names) {
+        if (names.isEmpty()) {
+            hints.add(
+                    KEY,
+                    "is a certificate without a name (subjectAltName), which browsers and careful miners refuse",
+                    "Have one made for the host name that miners use");
+            return;
+        }
+        for (String host : hosts()) {
+            if (names.stream().noneMatch(name -> covers(name, host))) {
+                hints.add(
+                        KEY,
+                        "is a certificate for " + String.join(", ", names) + ", not for " + host,
+                        "Let miners use one of its names, or have one made for " + host);
+            }
+        }
+    }
+
+    private static List<String> names(TlsMaterial material) {
+        List<String> names = new ArrayList<>();
+        try {
+            var alternatives = material.chain().get(0).getSubjectAlternativeNames();
+            if (alternatives != null) {
+                alternatives.stream()
+                        .filter(one -> one.get(0).equals(DNS_NAME) || one.get(0).equals(IP_ADDRESS))
+                        .forEach(one -> names.add(String.valueOf(one.get(1)).toLowerCase(Locale.ROOT)));
+            }
+        } catch (CertificateParsingException e) {
+            return names; // as if it had none
+        }
+        return names;
+    }
+
+    /** Host names that the settings tell; of most pools only their miners' settings have one. */
+    private List<String> hosts() {
+        List<String> hosts = new ArrayList<>();
+        for (StratumPort port : settings.stratumPorts()) {
+            hosts.add(port.listen().getHostString());
+        }
+        HttpPort http = settings.http();
+        if (http != null && http.tls() != null) {
+            hosts.add(http.listen().getHostString());
+            http.origins()
+                    .forEach(origin ->
+                            hosts.add(String.valueOf(URI.create(origin).getHost())));
+        }
+        FederationSettings federation = settings.federation();
+        if (federation != null && federation.publicHost() != null) {
+            hosts.add(federation.publicHost()); // miners of other pools are sent there
+        }
+        return hosts.stream()
+                .map(host -> host.toLowerCase(Locale.ROOT))
+                .filter(host -> !NUMERIC.matcher(host).matches() && !host.equals("localhost"))
+                .distinct()
+                .toList();
+    }
+
+    /** {@code *.example.org} is every name with one word more. */
+    private static boolean covers(String name, String host) {
+        return name.equals(host)
+                || (name.startsWith("*.")
+                        && host.indexOf('.') > 0
+                        && host.substring(host.indexOf('.')).equals(name.substring(1)));
+    }
+}

@@ -1,0 +1,155 @@
+package io.otedama.pool.check;
+
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.NodeException;
+import io.otedama.node.CoreNode;
+import io.otedama.node.CoreNodeBuilder;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.p2p.Federation;
+import io.otedama.pipeline.HashTrial;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.ReadingCommand;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.FederationSettings;
+import io.otedama.pool.settings.NodeReader;
+import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWork.CostClass;
+import io.otedama.pow.ProofOfWorks;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Says what is wrong with the settings and what the daemons say, and starts nothing. */
+@Command(
+        name = "check",
+        description = "Checks the settings, asks every daemon and the store where they stand, and starts nothing.",
+        footer = {
+            "",
+            "Takes the options of 'run'. Exit code 0 when all is well, 2 with every problem, also of a spare daemon.",
+            "Prints one line 'check: node …' for each daemon that answers, 'check: payout: …' when the start would"
+                    + " change the terms of payouts in the data directory, 'check: pool …' for each member of the"
+                    + " federation and 'check: algorithm=…' for scrypt, then 'check: ok' or 'check: problems=N'."
+                    + " 'check: ok portsTaken=N': other programs have that many of its ports."
+        })
+@SuppressWarnings("removal")
+public final class CheckCommand implements Callable<Integer>, ReadingCommand {
+    private static final Logger LOG = LoggerFactory.getLogger(CheckCommand.class);
+
+    private final CommandOutput output;
+
+    @Mixin
+    private final PoolOptions options = new PoolOptions();
+
+    public CheckCommand(CommandOutput output) {
+        this.output = output;
+    }
+
+    @Override
+    public Integer call() {
+        Problems problems = new Problems(options::written);
+        Problems taken = new Problems(options::written); // perhaps by the program that this pool is to follow
+        try {
+            PoolSettings settings = load();
+            Problems hints = new Problems(options::written);
+            StartCheck start = new StartCheck(settings, problems, hints);
+            start.ofMachine(taken);
+            new StoreCheck(settings, problems).check();
+            List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
+            ChainCheck.addFailures(reports, problems, hints);
+            Network network = start.ofChain(reports);
+            callMembers(settings.federation(), network);
+            start.ofBooks(network).ifPresent(change -> output.contract("check: payout: " + change));
+            Stream.concat(hints.list().stream(), taken.list().stream())
+                    .forEach(hint -> output.note("otedama-pool: " + hint));
+            if (problems.isEmpty()) {
+                compareBranches(settings);
+            }
+            if (problems.isEmpty() && network != null) {
+                tryHashing(
+                        Objects.requireNonNullElseGet(settings.engine().algorithm(), () -> ProofOfWorks.of(network)));
+            }
+        } catch (ConfigurationException e) {
+            output.contract("check: problems=" + e.problems().size());
+            throw e;
+        }
+        if (!problems.isEmpty()) {
+            output.contract("check: problems=" + problems.list().size());
+            problems.throwIfAny();
+        }
+        output.contract("check: ok"
+                + (taken.isEmpty() ? "" : " portsTaken=" + taken.list().size()));
+        return ExitCode.OK;
+    }
+
+    /** An address can be wrong because its coin is unknown here: then the daemons tell what is missing. */
+    private PoolSettings load() {
+        EnvironmentText environment = new EnvironmentText(System::getenv);
+        try {
+            return options.load(environment);
+        } catch (ConfigurationException e) {
+            String address = options.written("address");
+            if (e.problems().stream().allMatch(problem -> problem.key().equals(address))) {
+                Problems all = new Problems(options::written);
+                all.addAll(e, key -> key);
+                ChainCheck.addFailures(ask(options.nodes(environment), null), all, new Problems(options::written));
+                all.throwIfAny();
+            }
+            throw e;
+        }
+    }
+
+    private List<NodeReport> ask(List<NodeEndpoint> nodes, @Nullable String algorithm) {
+        List<NodeReport> reports = new ArrayList<>();
+        nodes.forEach(node -> reports.add(NodeReport.ask(node, algorithm)));
+        reports.stream()
+                .filter(report -> report.network() != null)
+                .forEach(report -> output.contract("check: node " + report.line()));
+        return reports;
+    }
+
+    /** A mistyped key or port shows before the pool runs. None of the other pools is needed for a start. */
+    private void callMembers(@Nullable FederationSettings federation, @Nullable Network network) {
+        if (federation == null || network == null) {
+            return;
+        }
+        try {
+            Federation.call(federation.keyFile(), federation.members(), network, federation.name())
+                    .forEach((member, answer) -> output.contract("check: pool " + member + ": " + answer));
+        } catch (IOException e) {
+            LOG.debug("{}", e.getMessage()); // the key's file is a problem of its own
+        }
+    }
+
+    /** The log says how much is gained. */
+    private void tryHashing(ProofOfWork algorithm) {
+        if (algorithm.costClass() == CostClass.EXPENSIVE) {
+            int together = HashTrial.quickest(algorithm).newHasher().lanes();
+            output.contract("check: algorithm=" + algorithm.name() + " hashedTogether=" + together);
+        }
+    }
+
+    /** Looks at the daemons as a pool does when it starts, which warns of one that is on another branch, or alone on an old one. */
+    private static void compareBranches(PoolSettings settings) {
+        CoreNodeBuilder builder = NodeReader.builder(settings.nodes(), List.of());
+        Optional.ofNullable(settings.algorithmName()).ifPresent(builder::algorithm);
+        try (CoreNode nodes = builder.build()) {
+            nodes.start();
+        } catch (NodeException e) {
+            LOG.warn("{}", e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package io.otedama.pool.check;
+
+import io.otedama.error.JournalException;
+import io.otedama.error.PoolException;
+import io.otedama.gateway.auth.ApiKeys;
+import io.otedama.gateway.auth.Tokens;
+import io.otedama.p2p.Federation;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.Sv2Port;
+import io.otedama.spi.FirmwareTable;
+import io.otedama.spi.PoolClock;
+import io.otedama.storage.journal.NioDisk;
+import io.otedama.stratum.v2.noise.AuthorityKeyFile;
+import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks whether a pool could read its files, and write where it must. Leaves nothing behind.
+ *
+ * @param user whose rights this process has
+ */
+record FilesCheck(PoolSettings settings, String user, Problems problems, Problems hints) {
+    private static final int PROBE_BYTES = 1 << 16;
+
+    /** What Java calls a user of which the system knows a number alone, as in containers. */
+    private static final String NAMELESS = "?";
+
+    void check() {
+        Path data = settings.data();
+        if (data != null) {
+            checkDirectory("data", data.toAbsolutePath());
+            if (user.equals("root")) {
+                hints.add(
+                        "data",
+                        "was tried by root, who may read and write everything",
+                        "If the pool runs as another user, run check as that one");
+            }
+        }
+        if (data != null && Files.isWritable(data)) {
+            if (!isInUse(data)) {
+                checkParts(data.toAbsolutePath());
+            }
+            if (settings.http() != null) {
+                checkHttpKeys(data);
+            }
+            if (settings.replica() == null) {
+                checkAlone(data);
+            }
+        }
+        Sv2Port sv2 = settings.sv2();
+        if (sv2 != null) {
+            checkKey(sv2.keyFile(), data);
+        }
+        if (settings.federation() != null && Files.exists(settings.federation().keyFile())) {
+            checkFederationKey(settings.federation().keyFile());
+        }
+        Path firmware = settings.ports().firmware();
+        if (firmware != null) {
+            FirmwareTable.problems(firmware)
+                    .forEach(p -> problems.add("firmware", p.key() + ": " + p.problem(), p.remedy()));
+        }
+    }
+
+    /** Whether a pool runs on that directory. */
+    static boolean isInUse(Path data) {
+        Path journal = DataDirectory.journal(data);
+        try {
+            return Files.isDirectory(journal) && new NioDisk(journal).isLocked();
+        } catch (IOException e) {
+            return false; // said of the directory
+        }
+    }
+
+    private void checkAlone(Path data) {
+        try {
+            DataDirectory.requireAlone(data);
+        } catch (JournalException e) {
+            problems.add("data", String.valueOf(e.getMessage()), "Or name this machine and the others with replica");
+        }
+    }
+
+    /** After one start by another user they may be that one's. */
+    private void checkParts(Path data) {
+        Stream.of(
+                        DataDirectory.journal(data),
+                        DataDirectory.snapshots(data),
+                        DataDirectory.guard(data),
+                        DataDirectory.blocks(data))
+                .filter(Files::exists)
+                .forEach(part -> checkDirectory("data", part));
+    }
+
+    /** Reads them as the gateway does when it starts, and makes none. */
+    private void checkHttpKeys(Path data) {
+        checkHttpKey(() -> new ApiKeys(data.resolve("gateway-keys.json"), PoolClock.system()));
+        if (Files.exists(data.resolve("gateway-token-key.json"))) {
+            checkHttpKey(() -> new Tokens(data, PoolClock.system(), "", ""));
+        }
+    }
+
+    private void checkHttpKey(Supplier<?> reader) {
+        try {
+            var unused = reader.get();
+        } catch (PoolException e) {
+            problems.add("data", String.valueOf(e.getMessage()), "Else the pool does not start");
+        }
+    }
+
+    private void checkDirectory(String key, Path directory) {
+        @Nullable Path there = directory;
+        while (there != null && !Files.exists(there)) {
+            there = there.getParent();
+        }
+        if (there == null || !Files.isDirectory(there)) {
+            problems.add(key, there + " is no directory", "Name another one");
+            return;
+        }
+        try { // permissions alone say nothing of a disk that is full or only for reading
+            Path probe = Files.createTempFile(there, ".otedama", null);
+            try {
+                Files.write(probe, new byte[PROBE_BYTES]);
+            } finally {
+                Files.delete(probe);
+            }
+        } catch (IOException e) {
+            addUnwritable(key, directory, there, reason(e));
+        }
+    }
+
+    /** Whoever obeys must not give away a directory in which others have theirs. */
+    private void addUnwritable(String key, Path directory, Path there, String reason) {
+        if (there.equals(directory)) {
+            problems.add(key, there + " cannot be written by " + user + " (" + reason + ')', remedyOfForeign(there));
+        } else {
+            problems.add(
+                    key,
+                    directory + " does not exist, and " + user + " cannot make it in " + there + " (" + reason + ')',
+                    remedyOfMissing(directory));
+        }
+    }
+
+    /** What belongs to another pool's user must stay there. */
+    private String remedyOfForeign(Path there) {
+        String owner;
+        try {
+            owner = Files.getOwner(there).getName();
+        } catch (IOException e) {
+            owner = user;
+        }
+        return owner.equals(user) || owner.equals("root")
+                ? "Give it to that user (chown), or name another one"
+                : "It belongs to " + owner + ". If the pool runs as that user, run check as that one, or name another"
+                        + " directory";
+    }
+
+    private String remedyOfMissing(Path directory) {
+        if (settings.data() != null && !settings.data().isAbsolute()) {
+            return "Write the whole path of the directory that has the pool's books";
+        }
+        String make = user.equals(NAMELESS) ? "" : " (sudo install -d -o " + user + ' ' + directory + ')';
+        return "Make it for the user of the pool" + make + ", or name another one";
+    }
+
+    private static String reason(IOException failure) {
+        String reason = failure instanceof FileSystemException file ? file.getReason() : failure.getMessage();
+        return reason == null ? "no permission" : reason;
+    }
+
+    /**
+     * A file that does not exist is made at the start, but no directory for it.
+     *
+     * @param file null: each start makes a key of its own
+     * @param data made before the key
+     */
+    private void checkKey(@Nullable Path file, @Nullable Path data) {
+        try {
+            if (file != null && Files.exists(file)) {
+                new AuthorityKeyFile(file).load().destroy();
+                return;
+            }
+            AuthorityKeyPair.generate(new SecureRandom()).destroy();
+        } catch (PoolException e) {
+            problems.add("authorityKey", String.valueOf(e.getMessage()), "Without it there is no Stratum V2");
+            return;
+        }
+        Path directory = file == null ? null : file.toAbsolutePath().getParent();
+        if (directory == null || (data != null && directory.equals(data.toAbsolutePath()))) {
+            return;
+        }
+        if (Files.exists(directory)) {
+            checkDirectory("authorityKey", directory);
+        } else if (data == null
+                || !data.toAbsolutePath()
+                        .normalize()
+                        .startsWith(directory.normalize())) { // else it is made with that one
+            problems.add("authorityKey", directory + " does not exist", "Make that directory, or name another file");
+        }
+    }
+
+    private void checkFederationKey(Path file) {
+        try {
+            Federation.keyOf(file);
+        } catch (IOException e) {
+            problems.add(
+                    "federation", file + " cannot be used: " + e.getMessage(), "The pool does not start without it");
+        }
+    }
+}

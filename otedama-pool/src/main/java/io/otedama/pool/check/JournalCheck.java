@@ -1,0 +1,91 @@
+package io.otedama.pool.check;
+
+import io.otedama.OfflineCoin;
+import io.otedama.OfflineLedger;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.JournalException;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.spi.LedgerStore;
+import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks whether a pool could go on with the journal in its data directory. Changes nothing.
+ *
+ * @param problems that keep the pool from starting
+ * @param hints at what a running pool may have changed meanwhile
+ */
+record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
+    private static final String DATA = "data";
+
+    /**
+     * What the start would do to work that is in the data directory and not paid for; empty when nothing.
+     *
+     * @param network that the daemons are on; null when none has told
+     */
+    Optional<String> check(@Nullable Network network) {
+        Path data = settings.data();
+        if (data == null) {
+            return Optional.empty();
+        }
+        if (!hasSegments(DataDirectory.journal(data))) {
+            hintAtOthers(data);
+            return Optional.empty();
+        }
+        Problems found = problems;
+        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
+            found = journal.isLive() ? hints : problems;
+            LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(data));
+            Optional<Network> own = OfflineCoin.OWN.network(journal, snapshots);
+            if (network != null && own.isPresent() && !own.get().id().equals(network.id())) {
+                String both =
+                        "has the journal of a pool on " + own.get().name() + ", the nodes are on " + network.name();
+                problems.add(DATA, both, "Name another directory for this pool");
+                return Optional.empty();
+            }
+            return OfflineLedger.changeOfTerms(journal, snapshots, settings.payout());
+        } catch (ConfigurationException e) {
+            problems.addAll(e, key -> key);
+        } catch (JournalException e) {
+            found.add(DATA, String.valueOf(e.getMessage()), "Without its journal the pool does not start");
+        } catch (IllegalArgumentException e) { // a type of record that is not known here
+            found.add(
+                    DATA,
+                    "has a journal that this version cannot read (" + e.getMessage() + ")",
+                    "Start the version that wrote it, or a newer one");
+        }
+        return Optional.empty();
+    }
+
+    private void hintAtOthers(Path data) {
+        List<Path> others = settings.payout() == null ? List.of() : EarlierDataCheck.here(data);
+        if (!others.isEmpty()) {
+            hints.add(
+                    DATA,
+                    data.toAbsolutePath() + " has no books yet, " + others + " has some",
+                    "If they are this pool's, name that one: else miners do not get what it owes them");
+        }
+    }
+
+    /** Whether there are books. */
+    static boolean hasSegments(Path journal) {
+        if (!Files.isDirectory(journal)) {
+            return false; // also when the way to it is closed, which is a problem of the data directory
+        }
+        try (DirectoryStream<Path> segments = Files.newDirectoryStream(journal, "*.seg")) {
+            return segments.iterator().hasNext();
+        } catch (IOException e) {
+            return true; // whoever reads it says why that is not possible
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.otedama.pool.check;
+
+import io.otedama.pool.input.ListenAddress;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.HttpPort;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.storage.journal.FileJournal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks whether a pool could listen where it shall, and whether anybody else could connect there. */
+final class ListenCheck {
+    private final PoolSettings settings;
+
+    /** By their keys. */
+    private final Map<String, InetSocketAddress> places;
+
+    ListenCheck(PoolSettings settings) {
+        this.settings = settings;
+        places = settings.places();
+        HttpPort http = settings.http();
+        if (http != null && http.chosen()) {
+            places.put("http", http.listen());
+        }
+    }
+
+    /**
+     * Takes each port for a moment.
+     *
+     * @param taken for those that a program has which is not the pool on the same data
+     */
+    void tryPorts(Problems problems, Problems taken) {
+        Path data = settings.data();
+        if (data == null || !FilesCheck.isInUse(data)) {
+            places.forEach((key, address) -> tryPort(key, address, Set.of(), problems, taken));
+        } else if (settings.replica() == null) { // a member gets its ports, and perhaps its address, when it leads
+            FileJournal.user(DataDirectory.journal(data))
+                    .flatMap(ProcessPorts::of)
+                    .ifPresent(own -> places.forEach((key, address) -> tryPort(key, address, own, problems, taken)));
+        }
+    }
+
+    private static void tryPort(
+            String key, InetSocketAddress address, Set<Integer> own, Problems problems, Problems taken) {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(address);
+        } catch (IOException e) {
+            String reason = String.valueOf(e.getMessage());
+            String problem = ListenAddress.show(address, address.getPort()) + " cannot be taken: " + reason;
+            if (!reason.contains("in use")) {
+                problems.add(key, problem, "Use an address of this machine, and a port above 1023");
+            } else if (!own.contains(address.getPort())) {
+                taken.add(
+                        key,
+                        problem,
+                        "Stop the program that has it, or name another port: else the pool does not start");
+            }
+        }
+    }
+
+    /** Many systems give the machine's own name an address that nobody else can reach. */
+    void findLoopbackNames(Problems hints) {
+        places.forEach((key, address) -> findLoopbackName(key, address, hints));
+    }
+
+    static void findLoopbackName(String key, InetSocketAddress address, Problems hints) {
+        InetAddress ip = address.getAddress();
+        String host = address.getHostString();
+        boolean isMeant = host.equals(ip.getHostAddress())
+                || host.toLowerCase(Locale.ROOT).contains("localhost");
+        if (ip.isLoopbackAddress() && !isMeant) {
+            hints.add(
+                    key,
+                    host + " is " + ip.getHostAddress() + " here (/etc/hosts), so only this machine can connect",
+                    "Write 0.0.0.0:" + address.getPort() + " for every machine");
+        }
+    }
+
+    /** The TCP ports on which a process listens, as Linux tells them in {@code /proc}. */
+    private static final class ProcessPorts {
+        /** Columns of {@code /proc/net/tcp}. */
+        private static final int ADDRESS = 1;
+
+        private static final int STATE = 3;
+        private static final int INODE = 9;
+        private static final String LISTENS = "0A";
+
+        private ProcessPorts() {}
+
+        /** Empty when the system does not tell this user. */
+        static Optional<Set<Integer>> of(ProcessHandle process) {
+            Path proc = Path.of("/proc", Long.toString(process.pid()));
+            try (Stream<Path> open = Files.list(proc.resolve("fd"))) {
+                Set<String> files = open.map(ProcessPorts::target).collect(Collectors.toSet());
+                Set<Integer> ports = new HashSet<>();
+                for (Path table : List.of(proc.resolve("net/tcp"), proc.resolve("net/tcp6"))) {
+                    try (Stream<String> rows = Files.exists(table) ? Files.lines(table) : Stream.empty()) {
+                        rows.map(row -> row.strip().split(" +"))
+                                .filter(row ->
+                                        row[STATE].equals(LISTENS) && files.contains("socket:[" + row[INODE] + "]"))
+                                .forEach(row -> ports.add(Integer.parseInt(row[ADDRESS].replaceFirst(".*:", ""), 16)));
+                    }
+                }
+                return ports.isEmpty() ? Optional.empty() : Optional.of(ports);
+            } catch (IOException | UncheckedIOException e) {
+                return Optional.empty();
+            }
+        }
+
+        private static String target(Path descriptor) {
+            try {
+                return Files.readSymbolicLink(descriptor).toString();
+            } catch (IOException e) {
+                return ""; // closed meanwhile
+            }
+        }
+    }
+}

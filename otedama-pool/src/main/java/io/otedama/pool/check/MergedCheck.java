@@ -1,0 +1,88 @@
+package io.otedama.pool.check;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.NodeException;
+import io.otedama.node.CoreMergedNode;
+import io.otedama.node.CoreNode;
+import io.otedama.node.CoreNodeBuilder;
+import io.otedama.node.DaemonAge;
+import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.ForbiddenException;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.node.rpc.RpcRights;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.MergedSettings;
+import io.otedama.pool.settings.PayingWallet;
+import io.otedama.spi.MergedWork;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the daemons of a coin that is mined along whether they could give work. For one thread; blocks up to their time-outs.
+ *
+ * @param problems that keep it from being mined
+ * @param hints at what may be over by itself
+ */
+@SuppressWarnings("removal")
+record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
+    private static final Logger LOG = LoggerFactory.getLogger(MergedCheck.class);
+
+    void check() {
+        for (NodeEndpoint endpoint : coin.nodes()) {
+            ask(endpoint);
+        }
+        if (coin.wallet() != null) {
+            checkWallet(coin.wallet());
+        }
+    }
+
+    private void checkWallet(PayingWallet wallet) {
+        Problems itsProblems = new Problems(part -> coin.key() + "." + part);
+        Problems itsHints = new Problems(part -> coin.key() + "." + part);
+        new WalletCheck(wallet, itsProblems, itsHints).check(coin.chain(), coin.address());
+        itsProblems.list().forEach(p -> problems.add(p.key(), p.problem(), p.remedy()));
+        itsHints.list().forEach(p -> hints.add(p.key(), p.problem(), p.remedy()));
+    }
+
+    private void ask(NodeEndpoint endpoint) {
+        try {
+            askForWork(endpoint);
+            checkRights(endpoint);
+        } catch (ConfigurationException e) {
+            problems.addAll(e, wrong -> coin.key());
+        } catch (NodeException e) {
+            (e.isTransient() ? hints : problems).add(coin.key(), e.problem(), e.remedy());
+        }
+    }
+
+    private void askForWork(NodeEndpoint endpoint) {
+        CoreNodeBuilder builder = CoreNode.builder().endpoint(endpoint).network(coin.chain());
+        try (CoreMergedNode node = builder.buildMerged()) {
+            MergedWork work = node.work(coin.address());
+            int expected = coin.chain().rules().chainId().orElseThrow();
+            if (work.chainId() != expected) {
+                problems.add(
+                        coin.key(),
+                        endpoint.name() + " mines a chain with id " + work.chainId() + ", not " + expected,
+                        "Name a daemon of " + coin.chain().name());
+            }
+        } catch (ForbiddenException e) {
+            LOG.debug("{}", e.getMessage()); // whoever looks at the rights names all that are missing
+        }
+    }
+
+    private void checkRights(NodeEndpoint endpoint) {
+        try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
+            ChainCheck.addAge(
+                    DaemonAge.doubt(new CoinRpc(client), coin.chain()), coin.key(), endpoint.name(), problems, hints);
+            List<String> forbidden = new RpcRights(client).forbiddenMergedMethods();
+            if (!forbidden.isEmpty()) {
+                NodeReport.Failure failure = NodeReport.Failure.ofRights(forbidden, RpcRights.neededMergedMethods());
+                problems.add(coin.key(), endpoint.name() + ": " + failure.problem(), failure.remedy());
+            }
+        }
+    }
+}

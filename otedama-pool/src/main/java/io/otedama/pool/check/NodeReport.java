@@ -1,0 +1,173 @@
+package io.otedama.pool.check;
+
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.error.NodeException;
+import io.otedama.node.BlockTrial;
+import io.otedama.node.ChainSearch;
+import io.otedama.node.DaemonAge;
+import io.otedama.node.UnknownChain;
+import io.otedama.node.rpc.ChainState;
+import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.ForbiddenException;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.NodeTemplate;
+import io.otedama.node.rpc.RpcException;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.node.rpc.RpcRights;
+import io.otedama.node.rpc.UnauthorizedException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one daemon says of itself.
+ *
+ * @param name host and port
+ * @param network null when its chain is not known here or it did not answer: then only the failure counts
+ * @param peers -1 when it does not tell
+ * @param work what it gives
+ * @param failure what keeps the pool from using it, null when nothing does
+ * @param age why its version is not safe, null when nothing is known against it
+ */
+@SuppressWarnings("removal")
+record NodeReport(
+        String name,
+        @Nullable Network network,
+        int height,
+        boolean synced,
+        int peers,
+        Work work,
+        @Nullable Failure failure,
+        DaemonAge.@Nullable Doubt age) {
+
+    private static final String CUT_OFF =
+            ". If it never is, it has no good peers, enforces a rule that others do not, or its"
+                    + " whole chain stands still (docs/chains.md)";
+
+    /** Why a daemon cannot be used, and what to do about it. */
+    record Failure(String problem, String remedy) {
+        /** Of a user that may not call some of the methods that the pool needs. */
+        static Failure ofRights(List<String> forbidden, Collection<String> needed) {
+            return forbidden.size() == needed.size()
+                    ? new Failure("the node refuses every call (HTTP 403)", "Allow this machine with rpcallowip")
+                    : new Failure(
+                            "its user may not call " + String.join(", ", forbidden),
+                            "Add to its rpcwhitelist what is missing of " + String.join(",", needed));
+        }
+    }
+
+    /**
+     * @param rules of its block template, empty when it gives none
+     * @param none why it gives no work yet, null when it does or never will
+     * @param block what it says to a block that is made of its template
+     * @param note what the pool does not understand of its template, empty when there is nothing
+     */
+    record Work(List<String> rules, @Nullable String none, BlockTrial.@Nullable Outcome block, String note) {
+        static final Work UNKNOWN = new Work(List.of(), null, null, "");
+    }
+
+    /**
+     * Asks a daemon; blocks up to its time-outs, never throws because of it.
+     *
+     * @param algorithm that is set; null: the chain's usual one
+     */
+    static NodeReport ask(NodeEndpoint endpoint, @Nullable String algorithm) {
+        try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
+            CoinRpc rpc = new CoinRpc(client);
+            List<String> forbidden = new RpcRights(client).forbiddenMethods();
+            return forbidden.isEmpty()
+                    ? ask(endpoint.name(), client, rpc, algorithm)
+                    : unusable(endpoint.name(), Failure.ofRights(forbidden, RpcRights.neededMethods()));
+        } catch (UnauthorizedException e) {
+            return failed(endpoint, "the node refuses the user and password or cookie", e.remedy());
+        } catch (NodeException e) {
+            return failed(endpoint, e.problem(), e.remedy());
+        }
+    }
+
+    private static NodeReport failed(NodeEndpoint endpoint, String problem, String remedy) {
+        return unusable(endpoint.name(), new Failure(problem, remedy));
+    }
+
+    private static NodeReport unusable(String name, Failure failure) {
+        return new NodeReport(name, null, 0, false, 0, Work.UNKNOWN, failure, null);
+    }
+
+    private static NodeReport ask(String name, JsonRpcClient client, CoinRpc rpc, @Nullable String algorithm) {
+        Hash256 genesis = rpc.genesis();
+        Network network = new ChainSearch(rpc)
+                .find(genesis, null)
+                .map(found -> ChainSearch.minedWith(found, algorithm))
+                .orElse(null);
+        if (network == null) {
+            return unusable(
+                    name,
+                    new Failure(
+                            "its chain is not known here (block 0 is " + genesis + UnknownChain.difference(genesis)
+                                    + ")",
+                            UnknownChain.remedy(rpc, genesis)));
+        }
+        ChainState state = rpc.chainState();
+        Work work = Work.UNKNOWN;
+        Failure failure = null;
+        try {
+            work = askForWork(rpc, network);
+            if (work.block() == BlockTrial.Outcome.REFUSED) {
+                failure = new Failure(work.note(), "Name another daemon: none of the pool's blocks would count");
+            }
+        } catch (NodeException e) {
+            if (e.isTransient()) {
+                String none = e.getMessage() + ". " + e.remedy() + (isCutOff(e, state) ? CUT_OFF : "");
+                work = new Work(List.of(), none, null, "");
+            } else {
+                failure = new Failure(e.problem(), e.remedy());
+            }
+        }
+        return new NodeReport(
+                name,
+                network,
+                state.height(),
+                !state.initialDownload(),
+                peers(client),
+                work,
+                failure,
+                DaemonAge.doubt(rpc, network));
+    }
+
+    /** As the pool asks for it and reads it. */
+    private static Work askForWork(CoinRpc rpc, Network network) {
+        NodeTemplate template = rpc.template(network);
+        BlockTrial trial = BlockTrial.of(rpc, template);
+        return new Work(template.rules(), null, trial.outcome(), trial.about(template));
+    }
+
+    private static boolean isCutOff(NodeException refusal, ChainState state) {
+        return refusal instanceof RpcException answer
+                && answer.code() == RpcException.INITIAL_DOWNLOAD
+                && state.headers() <= state.height();
+    }
+
+    private static int peers(JsonRpcClient client) {
+        try {
+            return client.ask("getnetworkinfo").path("connections").asInt(-1);
+        } catch (RpcException | ForbiddenException e) {
+            return -1;
+        }
+    }
+
+    boolean givesWork() {
+        return work.none() == null && failure == null;
+    }
+
+    /** For scripts. */
+    String line() {
+        return name + " chain=" + (network == null ? "?" : network.name()) + " height=" + height + " synced=" + synced
+                + " peers=" + (peers < 0 ? "?" : peers) + " algorithm="
+                + (network == null ? "?" : network.algorithm()) + " rules=" + String.join(",", work.rules()) + " work="
+                + (givesWork() ? "yes" : "no") + " block="
+                + (work.block() == null ? "?" : work.block().name().toLowerCase(Locale.ROOT));
+    }
+}

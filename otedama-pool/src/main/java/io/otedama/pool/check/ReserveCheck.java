@@ -1,0 +1,92 @@
+package io.otedama.pool.check;
+
+import io.otedama.chain.Network;
+import io.otedama.error.NodeException;
+import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.input.Problems;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Whether the deposit of a scheme that bears the risk, such as {@code pps}, is likely to last. A pool with fee f and a reserve that is worth n blocks loses all of it some day
+ * with a probability of exp(-2fn). For one thread; blocks up to the time-outs of the nodes.
+ */
+record ReserveCheck(Problems hints) {
+    private static final Logger LOG = LoggerFactory.getLogger(ReserveCheck.class);
+    private static final double RISK = 0.001;
+
+    /** What is proposed to whoever takes none, basis points. */
+    private static final int USUAL_FEE = 200;
+
+    /**
+     * @param network that the daemons are on; null when none has told
+     */
+    void check(PayoutTerms terms, @Nullable Network network, List<NodeEndpoint> nodes) {
+        if (terms.bearsRisk()) {
+            check(terms, network == null || !network.hasSubsidyRule() ? 0 : blockValue(network, nodes));
+        }
+    }
+
+    /**
+     * @param block what one creates, base units; 0 when nobody knows
+     */
+    private void check(PayoutTerms terms, long block) {
+        long reserve = terms.deposit();
+        double fee = terms.feeBasisPoints() / (double) PayoutTerms.ALL_BASIS_POINTS;
+        if (reserve == 0) {
+            hints.add(
+                    "payout",
+                    "is " + terms.scheme()
+                            + " without a deposit: while the reserve is empty, as it is at first, every share is refused",
+                    remedy(terms, block));
+        } else if (fee == 0) {
+            hints.add(
+                    "payout",
+                    "is " + terms.scheme()
+                            + " without a fee: however large the reserve is, it is spent some day, and every share refused",
+                    remedy(terms, block));
+        } else if (block > 0 && reserve < (double) block * blocks(terms.feeBasisPoints())) {
+            double risk = Math.exp(-2 * fee * reserve / block);
+            hints.add(
+                    "payout",
+                    String.format(
+                            Locale.ROOT,
+                            "is %s with a deposit of %.1f blocks' worth: by itself it is spent some day with a"
+                                    + " probability of %.1f %%, and every share refused",
+                            terms.scheme(),
+                            (double) reserve / block,
+                            100 * risk),
+                    remedy(terms, block));
+        }
+    }
+
+    /** Blocks that the reserve must be worth. */
+    private static int blocks(int feeBasisPoints) {
+        return (int) Math.ceil(-Math.log(RISK) * PayoutTerms.ALL_BASIS_POINTS / (2.0 * feeBasisPoints));
+    }
+
+    private static String remedy(PayoutTerms terms, long block) {
+        int fee = terms.feeBasisPoints() == 0 ? USUAL_FEE : terms.feeBasisPoints();
+        int blocks = blocks(fee);
+        return "Set aside what " + blocks + " blocks are worth, and say so: " + terms.scheme() + ":fee=" + fee
+                + ",reserve=" + (block == 0 ? "BASE_UNITS" : blocks * block);
+    }
+
+    private static long blockValue(Network network, List<NodeEndpoint> nodes) {
+        for (NodeEndpoint node : nodes) {
+            try (JsonRpcClient client = new JsonRpcClient(node, RpcLimits.DEFAULT)) {
+                return network.subsidy(new CoinRpc(client).chainState().headers() + 1);
+            } catch (NodeException e) {
+                LOG.debug("{}", e.getMessage()); // a node that cannot be asked is named elsewhere
+            }
+        }
+        return 0;
+    }
+}

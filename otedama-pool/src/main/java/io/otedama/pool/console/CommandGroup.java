@@ -1,0 +1,31 @@
+package io.otedama.pool.console;
+
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command that only has subcommands. */
+public abstract class CommandGroup implements Callable<Integer> {
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    /** Called without a subcommand. */
+    @Override
+    public final Integer call() {
+        throw new MissingCommandException(Objects.requireNonNull(spec));
+    }
+
+    /** The command line ends where a subcommand belongs. */
+    static final class MissingCommandException extends ParameterException {
+        private static final long serialVersionUID = 1L;
+
+        MissingCommandException(CommandSpec group) {
+            super(
+                    group.commandLine(),
+                    "Missing command: " + String.join(", ", group.subcommands().keySet()));
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.otedama.pool.console;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Where a command writes: lines for scripts to one stream, everything for people to the other. Any thread. */
+public final class CommandOutput {
+    /** What ends a line or moves a terminal's cursor; JSON has none of them outside its texts. */
+    private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f\\u2028\\u2029]");
+
+    private static final Path STDERR = Path.of("/proc/self/fd/2");
+
+    private final PrintStream out;
+    private final PrintStream err;
+    private final boolean terminal;
+    private final String speaker;
+
+    /**
+     * @param terminal true when a person watches {@code err}, so that a line may be overwritten
+     */
+    public CommandOutput(PrintStream out, PrintStream err, boolean terminal) {
+        this(out, err, terminal, "");
+    }
+
+    private CommandOutput(PrintStream out, PrintStream err, boolean terminal, String speaker) {
+        this.out = out;
+        this.err = err;
+        this.terminal = terminal;
+        this.speaker = speaker;
+    }
+
+    /** The streams of this process. */
+    public static CommandOutput ofProcess() {
+        return new CommandOutput(System.out, System.err, isWatched());
+    }
+
+    /** Whether a person watches standard error: Java only knows of all three streams together. */
+    @SuppressWarnings("SystemConsoleNull") // only asked where null still means what it says
+    private static boolean isWatched() {
+        if (Files.isSymbolicLink(STDERR)) {
+            try {
+                String target = Files.readSymbolicLink(STDERR).toString();
+                return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");
+            } catch (IOException e) {
+                return false;
+            }
+        }
+        // without /proc: present only when no stream is redirected
+        return Runtime.version().feature() < 22 && System.console() != null;
+    }
+
+    /** For one of several pools: its lines for people begin with its name, and scripts are told nothing. */
+    public CommandOutput ofOneAmongSeveral(String name) {
+        return new CommandOutput(new PrintStream(OutputStream.nullOutputStream()), err, terminal, name + ": ");
+    }
+
+    public PrintStream out() {
+        return out;
+    }
+
+    public PrintStream err() {
+        return err;
+    }
+
+    public boolean isTerminal() {
+        return terminal;
+    }
+
+    /** A line that scripts rely on; written at once. Stays one, whatever people and miners have typed. */
+    public void contract(String line) {
+        out.println(CONTROL.matcher(line)
+                .replaceAll(found -> String.format(
+                        Locale.ROOT, "\\\\u%04x", (int) found.group().charAt(0))));
+        out.flush();
+    }
+
+    /** A line for a person. */
+    public void note(String line) {
+        err.println(speaker + line);
+        err.flush();
+    }
+}

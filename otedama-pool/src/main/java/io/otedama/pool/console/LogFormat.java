@@ -1,0 +1,89 @@
+package io.otedama.pool.console;
+
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.OutputStreamAppender;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
+import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import net.logstash.logback.decorate.JsonFactoryDecorator;
+import net.logstash.logback.encoder.LogstashEncoder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** How log lines look. In both, one event is one line (and a stack trace, in text), and nothing a miner sends can forge another. */
+public enum LogFormat {
+    /** For people; as {@code logback.xml} says. */
+    TEXT,
+
+    /** For collectors: one object a line, key-values as fields of their own. */
+    JSON;
+
+    /** Name of what {@code logback.xml} writes to. */
+    static final String APPENDER = "STDERR";
+
+    /** For the option; an empty text, as of a variable that is set to nothing, is the default. */
+    public static ITypeConverter<LogFormat> converter() {
+        return text -> {
+            String word = text.isBlank() ? TEXT.name() : text.strip();
+            for (LogFormat format : values()) {
+                if (format.name().equalsIgnoreCase(word)) {
+                    return format;
+                }
+            }
+            throw new TypeConversionException(
+                    "'" + text + "' is neither text nor json. Without the option OTEDAMA_LOG_FORMAT counts");
+        };
+    }
+
+    /** From now on. Harmless when there is another logging back end. */
+    public void apply() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            apply(context);
+        }
+    }
+
+    /** Harmless when there is no appender of that name: the host has its own. */
+    public void apply(LoggerContext context) {
+        Appender<ILoggingEvent> known =
+                context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER);
+        if (this == JSON && known instanceof OutputStreamAppender<ILoggingEvent> appender) {
+            LogstashEncoder encoder = new LogstashEncoder();
+            encoder.setContext(context);
+            encoder.setJsonFactoryDecorator(new TextValues());
+            encoder.start();
+            appender.stop();
+            appender.setEncoder(encoder);
+            appender.start();
+        }
+    }
+
+    /** Hashes, states and whatever else is no JSON by itself are written as they are in text. */
+    private static final class TextValues implements JsonFactoryDecorator {
+        @Override
+        public JsonFactory decorate(JsonFactory factory) {
+            SimpleModule module = new SimpleModule();
+            module.setSerializerModifier(new BeanSerializerModifier() {
+                @Override
+                public JsonSerializer<?> modifySerializer(
+                        SerializationConfig config, BeanDescription type, JsonSerializer<?> usual) {
+                    return usual instanceof BeanSerializerBase || usual instanceof UnknownSerializer
+                            ? ToStringSerializer.instance
+                            : usual;
+                }
+            });
+            ((ObjectMapper) factory.getCodec()).registerModule(module);
+            return factory;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.otedama.pool.console;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+import org.slf4j.Marker;
+
+/**
+ * Names in each line of the log which of several pools in this process speaks. A thread speaks for the pool that the thread which
+ * made it spoke for, so whatever a pool begins is known as its own.
+ */
+public final class PoolLogName extends TurboFilter {
+    /** {@code logback.xml} puts it before the message; in JSON it is a field. */
+    static final String KEY = "pool";
+
+    private static final InheritableThreadLocal<@Nullable String> SPEAKER = new InheritableThreadLocal<>();
+
+    private PoolLogName() {}
+
+    /** From now on lines have names. Harmless when there is another logging back end. */
+    public static void begin() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+                && context.getTurboFilterList().stream().noneMatch(PoolLogName.class::isInstance)) {
+            context.addTurboFilter(new PoolLogName());
+        }
+    }
+
+    /** Does something, and whatever it begins, in the name of a pool. */
+    public static <T> T as(String pool, Supplier<T> work) {
+        String before = SPEAKER.get();
+        SPEAKER.set(pool);
+        try {
+            return work.get();
+        } finally {
+            SPEAKER.set(before);
+        }
+    }
+
+    @Override
+    public FilterReply decide(
+            @Nullable Marker marker,
+            Logger logger,
+            Level level,
+            @Nullable String format,
+            Object @Nullable [] values,
+            @Nullable Throwable thrown) {
+        String speaker = SPEAKER.get();
+        if (speaker == null) {
+            MDC.remove(KEY);
+        } else {
+            MDC.put(KEY, speaker);
+        }
+        return FilterReply.NEUTRAL;
+    }
+}

@@ -1,0 +1,167 @@
+package io.otedama.pool.data;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.JournalException;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.Json;
+import io.otedama.pool.console.ReadingCommand;
+import io.otedama.pool.console.ReplayProgress;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.storage.journal.JournalCopy;
+import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.journal.JournalSegment;
+import io.otedama.storage.journal.NioDisk;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Copies what a pool keeps. */
+@Command(
+        name = "backup",
+        description =
+                "Copies the data directory of a running, stopped or killed pool to another disk, and checks the copy."
+                        + " Repeated, it copies only what is new; until it is done, the backup before stays as it is.",
+        footer = {
+            "",
+            "Prints one line 'backup: records=N files=F bytes=B': the last journal record, and what was copied now. Exit"
+                    + " code 0 when it is whole, 1 when it broke off, 2 when the journal cannot be read."
+        })
+public final class BackupCommand extends DataCommand implements ReadingCommand {
+    private static final String TARGET = "TARGET";
+
+    /** By name, wherever it lies: what a start makes again, and what belongs to a process. */
+    private static final Pattern LEFT_OUT = Pattern.compile("store(-.*)?\\.db.*|reserve|LOCK|.*\\.(locks?|new|part)");
+
+    @Parameters(index = "0", paramLabel = TARGET, description = "Directory for the backups of this pool alone.")
+    private Path target = Path.of("");
+
+    @Mixin
+    private final BackupKey key = new BackupKey();
+
+    public BackupCommand(CommandOutput output) {
+        super(output);
+    }
+
+    @Override
+    protected int read(JournalReader journal) {
+        Path data = data().toAbsolutePath();
+        try {
+            if (target.toAbsolutePath().normalize().startsWith(data.normalize())) {
+                throw new ConfigurationException(TARGET, target + " is in the data directory", "Name another disk");
+            }
+            BackupFolder folder = folder(data);
+            NioDisk before = folder.newest().orElse(null);
+            requireSame(journal, before);
+            folder.disk().makeDirectory();
+            try (FileChannel file = FileChannel.open(
+                            target.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    FileLock lock = file.tryLock()) {
+                if (lock == null) {
+                    throw new JournalException("another backup to " + target + " runs; wait for its end");
+                }
+                back(data, journal, folder);
+                return ExitCode.OK;
+            }
+        } catch (IOException e) {
+            output.note("otedama-pool: the backup broke off: " + e
+                    + "; the one before is as it was. Repeat the command," + " and it goes on");
+            return ExitCode.FAILURE;
+        }
+    }
+
+    private BackupFolder folder(Path data) throws IOException {
+        if (key.isToBeMade()) {
+            var unused = new BackupFolder(new NioDisk(target)).newest(); // one that has a key stays with it
+            key.make(data, target, output);
+        }
+        return new BackupFolder(key.disk(target));
+    }
+
+    private void back(Path data, JournalReader journal, BackupFolder folder) throws IOException {
+        NioDisk before = folder.newest().orElse(null);
+        NioDisk copy = folder.begin();
+        NioDisk pool = new NioDisk(data);
+        JournalCopy records = new JournalCopy(
+                BackupFolder.journal(pool),
+                BackupFolder.journal(copy),
+                before == null ? null : BackupFolder.journal(before));
+        FileTree files = new FileTree(pool, copy, before);
+        try (ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+            records.copyClosed(progress::show); // takes long the first time
+            files.copy(name -> isBesideJournal(name) && !isDemoChain(name));
+            if (journal.firstSequence() > 1) {
+                files.copyStores(); // what they know of deleted records is nowhere else
+            }
+            records.copyAll(progress::show); // after the blocks: one whose file was gone is in the journal by now
+            files.copy(BackupCommand::isDemoChain);
+        }
+        try (JournalReader copied = JournalReader.open(BackupFolder.journal(copy))) {
+            if (copied.lastSequence() != records.lastSequence()) {
+                throw new IOException(
+                        "the copy ends with record " + copied.lastSequence() + ", not " + records.lastSequence());
+            }
+        }
+        folder.finish(copy);
+        report(records.lastSequence(), records.files() + files.files(), records.bytes() + files.bytes());
+    }
+
+    /** Another pool's backup would be lost, and one that is ahead of a restored pool. */
+    private void requireSame(JournalReader journal, @Nullable NioDisk before) {
+        if (before == null) {
+            return;
+        }
+        long last = journal.lastSequence();
+        List<JournalSegment> own = journal.segments();
+        String remedy = "Name an empty directory, or delete " + before.path();
+        try (JournalReader copied = JournalReader.open(BackupFolder.journal(before))) {
+            List<JournalSegment> segments = copied.segments();
+            JournalSegment newest = segments.get(segments.size() - 1);
+            boolean goesOn = last >= copied.lastSequence()
+                    && own.stream()
+                            .anyMatch(segment -> segment.firstSequence() == newest.firstSequence()
+                                    && segment.created().equals(newest.created()));
+            if (!goesOn) {
+                throw new ConfigurationException(
+                        TARGET,
+                        target + " has a backup up to record " + copied.lastSequence()
+                                + " that this pool does not go on from",
+                        remedy);
+            }
+        } catch (JournalException e) {
+            throw new ConfigurationException(TARGET, "the backup there is damaged: " + e.getMessage(), remedy);
+        }
+    }
+
+    private static boolean isBesideJournal(Path name) {
+        Path none = Path.of("");
+        return !name.startsWith(DataDirectory.journal(none))
+                && !name.startsWith(DataDirectory.replica(none)) // an old vote, given again, could cost shares
+                && !LEFT_OUT.matcher(name.getFileName().toString()).matches();
+    }
+
+    /** It may be ahead of the books, as any chain; not behind them. */
+    private static boolean isDemoChain(Path name) {
+        Path none = Path.of("");
+        return name.startsWith(DataDirectory.chain(none)) || name.startsWith(DataDirectory.mergedChain(none));
+    }
+
+    private void report(long records, int files, long bytes) {
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("records", records);
+        all.put("files", files);
+        all.put("bytes", bytes);
+        output.contract(
+                isJson() ? Json.line(all) : "backup: records=" + records + " files=" + files + " bytes=" + bytes);
+    }
+}

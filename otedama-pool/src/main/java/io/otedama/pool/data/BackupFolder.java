@@ -1,0 +1,134 @@
+package io.otedama.pool.data;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.storage.backup.EncryptedDisk;
+import io.otedama.storage.journal.NioDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Where the backups of a pool go. Each is a whole data directory; files that have not changed are one file on the disk.
+ *
+ * <pre>
+ *   TARGET/backup-7/       the newest one; deleted when the next has its name
+ *   TARGET/backup-8.new/   being made, or broken off: then the next backup goes on with it
+ * </pre>
+ */
+record BackupFolder(NioDisk disk) {
+    private static final Pattern NAME = Pattern.compile("backup-([0-9]{1,9})");
+    private static final String UNFINISHED = ".new";
+
+    /**
+     * The newest whole backup.
+     *
+     * @throws ConfigurationException when it is encrypted, and not with the key of this folder
+     */
+    Optional<NioDisk> newest() throws IOException {
+        List<String> whole = whole();
+        return whole.isEmpty() ? Optional.empty() : Optional.of(opened(disk.below(whole.get(whole.size() - 1))));
+    }
+
+    /** The newest is last. */
+    private List<String> whole() throws IOException {
+        return disk.list().stream()
+                .filter(name -> number(name) > 0)
+                .sorted(Comparator.comparingInt(BackupFolder::number))
+                .toList();
+    }
+
+    /** 0 of what is no whole backup. */
+    private static int number(String file) {
+        Matcher name = NAME.matcher(file);
+        return name.matches() ? Integer.parseInt(name.group(1)) : 0;
+    }
+
+    /** As it lies there: one from before there was a key is not encrypted. */
+    private static NioDisk opened(NioDisk backup) throws IOException {
+        NioDisk journal = journal(backup);
+        Optional<String> any = journal.list().stream().findAny();
+        if (any.isEmpty() || isReadable(journal, any.get())) {
+            return backup;
+        }
+        if (!EncryptedDisk.isEncrypted(journal, any.get())) {
+            return new NioDisk(backup.path());
+        }
+        throw backup instanceof EncryptedDisk
+                ? new ConfigurationException(
+                        BackupKey.OPTION,
+                        "this is not the key of " + backup.path(),
+                        "Name the one that it was made with")
+                : new ConfigurationException(
+                        BackupKey.OPTION, backup.path() + " is encrypted", "Name the key that it was made with");
+    }
+
+    static NioDisk journal(NioDisk data) {
+        return data.below(DataDirectory.journal(Path.of("")).toString());
+    }
+
+    private static boolean isReadable(NioDisk disk, String file) throws IOException {
+        return disk instanceof EncryptedDisk encrypted
+                ? encrypted.hasKeyOf(file)
+                : !EncryptedDisk.isEncrypted(disk, file);
+    }
+
+    /** The directory in which the next one is made; of one that was broken off only the journal is kept. */
+    NioDisk begin() throws IOException {
+        List<String> whole = whole();
+        int next = whole.isEmpty() ? 1 : number(whole.get(whole.size() - 1)) + 1;
+        NioDisk unfinished = disk.below("backup-" + next + UNFINISHED);
+        unfinished.makeDirectory();
+        NioDisk journal = journal(unfinished);
+        for (String name : unfinished.list()) {
+            if (!unfinished.path().resolve(name).equals(journal.path())) {
+                DataDirectory.delete(unfinished.path().resolve(name));
+            }
+        }
+        for (String name : journal.list()) {
+            if (!isReadable(journal, name)) {
+                journal.delete(name);
+            }
+        }
+        return unfinished;
+    }
+
+    /** From now on the newest one is this, and the others go. */
+    void finish(NioDisk unfinished) throws IOException {
+        List<String> old = whole();
+        String name = unfinished.path().getFileName().toString();
+        disk.rename(name, name.substring(0, name.length() - UNFINISHED.length()));
+        disk.forceDirectory();
+        for (String backup : old) {
+            DataDirectory.delete(disk.path().resolve(backup));
+        }
+    }
+
+    /**
+     * What somebody means who names a backup: the folder, or one data directory.
+     *
+     * @throws ConfigurationException when there is none, or the key is not its
+     */
+    static NioDisk named(NioDisk typed) throws IOException {
+        NioDisk found = Files.isDirectory(DataDirectory.journal(typed.path()))
+                ? opened(typed)
+                : new BackupFolder(typed)
+                        .newest()
+                        .orElseThrow(() -> new ConfigurationException(
+                                "BACKUP",
+                                "there is no backup in " + typed.path(),
+                                "Name the directory that backup was given"));
+        if (typed instanceof EncryptedDisk && !(found instanceof EncryptedDisk)) {
+            throw new ConfigurationException(
+                    BackupKey.OPTION,
+                    found.path() + " is not encrypted",
+                    "If that is as it should be, leave the key out");
+        }
+        return found;
+    }
+}

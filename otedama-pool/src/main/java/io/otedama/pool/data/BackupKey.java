@@ -1,0 +1,109 @@
+package io.otedama.pool.data;
+
+import io.otedama.chain.SavedText;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.input.EnvironmentSettings;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.Section;
+import io.otedama.security.SecretFile;
+import io.otedama.storage.backup.EncryptedDisk;
+import io.otedama.storage.backup.KeySource;
+import io.otedama.storage.journal.NioDisk;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The key of encrypted backups: from a file, or from the environment as settings are. */
+final class BackupKey {
+    static final String OPTION = "--key";
+    private static final String WHAT = "backup key file";
+    private static final int MAX_FILE_BYTES = 256;
+    private static final Pattern TEXT = Pattern.compile("[0-9a-fA-F]{" + 2 * KeySource.KEY_BYTES + "}");
+
+    @Option(
+            names = OPTION,
+            paramLabel = "FILE",
+            description = "Key of an encrypted backup. 'backup' makes it, for its owner only, when it does not exist."
+                    + " Default: OTEDAMA_BACKUP_KEY, or the file that OTEDAMA_BACKUP_KEY_FILE names; else the backup is"
+                    + " not encrypted.")
+    private @Nullable Path file;
+
+    /** A directory as the key says: encrypted when there is one. */
+    NioDisk disk(Path directory) throws IOException {
+        if (file == null) {
+            String variable = variable(System.getenv());
+            return variable == null ? new NioDisk(directory) : new EncryptedDisk(directory, () -> parse(variable));
+        }
+        String text = SavedText.decode(content(file)).strip();
+        if (!TEXT.matcher(text).matches()) {
+            throw noKey(OPTION, file + " holds no key");
+        }
+        return new EncryptedDisk(directory, () -> parse(text));
+    }
+
+    private static byte[] content(Path file) throws IOException {
+        try {
+            return SecretFile.read(file, WHAT, MAX_FILE_BYTES);
+        } catch (NoSuchFileException e) {
+            throw new ConfigurationException(
+                    OPTION, file + " does not exist", "Name the key that the backup was made with");
+        }
+    }
+
+    private static byte[] parse(String text) {
+        return HexFormat.of().parseHex(text);
+    }
+
+    private static ConfigurationException noKey(String where, String problem) {
+        return new ConfigurationException(
+                where,
+                problem,
+                "A key has " + 2 * KeySource.KEY_BYTES + " hex digits. With " + OPTION
+                        + " and a file that does not exist, backup makes one");
+    }
+
+    /** The key in the environment; null when there is none. */
+    static @Nullable String variable(Map<String, String> environment) {
+        EnvironmentSettings settings = new EnvironmentSettings(environment, Set.of());
+        Problems problems = new Problems(key -> settings.written(key).orElse(key));
+        String text = new Section("backup.", Map.of(), problems, new EnvironmentText(environment::get).with(settings))
+                .text("key");
+        problems.throwIfAny();
+        if (text != null && !TEXT.matcher(text).matches()) {
+            throw noKey(problems.written("backup.key"), "is no key");
+        }
+        return text;
+    }
+
+    boolean isToBeMade() {
+        return file != null && Files.notExists(file);
+    }
+
+    /** Makes the file. Lost together with the pool or found together with the backup it would be worth nothing. */
+    void make(Path data, Path backups, CommandOutput output) throws IOException {
+        Path key = Objects.requireNonNull(file);
+        Path place = key.toAbsolutePath().normalize();
+        if (place.startsWith(data.toAbsolutePath().normalize())
+                || place.startsWith(backups.toAbsolutePath().normalize())) {
+            throw new ConfigurationException(
+                    OPTION, key + " would lie beside what it is for", "Name a file in another directory");
+        }
+        byte[] bytes = new byte[KeySource.KEY_BYTES];
+        new SecureRandom().nextBytes(bytes);
+        SecretFile.create(key, (HexFormat.of().formatHex(bytes) + '\n').getBytes(StandardCharsets.US_ASCII));
+        output.note("otedama-pool: the key is new, in " + key
+                + ". Keep a copy of it elsewhere: without it nobody can read the backup");
+    }
+}

@@ -1,0 +1,68 @@
+package io.otedama.pool.data;
+
+import io.otedama.OfflineCoin;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Which coin a command is about: the pool's own, or one that it mines or mined along. */
+public final class CoinOption {
+    private static final String COIN = "--coin";
+
+    @Option(
+            names = COIN,
+            paramLabel = "NAME",
+            description = "A coin that is mined along, such as DOGE. Default: the pool's own coin.")
+    private @Nullable String name;
+
+    /**
+     * The coin that is named; the pool's own when none is.
+     *
+     * @throws ConfigurationException when the pool has no such coin, naming those that it has
+     */
+    public OfflineCoin find(JournalSource journal, LedgerStore snapshots) {
+        String typed = name;
+        if (typed == null) {
+            return OfflineCoin.OWN;
+        }
+        Set<String> strange = new TreeSet<>();
+        List<OfflineCoin> coins = OfflineCoin.ofPool(journal, snapshots, strange::add);
+        for (OfflineCoin coin : coins) {
+            Optional<Network> chain = coin.network(journal, snapshots);
+            // the pool's own has the name of its chain only
+            boolean isMeant = chain.map(OfflineCoin::of).orElse(coin).isCalled(typed) || coin.isCalled(typed);
+            if (isMeant && !typed.isEmpty()) {
+                return chain.map(known -> coin).orElseThrow(() -> undefined(coin.chain()));
+            }
+        }
+        for (String chain : strange) {
+            if (typed.equalsIgnoreCase(chain)) {
+                throw undefined(chain);
+            }
+        }
+        List<String> others = coins.stream().skip(1).map(OfflineCoin::ticker).toList();
+        throw new ConfigurationException(
+                COIN,
+                "this pool has not mined '" + typed + "' along",
+                others.isEmpty()
+                        ? "Leave it out: there is no other coin than its own"
+                        : "Use one of " + String.join(", ", others) + ", or leave it out for the pool's own coin");
+    }
+
+    /** Its chain, for a command that writes to its books. */
+    public Network chain(JournalSource journal, LedgerStore snapshots) {
+        return find(journal, snapshots).requireNetwork(journal, snapshots);
+    }
+
+    private static ConfigurationException undefined(String chain) {
+        return new ConfigurationException(
+                COIN, "the definition of " + chain + " is missing", "Name its file: java -Dotedama.chains=FILE");
+    }
+}

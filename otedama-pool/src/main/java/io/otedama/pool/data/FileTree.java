@@ -1,0 +1,163 @@
+package io.otedama.pool.data;
+
+import io.otedama.error.StoreException;
+import io.otedama.storage.backup.EncryptedDisk;
+import io.otedama.storage.jdbc.SqliteStore;
+import io.otedama.storage.journal.JournalFile;
+import io.otedama.storage.journal.NioDisk;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.EnumSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies files with owner, mode and time, and links those that an earlier copy on the same disk has already. A file that goes while it
+ * is to be copied is left out. One thread.
+ */
+final class FileTree extends SimpleFileVisitor<Path> {
+    private final NioDisk from;
+    private final NioDisk to;
+    private final @Nullable NioDisk earlier;
+    private Predicate<Path> wanted = path -> true;
+    private int files;
+    private long bytes;
+
+    /**
+     * @param to a directory that exists
+     * @param earlier null when there is none
+     */
+    FileTree(NioDisk from, NioDisk to, @Nullable NioDisk earlier) {
+        this.from = from;
+        this.to = to;
+        this.earlier = earlier;
+    }
+
+    /**
+     * @param which of the files and directories, by their path below the first one
+     */
+    void copy(Predicate<Path> which) throws IOException {
+        wanted = which;
+        Files.walkFileTree(from.path(), EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, this);
+    }
+
+    @Override
+    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {
+        if (directory.equals(from.path())) {
+            return FileVisitResult.CONTINUE;
+        }
+        Path name = from.path().relativize(directory);
+        if (!wanted.test(name)) {
+            return FileVisitResult.SKIP_SUBTREE;
+        }
+        if (!Files.isDirectory(to.path().resolve(name))) {
+            Files.copy(directory, to.path().resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+        Path name = from.path().relativize(file);
+        if (wanted.test(name) && !isLinked(name, attributes)) {
+            copy(name);
+        }
+        return FileVisitResult.CONTINUE;
+    }
+
+    private boolean isLinked(Path name, BasicFileAttributes attributes) throws IOException {
+        if (earlier == null || !Files.isRegularFile(earlier.path().resolve(name))) {
+            return false;
+        }
+        NioDisk known = directoryOf(name, earlier);
+        String file = name.getFileName().toString();
+        long size;
+        try (JournalFile content = known.open(file, false)) {
+            size = content.size();
+        } catch (IOException e) {
+            return false; // it is damaged
+        }
+        return size == attributes.size()
+                && micros(Files.getLastModifiedTime(known.path().resolve(file)))
+                        == micros(attributes.lastModifiedTime())
+                && directoryOf(name, to).linkFrom(known, file);
+    }
+
+    private static NioDisk directoryOf(Path name, NioDisk root) {
+        Path parent = name.getParent();
+        return parent == null ? root : root.below(parent.toString());
+    }
+
+    /** Java copies no more of the time. */
+    private static long micros(FileTime time) {
+        return time.to(TimeUnit.MICROSECONDS);
+    }
+
+    private void copy(Path name) throws IOException {
+        String file = name.getFileName().toString();
+        try {
+            bytes += directoryOf(name, to).copyFrom(directoryOf(name, from), file, file);
+        } catch (NoSuchFileException e) {
+            return;
+        }
+        force(to.path().resolve(name));
+    }
+
+    private void force(Path copy) throws IOException {
+        try (FileChannel whole = FileChannel.open(copy, StandardOpenOption.READ)) {
+            whole.force(true);
+            files++;
+        }
+    }
+
+    /** Copies the query stores, which a pool may be writing to. What is to be encrypted never lies on the other disk as it is. */
+    void copyStores() throws IOException {
+        try (DirectoryStream<Path> stores = Files.newDirectoryStream(from.path(), "store*.db")) {
+            for (Path store : stores) {
+                String name = store.getFileName().toString();
+                NioDisk place = to instanceof EncryptedDisk ? from : to;
+                Path part = place.path().resolve(name + ".part");
+                Files.deleteIfExists(part);
+                try {
+                    SqliteStore.copy(store, part);
+                    bytes += to.copyFrom(place, part.getFileName().toString(), name);
+                    force(to.path().resolve(name));
+                } finally {
+                    Files.deleteIfExists(part);
+                }
+            }
+        } catch (StoreException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+        if (e instanceof NoSuchFileException) {
+            return FileVisitResult.CONTINUE;
+        }
+        throw e;
+    }
+
+    /** So many were copied, not linked. */
+    int files() {
+        return files;
+    }
+
+    /** Of the files that were copied. */
+    long bytes() {
+        return bytes;
+    }
+}

@@ -1,0 +1,131 @@
+package io.otedama.pool.data;
+
+import io.otedama.Correction;
+import io.otedama.CorrectionReport;
+import io.otedama.OfflineCorrections;
+import io.otedama.chain.Amount;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.Json;
+import io.otedama.pool.console.ReplayProgress;
+import io.otedama.pool.console.TextTable;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.LedgerStore;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Moves money in the books of a pool that does not run. */
+@Command(
+        name = "correct",
+        description =
+                "Moves money from the pool's own accounts, or from an account that cannot be paid, to another one.",
+        footer = {
+            "",
+            "Look first with --dry-run, which may be used beside a running pool. A running pool takes corrections over"
+                    + " HTTP:"
+                    + " POST"
+                    + " " + LedgerCorrectCommand.ROUTE + ". Exit code 1 when balances or payments do not allow it."
+        })
+public final class LedgerCorrectCommand extends StoppedPoolCommand {
+    static final String ROUTE = "/api/v1/admin/ledger/correct";
+
+    @Option(
+            names = "--from",
+            paramLabel = "ACCOUNT",
+            required = true,
+            description = "pool:reserve, another account of the pool, or one that cannot be paid.")
+    private String from = "";
+
+    @Option(
+            names = "--to",
+            paramLabel = "ACCOUNT",
+            required = true,
+            description = "An address, or an account of the pool.")
+    private String to = "";
+
+    @Option(names = "--amount", paramLabel = "N", description = "Base units. Default: all that can be moved.")
+    private @Nullable Long amount;
+
+    @Option(names = "--reason", paramLabel = "TEXT", required = true, description = "Kept in the journal.")
+    private String reason = "";
+
+    @Option(names = "--dry-run", description = "Shows balances before and after, and changes nothing.")
+    private boolean dryRun;
+
+    public LedgerCorrectCommand(CommandOutput output) {
+        super(output);
+    }
+
+    @Override
+    protected int run(Path directory) {
+        try {
+            return dryRun ? preview(directory) : super.run(directory);
+        } catch (ConfigurationException e) {
+            throw Problems.renamed(e, key -> key.startsWith("--") ? key : "--" + key);
+        }
+    }
+
+    private int preview(Path directory) {
+        try (LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(directory));
+                JournalReader journal = JournalReader.open(DataDirectory.existingJournal(directory));
+                ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+            show(corrections(snapshots, progress::show).preview(coin.chain(journal, snapshots), journal, wish()));
+            return ExitCode.OK;
+        }
+    }
+
+    @Override
+    protected String instead() {
+        return "ask the running pool, POST " + ROUTE + ", or stop it first";
+    }
+
+    @Override
+    protected int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
+        show(corrections(snapshots, progress).write(coin.chain(journal, snapshots), journal, wish()));
+        return ExitCode.OK;
+    }
+
+    private OfflineCorrections corrections(LedgerStore snapshots, LongConsumer progress) {
+        return new OfflineCorrections(snapshots, progress, output::note);
+    }
+
+    private Correction wish() {
+        return new Correction(from, to, amount, reason);
+    }
+
+    private void show(CorrectionReport report) {
+        if (isJson()) {
+            Map<String, Object> all = new LinkedHashMap<>();
+            all.put("from", report.from());
+            all.put("to", report.to());
+            all.put("amount", report.amount());
+            all.put("record", report.record() == 0 ? null : report.record());
+            output.contract(Json.line(all));
+            return;
+        }
+        TextTable table = new TextTable("account", ">before", ">after", ">immature");
+        row(table, report.from());
+        row(table, report.to());
+        table.lines().forEach(output::contract);
+        output.contract("correction: amount=" + report.amount() + " record="
+                + (report.record() == 0 ? "none" : report.record()));
+    }
+
+    private static void row(TextTable table, CorrectionReport.Side side) {
+        table.row(
+                side.account(),
+                Amount.toCoins(side.before()),
+                Amount.toCoins(side.after()),
+                Amount.toCoins(side.immature()));
+    }
+}

@@ -1,0 +1,83 @@
+package io.otedama.pool.data;
+
+import io.otedama.OfflineCoin;
+import io.otedama.OfflineLedger;
+import io.otedama.chain.Network;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.ReadingCommand;
+import io.otedama.pool.console.ReplayProgress;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.security.WorkerNames;
+import io.otedama.storage.journal.JournalReader;
+import picocli.CommandLine.Mixin;
+
+/** A command about the books of one coin, which it recomputes from the journal. */
+public abstract class LedgerDataCommand extends DataCommand implements ReadingCommand {
+    private static final String LITECOIN = "litecoin";
+
+    @Mixin
+    private final CoinOption option = new CoinOption();
+
+    private OfflineCoin coin = OfflineCoin.OWN;
+
+    /** For subclasses. */
+    protected LedgerDataCommand(CommandOutput output) {
+        super(output);
+    }
+
+    @Override
+    protected final int read(JournalReader journal) {
+        try (ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+            coin = option.find(journal, snapshots());
+            return ask(journal, recompute(journal, progress));
+        } catch (IllegalStateException | ArithmeticException e) {
+            return differs(String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            output.note("otedama-pool: journal " + DataDirectory.journal(data())
+                    + " holds what this version does not know: " + e.getMessage()
+                    + ". Use the version that wrote it, or a newer one");
+            return ExitCode.UNREADABLE;
+        }
+    }
+
+    /** The books as they are now. */
+    protected OfflineLedger recompute(JournalReader journal, ReplayProgress progress) {
+        return OfflineLedger.latest(coin.journal(journal), coin.snapshots(snapshots()), progress::show, output::note);
+    }
+
+    /** Answers from the books of the whole journal; returns the exit code. */
+    protected abstract int ask(JournalReader journal, OfflineLedger ledger);
+
+    /**
+     * The journal contradicts itself; returns the exit code.
+     *
+     * @param difference the first one
+     */
+    protected int differs(String difference) {
+        output.note("otedama-pool: the ledger differs: " + difference);
+        return ExitCode.DIFFERS;
+    }
+
+    /** Whose books they are. */
+    protected final OfflineCoin coin() {
+        return coin;
+    }
+
+    /** The account that somebody means, in any spelling that a login takes. */
+    protected final String account(OfflineLedger ledger, String typed) {
+        return ledger.balance(typed).isPresent()
+                ? typed
+                : coin.network(ledger)
+                        .map(network -> WorkerNames.canonical(typed, network))
+                        .orElse(typed);
+    }
+
+    /** What amounts are counted in, in the words that scripts were promised. */
+    protected final String unit(OfflineLedger ledger) {
+        if (!coin.isOwn()) {
+            return "base unit of " + coin.chain();
+        }
+        return ledger.network().map(Network::name).orElse("").startsWith(LITECOIN) ? "litoshi" : "satoshi";
+    }
+}

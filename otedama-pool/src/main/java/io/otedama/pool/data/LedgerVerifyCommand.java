@@ -1,0 +1,172 @@
+package io.otedama.pool.data;
+
+import io.otedama.LedgerAudit;
+import io.otedama.OfflineCoin;
+import io.otedama.OfflineLedger;
+import io.otedama.StoreAudit;
+import io.otedama.error.StoreException;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.Json;
+import io.otedama.pool.console.ReplayProgress;
+import io.otedama.pool.data.text.CoinVerdict;
+import io.otedama.pool.store.CoinStore;
+import io.otedama.pool.store.StoreOption;
+import io.otedama.storage.journal.JournalReader;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Whether the books are what the journal says they were, and the store what the books say. */
+@Command(
+        name = "verify",
+        description =
+                "Recomputes every balance from the first record on and compares it with each snapshot, in the journal"
+                        + " and beside it, and with the query store, which may be behind the journal. Without --coin also the"
+                        + " books of each coin that is or was mined along.",
+        footer = {
+            "",
+            "Where the oldest records were deleted, it begins with the oldest good snapshot and says so. Exit code 0"
+                    + " when all is equal, 1 with the first difference, 2 when the journal, a snapshot or the store cannot"
+                    + " be read.",
+            "",
+            "A line 'late:' names a block that the journal heard of late. wrong-moment: it is shared by the shares and"
+                    + " terms of that later moment. split-forgotten: what its coinbase has paid may be owed once more."
+                    + " not-shared: its reward is in pool:rounding. 'ledger explain' shows it, 'ledger correct' mends it."
+        })
+public final class LedgerVerifyCommand extends LedgerDataCommand {
+    @Mixin
+    private final StoreOption option = new StoreOption();
+
+    private final Set<String> notes = new HashSet<>();
+    private boolean isIncomplete;
+    private @Nullable Audited asked;
+
+    public LedgerVerifyCommand(CommandOutput output) {
+        super(output);
+    }
+
+    /** Books of several coins have the same to say of their snapshots. */
+    private void note(String text) {
+        if (notes.add(text)) {
+            output.note(text);
+        }
+    }
+
+    @Override
+    protected OfflineLedger recompute(JournalReader journal, ReplayProgress progress) {
+        asked = audit(coin(), journal, progress);
+        return asked.ledger();
+    }
+
+    /**
+     * @param trouble why the coin's store cannot be read
+     */
+    private record Audited(
+            OfflineLedger ledger,
+            CoinVerdict verdict,
+            @Nullable String trouble) {}
+
+    private Audited audit(OfflineCoin coin, JournalReader journal, ReplayProgress progress) {
+        StoreAudit store = null;
+        String trouble = null;
+        try {
+            store = readStore(option.in(data()).ofCoin(coin), journal);
+        } catch (StoreException e) {
+            trouble = "otedama-pool: " + e.getMessage();
+        }
+        LedgerAudit done =
+                LedgerAudit.run(coin.journal(journal), coin.snapshots(snapshots()), store, progress::show, this::note);
+        return new Audited(done.ledger(), CoinVerdict.of(done, store), trouble);
+    }
+
+    /** Null without a store, or when it cannot be compared. */
+    private @Nullable StoreAudit readStore(CoinStore store, JournalReader journal) {
+        if (!store.exists()) {
+            return null;
+        }
+        if (journal.firstSequence() != 1) {
+            note("the store is not compared: the journal begins at record " + journal.firstSequence()
+                    + ", what was before it was deleted as the settings say");
+            return null;
+        }
+        return store.read();
+    }
+
+    @Override
+    protected int ask(JournalReader journal, OfflineLedger ledger) {
+        Audited first = Objects.requireNonNull(asked);
+        if (first.trouble() != null) {
+            note(first.trouble());
+            return ExitCode.UNREADABLE;
+        }
+        String difference = first.verdict().difference();
+        return difference == null ? show(first.verdict(), journal) : differs(difference);
+    }
+
+    /** Scripts were promised a line "ledger:" for the coin that is asked about, and behind the pool's own "merged:" for each other. */
+    private int show(CoinVerdict first, JournalReader journal) {
+        Map<String, CoinVerdict> merged = coin().isOwn() ? merged(journal) : Map.of();
+        if (isJson()) {
+            Map<String, Object> all = first.object();
+            if (!merged.isEmpty()) {
+                all.put(
+                        "merged",
+                        merged.entrySet().stream()
+                                .map(LedgerVerifyCommand::object)
+                                .toList());
+            }
+            output.contract(Json.line(all));
+        } else {
+            output.contract("ledger: equal " + first.text());
+            merged.forEach((chain, verdict) -> output.contract(
+                    "merged: " + (verdict.isEqual() ? "equal" : "differs") + " chain=" + chain + " " + verdict.text()));
+            first.lateLines("").forEach(output::contract);
+            merged.forEach((chain, verdict) -> verdict.lateLines(chain).forEach(output::contract));
+        }
+        if (!merged.values().stream().allMatch(CoinVerdict::isEqual)) {
+            return ExitCode.DIFFERS;
+        }
+        return isIncomplete || !first.isReadable() ? ExitCode.UNREADABLE : ExitCode.OK;
+    }
+
+    private static Map<String, Object> object(Map.Entry<String, CoinVerdict> merged) {
+        Map<String, Object> all = merged.getValue().object();
+        all.put("chain", merged.getKey());
+        return all;
+    }
+
+    private Map<String, CoinVerdict> merged(JournalReader journal) {
+        Map<String, CoinVerdict> all = new TreeMap<>();
+        List<OfflineCoin> coins = OfflineCoin.all(journal, snapshots(), chain -> {
+            isIncomplete = true;
+            note("the books of " + chain + " cannot be recomputed: the definition of that chain is missing");
+        });
+        for (OfflineCoin coin : coins) {
+            try (ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+                Audited its = audit(coin, journal, progress);
+                if (its.trouble() != null) {
+                    isIncomplete = true;
+                    note(its.trouble());
+                }
+                all.put(coin.chain(), its.verdict());
+            } catch (IllegalStateException | ArithmeticException e) {
+                all.put(coin.chain(), CoinVerdict.differs(String.valueOf(e.getMessage())));
+            }
+        }
+        return all;
+    }
+
+    @Override
+    protected int differs(String difference) {
+        CoinVerdict verdict = CoinVerdict.differs(difference);
+        output.contract(isJson() ? Json.line(verdict.object()) : "ledger: differs " + verdict.text());
+        return ExitCode.DIFFERS;
+    }
+}

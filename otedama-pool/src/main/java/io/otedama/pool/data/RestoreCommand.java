@@ -1,0 +1,95 @@
+package io.otedama.pool.data;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.JournalException;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.ReadingCommand;
+import io.otedama.pool.console.ReplayProgress;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.storage.journal.JournalCopy;
+import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.journal.NioDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a data directory out of a backup. */
+@Command(
+        name = "restore",
+        description = "Makes a data directory out of the newest backup, and checks it. The backup stays as it is.",
+        footer = {
+            "",
+            "Prints one line 'restore: records=N files=F bytes=B'. Exit code 0 when it is whole, 1 when it broke off, 2"
+                    + " when the backup cannot be read or the directory is in use."
+        })
+public final class RestoreCommand implements Callable<Integer>, ReadingCommand {
+    /** What the journal is called until it is whole; without it a start would begin new books. */
+    private static final String UNFINISHED = "journal.new";
+
+    private final CommandOutput output;
+
+    @Parameters(index = "0", paramLabel = "BACKUP", description = "The directory that backup was given.")
+    private Path backup = Path.of("");
+
+    @Option(names = "--data", paramLabel = "DIR", required = true, description = "A new or empty directory.")
+    private Path data = Path.of("");
+
+    @Mixin
+    private final BackupKey key = new BackupKey();
+
+    public RestoreCommand(CommandOutput output) {
+        this.output = output;
+    }
+
+    @Override
+    public Integer call() {
+        try {
+            NioDisk from = BackupFolder.named(key.disk(backup));
+            requireEmpty();
+            restore(from);
+            return ExitCode.OK;
+        } catch (JournalException e) {
+            output.note("otedama-pool: " + e.getMessage());
+            return ExitCode.UNREADABLE;
+        } catch (IOException e) {
+            output.note("otedama-pool: it broke off: " + e + ". Mend that and repeat the command, and it goes on");
+            return ExitCode.FAILURE;
+        }
+    }
+
+    private void requireEmpty() throws IOException {
+        new NioDisk(data).makeDirectory();
+        try (Stream<Path> files = Files.list(data)) {
+            if (!Files.exists(data.resolve(UNFINISHED)) && files.findAny().isPresent()) {
+                throw new ConfigurationException(
+                        "--data",
+                        data + " is not empty",
+                        "Name a new directory. To replace this one, stop its pool and rename it first");
+            }
+        }
+    }
+
+    private void restore(NioDisk from) throws IOException {
+        NioDisk place = new NioDisk(data);
+        JournalCopy records = new JournalCopy(BackupFolder.journal(from), place.below(UNFINISHED), null);
+        FileTree files = new FileTree(from, place, null);
+        try (JournalReader journal = JournalReader.open(BackupFolder.journal(from));
+                ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+            records.copyAll(progress::show);
+        }
+        files.copy(name -> !name.startsWith(DataDirectory.journal(Path.of(""))));
+        Files.move(data.resolve(UNFINISHED), DataDirectory.journal(data), StandardCopyOption.ATOMIC_MOVE);
+        output.contract("restore: records=" + records.lastSequence() + " files=" + (records.files() + files.files())
+                + " bytes=" + (records.bytes() + files.bytes()));
+        output.note("otedama-pool: make sure that the pool of then no longer runs, then start it on " + data
+                + ". Before it pays, it compares the wallet with its books, and says when payments are missing there");
+    }
+}

@@ -1,0 +1,44 @@
+package io.otedama.pool.data;
+
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ReplayProgress;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.LedgerStore;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import java.nio.file.Path;
+import java.util.function.LongConsumer;
+import picocli.CommandLine.Mixin;
+
+/** A command that writes to the journal of a pool that does not run, about one of its coins. */
+public abstract class StoppedPoolCommand extends DirectoryCommand {
+    /** Whose books are meant. */
+    @Mixin
+    protected final CoinOption coin = new CoinOption();
+
+    /** For subclasses. */
+    protected StoppedPoolCommand(CommandOutput output) {
+        super(output);
+    }
+
+    @Override
+    protected int run(Path directory) {
+        Path records = DataDirectory.existingJournal(directory);
+        StoppedPool.require(records, instead());
+        DataDirectory.requireAlone(directory);
+        try (FileJournal journal = FileJournal.open(records, JournalConfig.defaults());
+                ReplayProgress progress = new ReplayProgress(output, journal.durableSequence());
+                LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(directory))) {
+            return write(journal, snapshots, progress::show);
+        }
+    }
+
+    /** What to do while a pool runs there. */
+    protected String instead() {
+        return "stop that pool first";
+    }
+
+    /** Does the work and returns the exit code. */
+    protected abstract int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress);
+}

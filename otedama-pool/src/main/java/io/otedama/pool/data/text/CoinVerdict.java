@@ -1,0 +1,103 @@
+package io.otedama.pool.data.text;
+
+import io.otedama.LedgerAudit;
+import io.otedama.LedgerAudit.LateBlock;
+import io.otedama.OfflineLedger;
+import io.otedama.StoreAudit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether the books of one coin are what the journal says they were, and its store what the books say.
+ *
+ * @param audit null when they are not
+ * @param store last journal record in the store; null without a store
+ * @param difference the first one; null when there is none
+ */
+public record CoinVerdict(
+        @Nullable LedgerAudit audit,
+        @Nullable Long store,
+        @Nullable String difference) {
+    /**
+     * @param store that the audit has compared; null: none
+     */
+    public static CoinVerdict of(LedgerAudit done, @Nullable StoreAudit store) {
+        return done.storeDifference()
+                .map(first -> differs("store " + first))
+                .orElseGet(() -> new CoinVerdict(done, store == null ? null : store.sequence(), null));
+    }
+
+    public static CoinVerdict differs(String difference) {
+        return new CoinVerdict(null, null, difference);
+    }
+
+    public boolean isEqual() {
+        return difference == null;
+    }
+
+    /** Whether every snapshot could be compared. */
+    public boolean isReadable() {
+        return audit == null || audit.unreadable().isEmpty();
+    }
+
+    /** How the books are, for the end of a line. */
+    public String text() {
+        if (audit == null) {
+            return String.valueOf(difference);
+        }
+        OfflineLedger ledger = audit.ledger();
+        return "sequence=" + ledger.sequence()
+                + " accounts=" + ledger.balances().size()
+                + " shares=" + ledger.creditedShares()
+                + " blocks=" + ledger.blocks().size()
+                + " snapshots=" + audit.compared().size()
+                + " digest=" + ledger.digest()
+                + (store == null ? "" : " store=" + store);
+    }
+
+    /** One for each block that is not shared as it was earned. */
+    public List<String> lateLines(String chain) {
+        return late().stream()
+                .map(block -> "late: block=%s height=%s record=%s fault=%s"
+                                .formatted(block.values().toArray())
+                        + (chain.isEmpty() ? "" : " chain=" + chain))
+                .toList();
+    }
+
+    private List<Map<String, Object>> late() {
+        List<LateBlock> late = audit == null ? List.of() : audit.late();
+        return late.stream().map(CoinVerdict::fields).toList();
+    }
+
+    private static Map<String, Object> fields(LateBlock block) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("block", block.hash().toString());
+        fields.put("height", block.height());
+        fields.put("record", block.sequence());
+        fields.put("fault", block.fault().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        return fields;
+    }
+
+    /** The same for machines. */
+    public Map<String, Object> object() {
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("equal", isEqual());
+        all.put("difference", difference);
+        if (audit != null) {
+            OfflineLedger ledger = audit.ledger();
+            all.put("sequence", ledger.sequence());
+            all.put("accounts", ledger.balances().size());
+            all.put("shares", ledger.creditedShares());
+            all.put("blocks", ledger.blocks().size());
+            all.put("snapshots", audit.compared());
+            all.put("unreadable", audit.unreadable());
+            all.put("digest", ledger.digest().toString());
+            all.put("store", store);
+            all.put("late", late());
+        }
+        return all;
+    }
+}

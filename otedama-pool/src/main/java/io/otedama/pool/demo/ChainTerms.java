@@ -1,0 +1,71 @@
+package io.otedama.pool.demo;
+
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.internal.WholeFile;
+import io.otedama.pool.settings.DataDirectory;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the chain of the demo was made with. It outlives the process with the chain, which goes on under the same terms only.
+ *
+ * @param bits how hard a block is, compact
+ * @param maturity confirmations after which a coinbase may be spent
+ */
+public record ChainTerms(int bits, int maturity) {
+    private static final String BITS = "bits";
+    private static final String MATURITY = "maturity";
+
+    /**
+     * Those of the chain in a data directory, else new ones, which are kept there.
+     *
+     * @param data null: nothing is kept
+     * @param maturity as the user wants it; null: as it is, else as on a real chain
+     * @param newBits how hard blocks of a new chain are; asked only for such
+     * @throws ConfigurationException when the directory cannot be used
+     */
+    public static ChainTerms of(@Nullable Path data, @Nullable Integer maturity, IntSupplier newBits) {
+        int wanted = maturity == null ? Network.COINBASE_MATURITY : maturity;
+        if (data == null) {
+            return new ChainTerms(newBits.getAsInt(), wanted);
+        }
+        Path file = DataDirectory.chainTerms(data);
+        try {
+            if (!Files.isDirectory(data)) { // Java before 17.0.14 refuses a link to one
+                Files.createDirectories(data);
+            }
+            if (Files.exists(file)) {
+                ChainTerms known = read(file);
+                return maturity == null ? known : new ChainTerms(known.bits, maturity);
+            }
+            ChainTerms fresh = new ChainTerms(newBits.getAsInt(), wanted);
+            WholeFile.writeUnforced(
+                    file, BITS + "=" + Hex.encode8(fresh.bits) + "\n" + MATURITY + "=" + fresh.maturity + "\n");
+            return fresh;
+        } catch (IOException e) {
+            throw new ConfigurationException(
+                    "--data", data + " cannot be used: " + e, "Name a directory that may be written to");
+        }
+    }
+
+    private static ChainTerms read(Path file) throws IOException {
+        try {
+            Properties properties = new Properties();
+            properties.load(new StringReader(Files.readString(file)));
+            byte[] bits = Hex.decode(properties.getProperty(BITS, ""));
+            return new ChainTerms(
+                    ByteBuffer.wrap(bits).getInt(), Integer.parseInt(properties.getProperty(MATURITY, "")));
+        } catch (RuntimeException e) {
+            throw new ConfigurationException(
+                    "--data", file + " is damaged", "Choose another directory, or restore the file from a copy");
+        }
+    }
+}

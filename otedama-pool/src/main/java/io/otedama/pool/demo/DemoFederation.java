@@ -1,0 +1,190 @@
+package io.otedama.pool.demo;
+
+import io.otedama.PoolSnapshot;
+import io.otedama.PoolState;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.LiveLine;
+import io.otedama.pool.console.PoolLogName;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.TextTable;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.BlockRecord;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A demo of several pools that keep each other's chains equal.
+ *
+ * <pre>
+ *   DemoMiners -- Pool 1 -- DemoChain        no chain knows of another
+ *                   |  \\
+ *                   |   federation, TLS      pools bring each other's blocks
+ *                   |  /
+ *   DemoMiners -- Pool 2 -- DemoChain
+ * </pre>
+ */
+final class DemoFederation {
+    /** Each has a page, a chain and threads of its own. */
+    static final int MAX_POOLS = 8;
+
+    /** Twice as long as with one pool: chains should be equal most of the time. */
+    private static final long MILLIS_PER_BLOCK = 2_400;
+
+    private static final Duration REDRAW = Duration.ofMillis(500);
+    private static final Duration SETTLE = Duration.ofSeconds(3);
+
+    private final DemoSettings settings;
+    private final int count;
+    private final CommandOutput output;
+    private final StopSignal stop;
+    private final MiningGate gate;
+    private final LiveLine live;
+    private final List<DemoPool> pools = new ArrayList<>();
+    private final List<DemoMiners> miners = new ArrayList<>();
+
+    DemoFederation(DemoSettings settings, int count, CommandOutput output, StopSignal stop) {
+        this.settings = settings;
+        this.count = count;
+        this.output = output;
+        this.stop = stop;
+        this.gate = new MiningGate(settings.algorithm());
+        this.live = new LiveLine(output, settings.algorithm().shareMultiplier());
+    }
+
+    /** Returns the exit code. */
+    int run() {
+        PoolLogName.begin();
+        if (settings.pool().data() != null) {
+            return run(settings.pool().data());
+        }
+        try {
+            Path keys = Files.createTempDirectory("otedama-demo");
+            try {
+                return run(keys);
+            } finally {
+                DataDirectory.delete(keys);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the system's temporary directory cannot be used", e);
+        }
+    }
+
+    private int run(Path home) {
+        try {
+            ChainTerms common = terms(0, null);
+            for (int i = 0; i < count; i++) {
+                pools.add(new DemoPool(
+                        settings.forPool(i), terms(i, common), DataDirectory.demoPool(home, i), gate, output, stop));
+            }
+            int first = pools.get(0).chain().height();
+            if (pools.stream().allMatch(pool -> pool.start(pools))) {
+                mine(first);
+            }
+        } finally {
+            miners.forEach(DemoMiners::close);
+            pools.forEach(DemoPool::close);
+        }
+        return pools.stream().mapToInt(pool -> pool.run().exitCode()).max().orElse(ExitCode.OK);
+    }
+
+    /** Blocks of one chain are good on another when both have the same terms. */
+    private ChainTerms terms(int place, @Nullable ChainTerms common) {
+        ChainTerms terms = ChainTerms.of(
+                settings.forPool(place).pool().data(),
+                settings.maturity(),
+                () -> common == null
+                        ? Demo.bits(settings, settings.miners() * count, MILLIS_PER_BLOCK)
+                        : common.bits());
+        if (common != null && terms.bits() != common.bits()) {
+            throw new ConfigurationException(
+                    "--data",
+                    "has chains of different difficulty for pool 1 and pool " + (place + 1),
+                    "Name another directory");
+        }
+        return terms;
+    }
+
+    private void mine(int first) {
+        for (DemoPool pool : pools) {
+            miners.add(new DemoMiners(
+                    gate,
+                    settings.miners(),
+                    settings.pool().payout() != null,
+                    "",
+                    settings.pool().sv2() != null,
+                    pool.run().server()));
+        }
+        miners.forEach(DemoMiners::start);
+        DemoPace pace = new DemoPace(gate, MILLIS_PER_BLOCK, System::nanoTime);
+        CompletableFuture<?> end = CompletableFuture.anyOf(
+                pools.stream().map(pool -> pool.run().ending()).toArray(CompletableFuture[]::new));
+        while (!end.isDone() && !Thread.currentThread().isInterrupted() && !(isLongEnough(first) && isSettled())) {
+            pace.look(pools.get(0).chain().height());
+            live.show(pools.stream()
+                    .map(pool -> "pool " + (pools.indexOf(pool) + 1) + " at block "
+                            + pool.chain().height())
+                    .collect(Collectors.joining("   ")));
+            DemoWaiting.await(REDRAW, () -> end.isDone() || (isLongEnough(first) && isEqual()));
+        }
+        live.end();
+        gate.close();
+        miners.forEach(DemoMiners::finish);
+        summary(first);
+    }
+
+    private boolean isLongEnough(int first) {
+        return settings.blocks() > 0
+                && pools.stream().allMatch(pool -> pool.chain().height() >= first + settings.blocks());
+    }
+
+    /** Two blocks that were found at once leave chains that differ until the next one: then it goes on. */
+    private boolean isSettled() {
+        gate.close();
+        boolean settled =
+                DemoWaiting.await(SETTLE, () -> miners.stream().allMatch(DemoMiners::isAnswered) && isEqual());
+        if (!settled) {
+            gate.open();
+        }
+        return settled;
+    }
+
+    private boolean isEqual() {
+        return pools.stream().map(DemoPool::tip).distinct().count() == 1;
+    }
+
+    private void summary(int first) {
+        TextTable table = new TextTable("", ">blocks found", ">height", ">newest block");
+        long accepted = 0;
+        long rejected = 0;
+        for (DemoPool one : pools) {
+            if (one.pool().state() != PoolState.RUNNING) {
+                return;
+            }
+            PoolSnapshot pool = one.pool().snapshot();
+            accepted += LiveLine.accepted(pool);
+            rejected += LiveLine.rejected(pool);
+            table.row(
+                    "pool " + (pools.indexOf(one) + 1),
+                    pool.blocks().stream()
+                            .filter(block -> block.status() != BlockRecord.Status.ORPHANED)
+                            .count(),
+                    one.chain().height(),
+                    "…" + one.tip().toString().substring(48));
+        }
+        output.note("");
+        table.lines().forEach(output::note);
+        DemoChain chain = pools.get(0).chain();
+        int height = chain.height();
+        output.contract(DemoSummary.line(height - first, accepted, rejected, chain.paidBetween(first, height)));
+    }
+}

@@ -1,0 +1,190 @@
+package io.otedama.pool.demo;
+
+import io.otedama.error.PoolException;
+import io.otedama.internal.Threads;
+import io.otedama.pool.replica.GroupKey;
+import io.otedama.security.SecretFile;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** A machine of a pool on several, here a process of its own that runs the pool whenever it leads. Started and ended by one thread. */
+public final class DemoMember {
+    private static final long END_S = 20;
+
+    private final String name;
+    private final int port;
+    private final Path settings;
+    private final BiConsumer<DemoMember, String> listener;
+    private @Nullable Process process;
+    private @Nullable Thread reader;
+
+    private DemoMember(String name, int port, Path settings, BiConsumer<DemoMember, String> listener) {
+        this.name = name;
+        this.port = port;
+        this.settings = settings;
+        this.listener = listener;
+    }
+
+    /**
+     * Makes the machines of a new pool. None runs yet.
+     *
+     * @param home gets a directory, a settings file and a log of each
+     * @param hosts by name: where the others reach it
+     * @param settings by place, from 0: what its {@code pool.yaml} says beside {@code data} and {@code replica}
+     * @param listener told each line of a member's standard output, on a thread of the member
+     */
+    public static List<DemoMember> group(
+            Path home,
+            int count,
+            UnaryOperator<String> hosts,
+            IntFunction<String> settings,
+            BiConsumer<DemoMember, String> listener)
+            throws IOException {
+        GroupKey key = GroupKey.create();
+        List<DemoMember> members = new ArrayList<>();
+        List<String> addresses = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            String name = String.valueOf((char) ('a' + i));
+            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                members.add(new DemoMember(name, free.getLocalPort(), home.resolve(name + ".yaml"), listener));
+                addresses.add(name + "@" + hosts.apply(name) + ":" + free.getLocalPort());
+            }
+        }
+        for (int i = 0; i < count; i++) {
+            DemoMember member = members.get(i);
+            key.keep(member.data(), i == 0);
+            String text = settings.apply(i) + "data: '" + member.data() + "'\nreplica: { name: " + member.name
+                    + ", members: [" + String.join(", ", addresses) + "] }\n";
+            SecretFile.create(member.settings, text.getBytes(StandardCharsets.UTF_8));
+        }
+        return members;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** At which the other members reach it. */
+    public int port() {
+        return port;
+    }
+
+    /** Its data directory. */
+    public Path data() {
+        return settings.resolveSibling(name);
+    }
+
+    /**
+     * @param options of its Java
+     * @return the number of its process
+     */
+    public long start(String... options) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", // several members start on the processors of one machine
+                "--add-opens=java.base/java.nio=ALL-UNNAMED",
+                "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
+        command.addAll(List.of(options));
+        command.addAll(List.of(
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.otedama.pool.MemberMain",
+                "run",
+                "--config",
+                settings.toString()));
+        File log = settings.resolveSibling(name + ".log").toFile();
+        try {
+            Process started = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.appendTo(log))
+                    .start();
+            process = started;
+            Thread lines = Threads.of("otedama-member-" + name, () -> read(started));
+            lines.start();
+            reader = lines;
+            return started.pid();
+        } catch (IOException e) {
+            throw new PoolException("member " + name + " does not start: " + e.getMessage(), e);
+        }
+    }
+
+    private void read(Process started) {
+        try (BufferedReader lines = started.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                listener.accept(this, line);
+            }
+        } catch (IOException e) {
+            return; // it has ended
+        }
+    }
+
+    public boolean isAlive() {
+        return process != null && process.isAlive();
+    }
+
+    /** Returns when its process is gone, and all that it has said was told. */
+    public void kill() {
+        if (process != null && reader != null) {
+            process.toHandle().destroyForcibly(); // the process itself would close what is being read
+            try {
+                process.waitFor();
+                reader.join();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /**
+     * Sends its process a signal.
+     *
+     * @param signal such as {@code STOP}, which Java itself cannot send
+     * @throws PoolException when this system has no signals
+     */
+    public void signal(String signal) {
+        try {
+            Process kill = new ProcessBuilder(
+                            "kill",
+                            "-" + signal,
+                            Long.toString(Objects.requireNonNull(process).pid()))
+                    .redirectErrorStream(true)
+                    .start();
+            if (kill.waitFor() != 0) {
+                throw new PoolException("member " + name + " does not take the signal " + signal);
+            }
+        } catch (IOException e) {
+            throw new PoolException("this system has no command `kill`: " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Asks it to end; {@link #awaitEnd} waits. */
+    void end() {
+        if (process != null) {
+            process.toHandle().destroy();
+        }
+    }
+
+    void awaitEnd() {
+        try {
+            if (process != null && !process.waitFor(END_S, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.otedama.pool.demo;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps the demo's blocks as far apart as they should be. How hard they are was found when the chain began; a machine that was busy
+ * then, or another one, would mine them many times too fast, and pools would find them side by side. One thread.
+ */
+final class DemoPace {
+    /** Blocks that should have come between two looks: fewer say little. */
+    private static final int BLOCKS = 4;
+
+    /** Chance alone makes as many now and then. */
+    private static final double TOO_FAST = 2;
+
+    private static final double SLOWEST = 1_000;
+
+    private final MiningGate gate;
+    private final long lookNs;
+    private final LongSupplier clock;
+    private long sinceNs;
+    private int height = -1;
+    private double slowness = 1;
+
+    /**
+     * @param clock monotonic nanoseconds
+     */
+    DemoPace(MiningGate gate, long millisPerBlock, LongSupplier clock) {
+        this.gate = gate;
+        this.lookNs = TimeUnit.MILLISECONDS.toNanos(BLOCKS * millisPerBlock);
+        this.clock = clock;
+    }
+
+    /** Now and then, with the height of the chain. */
+    void look(int now) {
+        long nowNs = clock.getAsLong();
+        if (height < 0) {
+            height = now;
+            sinceNs = nowNs;
+            return;
+        }
+        double speed = (double) (now - height) / BLOCKS * lookNs / Math.max(1, nowNs - sinceNs);
+        boolean early = now - height >= 2 * TOO_FAST * BLOCKS; // no need to wait for more
+        if (nowNs - sinceNs < lookNs && !early) {
+            return;
+        }
+        if (speed > TOO_FAST || (speed < 1 / TOO_FAST && slowness > 1)) {
+            slowness = Math.min(SLOWEST, Math.max(1, slowness * Math.max(1 / TOO_FAST, speed)));
+            gate.slow(slowness);
+        }
+        height = now;
+        sinceNs = nowNs;
+    }
+}

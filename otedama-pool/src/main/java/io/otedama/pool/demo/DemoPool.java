@@ -1,0 +1,142 @@
+package io.otedama.pool.demo;
+
+import io.otedama.Pool;
+import io.otedama.chain.Hash256;
+import io.otedama.p2p.Federation;
+import io.otedama.p2p.MemberState;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.PoolLogName;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.input.ListenAddress;
+import io.otedama.pool.run.PoolAssembly;
+import io.otedama.pool.run.PoolRun;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.FederationSettings;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One of several pools in a demo, on a chain of its own that nobody else is connected to: other pools' blocks come through the
+ * federation alone. The pool may end and begin again while its chain lives. For one thread.
+ */
+final class DemoPool implements AutoCloseable {
+    private static final String LOOPBACK = "127.0.0.1";
+
+    private final DemoSettings settings;
+    private final ChainTerms terms;
+    private final Path keyFile;
+    private final CommandOutput output;
+    private final StopSignal stop;
+    private final DemoChain chain;
+    private @Nullable PoolRun run;
+    private @Nullable Federation federation;
+
+    /**
+     * @param home where the pool's key is kept
+     */
+    DemoPool(
+            DemoSettings settings,
+            ChainTerms terms,
+            Path home,
+            MiningGate gate,
+            CommandOutput output,
+            StopSignal stop) {
+        this.settings = settings;
+        this.terms = terms;
+        this.keyFile = DataDirectory.federationKey(home);
+        this.output = output;
+        this.stop = stop;
+        this.chain = PoolLogName.as(name(), () -> DemoChain.open(settings, terms, gate));
+    }
+
+    /**
+     * Starts the pool and says where it is. It dials those that run; the others will dial it.
+     *
+     * @return false when a stop signal broke it off
+     */
+    boolean start(List<DemoPool> all) {
+        return PoolLogName.as(name(), () -> startNamed(all));
+    }
+
+    private String name() {
+        return "pool " + (settings.number() + 1);
+    }
+
+    private boolean startNamed(List<DemoPool> all) {
+        List<String> members = all.stream()
+                .filter(other -> other != this)
+                .map(DemoPool::asMember)
+                .toList();
+        PoolAssembly assembly = PoolAssembly.of(settings.on(
+                chain,
+                terms,
+                Map.of(
+                        "federation",
+                        new FederationSettings(keyFile, new InetSocketAddress(LOOPBACK, 0), "demo", members))));
+        run = new PoolRun(assembly, output.ofOneAmongSeveral(name()), stop);
+        if (!run.start()) {
+            return false;
+        }
+        federation = Objects.requireNonNull(assembly.federation()).federation();
+        output.contract(name() + ": "
+                + run.httpUrl().map(page -> page + " ").orElse("") + "stratum="
+                + ListenAddress.show(
+                        settings.pool().listen(), run.localAddress().getPort()));
+        return true;
+    }
+
+    private String asMember() {
+        String key = FederationSettings.key(keyFile);
+        return federation == null
+                ? key
+                : key + "@" + LOOPBACK + ":"
+                        + federation.address().orElseThrow().getPort();
+    }
+
+    /** What runs now. */
+    PoolRun run() {
+        return Objects.requireNonNull(run, "the pool does not run");
+    }
+
+    Pool pool() {
+        return run().pool();
+    }
+
+    /** The others as this one sees them. */
+    List<MemberState> members() {
+        return federation == null ? List.of() : federation.members();
+    }
+
+    DemoChain chain() {
+        return chain;
+    }
+
+    Hash256 tip() {
+        return chain.chain().tip().hash();
+    }
+
+    /** Ends the pool; its chain lives on. */
+    void stop() {
+        PoolRun ending = run;
+        if (ending != null) {
+            PoolLogName.as(name(), () -> {
+                ending.close();
+                return ending;
+            });
+        }
+        federation = null;
+    }
+
+    @Override
+    public void close() {
+        try {
+            stop();
+        } finally {
+            chain.close();
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.otedama.pool.demo;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Target;
+import io.otedama.internal.RecordCopy;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.HttpPort;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.PoolSettings.ShareDifficulty;
+import io.otedama.pool.settings.Sv2Port;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.session.VardiffConfig;
+import java.math.BigDecimal;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the demo is asked for.
+ *
+ * @param pool what a settings file would say; its daemon and address are those of a chain that is yet to be made
+ * @param miners CPU miners with one thread each
+ * @param maturity of the chain, null: that of the chain in {@code data}, else as on a real chain
+ * @param merged whether a second chain is mined along
+ * @param blocks to end after; 0: never
+ * @param number of the pool, from 0; each has a wallet of its own
+ */
+record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, boolean merged, int blocks, int number) {
+    /** So many shares of the first difficulty are in a block on average, or up to twice as many. */
+    private static final BigDecimal SHARES_PER_BLOCK = BigDecimal.valueOf(16);
+
+    ProofOfWork algorithm() {
+        return Objects.requireNonNull(pool.engine().algorithm());
+    }
+
+    /** Of one of several pools: ports and directories beside each other, on a chain that ends when all do. */
+    DemoSettings forPool(int place) {
+        Map<String, Object> own = new HashMap<>();
+        own.put("listen", beside(pool.listen(), place));
+        Sv2Port sv2 = pool.sv2();
+        if (sv2 != null) {
+            own.put("sv2", RecordCopy.with(sv2, Map.of("listen", beside(sv2.listen(), place))));
+        }
+        HttpPort http = pool.http();
+        if (http != null) {
+            own.put("http", RecordCopy.with(http, Map.of("listen", beside(http.listen(), place))));
+        }
+        if (pool.data() != null) {
+            own.put("data", DataDirectory.demoPool(pool.data(), place));
+        }
+        return new DemoSettings(RecordCopy.with(pool, own), miners, maturity, merged, 0, place);
+    }
+
+    private static InetSocketAddress beside(InetSocketAddress first, int place) {
+        return first.getPort() == 0 ? first : new InetSocketAddress(first.getAddress(), first.getPort() + place);
+    }
+
+    /**
+     * The pool on a chain of these terms.
+     *
+     * @param more settings by their names
+     */
+    PoolSettings on(DemoChain chain, ChainTerms terms, Map<String, ?> more) {
+        Map<String, Object> own = new HashMap<>(more);
+        own.put("nodes", List.of(NodeEndpoint.parse(chain.url())));
+        int maturity = terms.maturity() + 1; // as wallets count
+        own.put(
+                "engine",
+                RecordCopy.with(pool.engine(), Map.of("payoutAddress", chain.address(), "maturity", maturity)));
+        if (pool.difficulty().fixed() == null) {
+            own.put("difficulty", difficulty(terms.bits()));
+        }
+        if (pool.payout() != null) {
+            own.put("wallet", chain.wallet());
+        }
+        return RecordCopy.with(pool, own);
+    }
+
+    private ShareDifficulty difficulty(int bits) {
+        Difficulty network =
+                Difficulty.ofTarget(Target.ofCompact(bits), algorithm().shareMultiplier());
+        Difficulty start =
+                network.scaledBy(BigDecimal.ONE.divide(SHARES_PER_BLOCK)).toPowerOfTwo();
+        VardiffConfig vardiff = VardiffConfig.defaults()
+                .withInterval(VardiffConfig.MIN_INTERVAL)
+                .withStartDifficulty(start);
+        return ShareDifficulty.of(vardiff, null, Difficulty.MAX);
+    }
+}

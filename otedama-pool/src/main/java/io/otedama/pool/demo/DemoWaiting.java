@@ -1,0 +1,25 @@
+package io.otedama.pool.demo;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Waits for what nobody announces. */
+public final class DemoWaiting {
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50); // to ask may take a millisecond or two
+
+    private DemoWaiting() {}
+
+    /** Returns when the condition holds, the time is over, or the thread was interrupted; true in the first case. */
+    public static boolean await(Duration limit, BooleanSupplier condition) {
+        long end = System.nanoTime() + limit.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+        return true;
+    }
+}

@@ -1,0 +1,97 @@
+package io.otedama.pool.demo;
+
+import io.otedama.pow.PowHasher;
+import io.otedama.pow.ProofOfWork;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** An algorithm that can be told to find nothing any more, at once and without waiting. Any thread. */
+final class MiningGate implements ProofOfWork {
+    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int HASH_BYTES = 32;
+    private static final int HASHES_AT_A_TIME = 16;
+
+    /** What is longer was no work. */
+    private static final long LONGEST_WORK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final ProofOfWork algorithm;
+    private volatile boolean closed;
+    private volatile double slowness = 1;
+
+    MiningGate(ProofOfWork algorithm) {
+        this.algorithm = algorithm;
+    }
+
+    /** From now on every hash is the greatest there is, which meets no target. */
+    void close() {
+        closed = true;
+    }
+
+    /** From now on it is what it was. */
+    void open() {
+        closed = false;
+    }
+
+    /**
+     * From now on a search takes so many times as long.
+     *
+     * @param times at least 1
+     */
+    void slow(double times) {
+        slowness = times;
+    }
+
+    double slowness() {
+        return slowness;
+    }
+
+    @Override
+    public String name() {
+        return algorithm.name();
+    }
+
+    @Override
+    public CostClass costClass() {
+        return algorithm.costClass();
+    }
+
+    @Override
+    public long shareMultiplier() {
+        return algorithm.shareMultiplier();
+    }
+
+    @Override
+    public PowHasher newHasher() {
+        PowHasher hasher = algorithm.newHasher();
+        Rest rest = new Rest();
+        return (header, headerOffset, out, outOffset) -> {
+            if (closed) {
+                LockSupport.parkNanos(IDLE_NS);
+                Arrays.fill(out, outOffset, outOffset + HASH_BYTES, (byte) 0xff);
+            } else {
+                hasher.hash(header, headerOffset, out, outOffset);
+                if (slowness > 1) {
+                    rest.take(slowness);
+                }
+            }
+        };
+    }
+
+    /** Of one miner, between its hashes. */
+    private static final class Rest {
+        private int hashes;
+        private long sinceNs = System.nanoTime();
+
+        private void take(double slowness) {
+            if (++hashes % HASHES_AT_A_TIME != 0) {
+                return;
+            }
+            long workedNs = Math.min(System.nanoTime() - sinceNs, LONGEST_WORK_NS);
+            if (workedNs >= IDLE_NS) {
+                LockSupport.parkNanos((long) (workedNs * (slowness - 1)));
+                sinceNs = System.nanoTime();
+            }
+        }
+    }
+}

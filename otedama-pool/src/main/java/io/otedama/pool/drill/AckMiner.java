@@ -1,0 +1,138 @@
+package io.otedama.pool.drill;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
+import io.otedama.pow.PowHasher;
+import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.stratum.client.ClientListener;
+import io.otedama.stratum.client.StratumClient;
+import io.otedama.stratum.client.StratumJob;
+import io.otedama.stratum.client.SubmitReply;
+import io.otedama.stratum.client.WorkUnit;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Mines share after share and remembers the headers of those that the pool has acknowledged. One pool at a time. */
+public final class AckMiner {
+    static final int OUTSTANDING = 16;
+    private static final long PATIENCE_MS = 100;
+
+    private final Set<Hash256> acknowledged = ConcurrentHashMap.newKeySet();
+    private final Set<Hash256> blocks = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<@Nullable Order> order = new AtomicReference<>();
+    private final Sha256dProofOfWork algorithm = new Sha256dProofOfWork();
+    private final PowHasher hasher = algorithm.newHasher();
+    private final long restNs;
+    private long extranonce2;
+
+    private record Order(Supplier<Hash256> tip, Runnable justBefore, CompletableFuture<Hash256> block) {}
+
+    /**
+     * @param rest after each share
+     */
+    public AckMiner(Duration rest) {
+        this.restNs = rest.toNanos();
+    }
+
+    /** Headers that a positive reply came for. */
+    public Set<Hash256> acknowledged() {
+        return acknowledged;
+    }
+
+    /** Headers that it has sent and that solve a block, whatever the answer was. */
+    Set<Hash256> blocks() {
+        return blocks;
+    }
+
+    /**
+     * The next share on the chain's tip solves a block. Any thread.
+     *
+     * @param justBefore is run before that one is sent
+     * @return its hash
+     */
+    CompletableFuture<Hash256> findBlock(Supplier<Hash256> tip, Runnable justBefore) {
+        Order wanted = new Order(tip, justBefore, new CompletableFuture<>());
+        order.set(wanted);
+        return wanted.block;
+    }
+
+    /** Mines until told to end; up to {@value #OUTSTANDING} shares may be on their way then. */
+    public void mine(int port, String account, BooleanSupplier end) throws InterruptedException {
+        AtomicReference<StratumJob> newest = new AtomicReference<>();
+        CountDownLatch first = new CountDownLatch(1);
+        Semaphore room = new Semaphore(OUTSTANDING);
+        StratumClient client = StratumClient.builder()
+                .server("127.0.0.1", port)
+                .user(account + ".rig")
+                .proofOfWork(algorithm)
+                .listener(new ClientListener() {
+                    @Override
+                    public void onJob(StratumJob job) {
+                        newest.set(job);
+                        first.countDown();
+                    }
+                })
+                .build();
+        try (client) {
+            var unused = client.start();
+            while (!end.getAsBoolean()) {
+                StratumJob job = newest.get();
+                if (job == null) {
+                    first.await(PATIENCE_MS, TimeUnit.MILLISECONDS);
+                } else if (room.tryAcquire(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
+                    submit(client, job, room);
+                    LockSupport.parkNanos(restNs);
+                }
+            }
+        }
+    }
+
+    private void submit(StratumClient client, StratumJob job, Semaphore room) {
+        WorkUnit unit = new WorkUnit(job);
+        unit.extranonce2(++extranonce2);
+        Order wanted = order.get();
+        if (wanted != null && !wanted.tip.get().equals(job.previousBlock())) {
+            wanted = null;
+        }
+        Target target = wanted == null ? job.shareTarget().target() : job.networkTarget();
+        byte[] hash = new byte[Hash256.BYTES];
+        int nonce = 0;
+        unit.nonce(nonce);
+        hasher.hash(unit.header(), 0, hash, 0);
+        while (!target.isMetBy(hash, 0)) {
+            unit.nonce(++nonce);
+            hasher.hash(unit.header(), 0, hash, 0);
+        }
+        Hash256 header = BlockHeader.parse(unit.header(), 0).hash();
+        if (job.networkTarget().isMetBy(hash, 0)) {
+            blocks.add(header);
+        }
+        if (wanted != null) {
+            order.set(null);
+            wanted.justBefore.run();
+            wanted.block.complete(header);
+        }
+        var unused = client.submit(job, unit.extranonce2(), unit.time(), nonce, 0)
+                .whenComplete((reply, error) -> {
+                    acknowledge(reply, header);
+                    room.release();
+                });
+    }
+
+    private void acknowledge(@Nullable SubmitReply reply, Hash256 header) {
+        if (reply != null && reply.accepted()) {
+            acknowledged.add(header);
+        }
+    }
+}

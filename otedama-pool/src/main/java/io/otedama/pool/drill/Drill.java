@@ -1,0 +1,216 @@
+package io.otedama.pool.drill;
+
+import io.otedama.chain.Hash256;
+import io.otedama.error.PoolException;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.demo.DemoWaiting;
+import io.otedama.pool.drill.DrillPool.Finder;
+import io.otedama.pool.drill.DrillPool.Leader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Strikes the member that leads, again and again, while a miner works at whoever leads. One thread. */
+final class Drill implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    /** Between two faults, at least. */
+    private static final int SHARES = 50;
+
+    /** Within that time after rewards can be paid. */
+    private static final int MOST_DELAY_MS = 2_000;
+
+    private final DrillPool pool;
+    private final Random random;
+    private final CommandOutput output;
+    private final StopSignal stop;
+    private final Set<Hash256> acknowledged = new HashSet<>();
+    private final List<LeaderMiner> miners = new ArrayList<>();
+
+    /** By hash: who has sent a block, which the chain may not have taken. */
+    private final Map<Hash256, Finder> finders = new HashMap<>();
+
+    private int shifts;
+
+    Drill(DrillPool pool, Random random, CommandOutput output, StopSignal stop) {
+        this.pool = pool;
+        this.random = random;
+        this.output = output;
+        this.stop = stop;
+    }
+
+    /** Returns those that were over before somebody asked to stop. */
+    List<Round> rounds(int count, List<Fault> faults) {
+        List<Round> rounds = new ArrayList<>();
+        while (rounds.size() < count) {
+            Round round = round(faults.get(random.nextInt(faults.size())));
+            if (round == null) {
+                break;
+            }
+            rounds.add(round);
+            output.note("round " + rounds.size() + ": " + round);
+        }
+        return rounds;
+    }
+
+    private @Nullable Round round(Fault fault) {
+        if (!await("all members are there", pool::isWhole)) {
+            return null;
+        }
+        if (!await("shares are accepted", this::hasMined)) {
+            return null;
+        }
+        if (!findBlock() || !prepare(fault)) {
+            return null;
+        }
+        end(miners.size() - 1);
+        pool.mature();
+        DemoWaiting.await(Duration.ofMillis(random.nextInt(MOST_DELAY_MS)), stop::isRequested);
+        Leader struck = newest().leader();
+        if (!struck.equals(pool.leader())) {
+            return round(fault); // it has lost the others by itself
+        }
+        if (fault == Fault.BLOCK && !findLastBlock(struck)) {
+            return stop.isRequested() ? null : round(fault);
+        }
+        long start = System.nanoTime();
+        pool.strike(fault, struck.member());
+        if (!await("another member accepts a share", () -> hasNext(start))) {
+            return null;
+        }
+        long accepted = System.nanoTime();
+        Leader next = newest().leader();
+        pool.mend(fault, struck.member(), next);
+        return new Round(
+                fault, struck.member(), next.member(), millis(next.electedNs() - start), millis(accepted - start));
+    }
+
+    /** So that each round has something to add up. False when somebody asked to stop. */
+    private boolean findBlock() {
+        int shift = newest().shift();
+        CompletableFuture<Hash256> block = newest().miner().findBlock(pool::tip, () -> {});
+        return await(
+                "a block is found", () -> (block.isDone() && pool.hasSeen(block.join())) || newest().shift() != shift);
+    }
+
+    /** What a fault needs before the leader is struck. False when somebody asked to stop. */
+    private boolean prepare(Fault fault) {
+        if (fault == Fault.SETTINGS) {
+            return await("the leader warns of the settings of the others", pool::warnsOfOthers);
+        }
+        if (fault != Fault.RESTORE) {
+            return true;
+        }
+        OlderCopy copy = pool.copyFollower(newest().leader(), random);
+        if (!await("the leader has dropped what an older copy lacks", () -> pool.hasLeftBehind(copy))) {
+            return false;
+        }
+        pool.restore(copy, newest().leader());
+        return await("the restored member has caught up", pool::isWhole);
+    }
+
+    /** Cuts the leader off in the moment in which it gets a block. False when it has ended before the chain had that. */
+    private boolean findLastBlock(Leader struck) {
+        CompletableFuture<Hash256> block = newest().miner().findBlock(pool::tip, () -> pool.cut(struck.member(), true));
+        BooleanSupplier isFound = () -> block.isDone() && pool.hasClaimed(struck.member(), block.join());
+        boolean goesOn =
+                await("the leader has sent its block", () -> isFound.getAsBoolean() || !struck.equals(pool.leader()));
+        if (goesOn && isFound.getAsBoolean()) {
+            return true;
+        }
+        pool.cut(struck.member(), false);
+        return false;
+    }
+
+    private static long millis(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(nanos);
+    }
+
+    private LeaderMiner newest() {
+        return miners.get(miners.size() - 1);
+    }
+
+    private boolean hasMined() {
+        return !miners.isEmpty() && newest().acknowledged().size() >= SHARES;
+    }
+
+    private boolean hasNext(long sinceNs) {
+        return newest().leader().electedNs() - sinceNs > 0
+                && !newest().acknowledged().isEmpty();
+    }
+
+    /**
+     * Waits, and meanwhile sees to it that somebody mines at whoever leads.
+     *
+     * @param what is waited for
+     * @return false when somebody asked to stop
+     * @throws PoolException when it takes too long
+     */
+    private boolean await(String what, BooleanSupplier condition) {
+        boolean isDone = DemoWaiting.await(PATIENCE, () -> {
+            if (stop.isRequested()) {
+                return true;
+            }
+            pool.startEnded();
+            Leader now = pool.leader();
+            if (now != null && (miners.isEmpty() || !newest().leader().equals(now))) {
+                miners.add(new LeaderMiner(now, shifts++));
+            }
+            return condition.getAsBoolean();
+        });
+        if (!isDone) {
+            throw new PoolException("after " + PATIENCE.toMinutes() + " minutes it is still not so that " + what);
+        }
+        return !stop.isRequested();
+    }
+
+    /** Ends the mining, waits until everything is paid, and compares. */
+    Outcome settle() {
+        boolean isWhole = await("all members are there", pool::isWhole);
+        close();
+        if (isWhole) {
+            DemoWaiting.await(PATIENCE, () -> stop.isRequested() || pool.isSettled(finders));
+        }
+        boolean isOver = isWhole && !stop.isRequested();
+        return new Outcome(pool.losses(acknowledged, isOver), isOver ? pool.money(finders) : MoneyAudit.NONE);
+    }
+
+    /** What a drill has found. */
+    record Outcome(Losses losses, MoneyAudit money) {
+        boolean isClean() {
+            return losses.isNothing() && money.differences().isEmpty();
+        }
+    }
+
+    /** Shares that some leader has accepted. */
+    int accepted() {
+        return acknowledged.size();
+    }
+
+    @Override
+    public void close() {
+        end(miners.size());
+    }
+
+    /** The first miners, but not what they have got. */
+    private void end(int count) {
+        List<LeaderMiner> ending = miners.subList(0, count);
+        for (LeaderMiner miner : ending) {
+            miner.close();
+            acknowledged.addAll(miner.acknowledged());
+            Finder finder = new Finder(miner.shift(), miner.leader().member());
+            miner.miner().blocks().forEach(block -> finders.put(block, finder));
+        }
+        ending.clear();
+    }
+}

@@ -1,0 +1,354 @@
+package io.otedama.pool.drill;
+
+import io.otedama.OfflineLedger;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.chain.Target;
+import io.otedama.chain.Work;
+import io.otedama.error.JournalException;
+import io.otedama.internal.RecordCopy;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.demo.DemoChain;
+import io.otedama.pool.demo.DemoMember;
+import io.otedama.pool.input.ListenAddress;
+import io.otedama.pool.run.BlockNotes;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.BlockRecord;
+import io.otedama.storage.journal.JournalReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The pool of a drill: a chain here, and members that are processes of their own. One thread. */
+final class DrillPool implements AutoCloseable {
+    /** Base units. */
+    static final long THRESHOLD = 100_000;
+
+    private static final int MEMBERS = 3;
+    private static final int MATURITY = 101;
+    private static final String LEADS = " leads";
+    private static final String FOLLOWS = " follows";
+    private static final String STRATUM = "stratum: listening on ";
+    private static final String HTTP = "http: listening on ";
+    private static final int FEE_BASIS_POINTS = 100;
+
+    /** A block in 950 shares, a share in 4 hashes. */
+    private static final int BITS = 0x1f0fffff;
+
+    private static final String SHARE_DIFFICULTY = "0.000000001";
+
+    /** As test chains are, but rewards are worth a payment to the end. */
+    private static final Network NETWORK = RecordCopy.with(
+            Network.BITCOIN_REGTEST, Map.of("subsidyHalvingInterval", Network.BITCOIN.subsidyHalvingInterval()));
+
+    private final CommandOutput output;
+    private final RegtestChain chain =
+            RegtestChain.builder().network(NETWORK).bits(BITS).build();
+    private final RegtestServer daemon = RegtestServer.start(chain);
+    private final Map<String, DemoMember> members = new LinkedHashMap<>();
+    private final @Nullable MemberNetwork network;
+    private final Set<Fault> faults;
+    private final Map<String, String> pages = new ConcurrentHashMap<>();
+    private final Set<String> followers = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> elected = new ConcurrentHashMap<>();
+    private volatile boolean isFounded;
+    private volatile @Nullable Leader leader;
+    private @Nullable String struck;
+    private long agreed;
+
+    /**
+     * A member whose pool miners can connect to.
+     *
+     * @param electedNs since when it leads, by {@link System#nanoTime}
+     */
+    record Leader(String member, int port, long electedNs) {}
+
+    /** Who has sent a block, to which member. */
+    record Finder(int shift, String member) {}
+
+    /**
+     * @param home empty directory
+     * @param faults that are to come
+     */
+    DrillPool(Path home, Set<Fault> faults, CommandOutput output) throws IOException {
+        this.output = output;
+        this.faults = faults;
+        boolean hasCuts = faults.contains(Fault.CUT) || faults.contains(Fault.BLOCK);
+        String same = "nodes: '" + daemon.url() + "'\nwallet: '" + daemon.url() + "'\naddress: "
+                + DemoChain.newAddress(daemon) + "\nlisten: 127.0.0.1:0\nhttp: "
+                + (faults.contains(Fault.SETTINGS) ? "127.0.0.1:0" : "off") + "\ndifficulty: " + SHARE_DIFFICULTY
+                + "\npayments: { threshold: " + THRESHOLD + ", interval: 0, confirmations: 1 }\n";
+        IntFunction<String> settings = place -> same + "payout: '" + PlainSum.TERMS + ",fee=" + fee(place) + "'\n";
+        List<DemoMember> group = DemoMember.group(
+                home, MEMBERS, hasCuts ? MemberNetwork::host : name -> "127.0.0.1", settings, this::onLine);
+        group.forEach(member -> members.put(member.name(), member));
+        this.network = hasCuts ? new MemberNetwork(home, group) : null;
+    }
+
+    private int fee(int place) {
+        return FEE_BASIS_POINTS * (faults.contains(Fault.SETTINGS) ? place + 1 : 1);
+    }
+
+    /** Threads of the members. */
+    private void onLine(DemoMember member, String line) {
+        String name = member.name();
+        Leader last = leader;
+        if (line.endsWith(LEADS)) {
+            followers.remove(name);
+            elected.put(name, System.nanoTime());
+            leader = null;
+        } else if (line.endsWith(FOLLOWS)) {
+            isFounded = true;
+            followers.add(name);
+            leader = last != null && last.member.equals(name) ? null : last;
+        } else if (line.startsWith(HTTP)) {
+            pages.put(name, line.substring(HTTP.length()));
+        } else if (line.startsWith(STRATUM)) {
+            int port = ListenAddress.parse(line.substring(STRATUM.length())).getPort();
+            leader = new Leader(name, port, elected.getOrDefault(name, 0L));
+        }
+    }
+
+    /** Starts members that do not run; but for the one that was struck, they should. The first one founds the group. */
+    void startEnded() {
+        for (DemoMember member : members.values()) {
+            if (!member.isAlive() && !member.name().equals(struck)) {
+                followers.remove(member.name());
+                List<String> options =
+                        new ArrayList<>(faults.contains(Fault.RESTORE) ? OlderCopy.SHORT_LOG : List.of());
+                if (network != null) {
+                    options.add(network.option(member.name()));
+                }
+                long pid = member.start(options.toArray(new String[0]));
+                output.note("member " + member.name() + " runs in process " + pid);
+            }
+            if (!isFounded) {
+                return;
+            }
+        }
+    }
+
+    /** Null while no member takes shares. */
+    @Nullable
+    Leader leader() {
+        return leader;
+    }
+
+    /** Whether one leads, and all others follow and have what was agreed on before the last fault was over. */
+    boolean isWhole() {
+        return leader != null
+                && followers.size() == MEMBERS - 1
+                && members.keySet().stream().allMatch(name -> lastRecord(name) >= agreed);
+    }
+
+    void strike(Fault fault, String name) {
+        struck = name;
+        switch (fault) {
+            case KILL, RESTORE, SETTINGS, BLOCK -> member(name).kill();
+            case PAUSE -> member(name).signal("STOP");
+            case CUT -> cut(name, true);
+        }
+    }
+
+    /** From now on the member that was struck has to come back by itself. */
+    void mend(Fault fault, String name, Leader next) {
+        struck = null;
+        agreed = lastRecord(next.member);
+        switch (fault) {
+            case KILL, RESTORE, SETTINGS -> {}
+            case PAUSE -> member(name).signal("CONT");
+            case CUT, BLOCK -> cut(name, false);
+        }
+        startEnded();
+    }
+
+    /** Any thread. */
+    void cut(String name, boolean cut) {
+        Objects.requireNonNull(network).cut(name, cut);
+    }
+
+    /** Any thread. */
+    Hash256 tip() {
+        return chain.tip().hash();
+    }
+
+    /** Whether the chain has seen a block. */
+    boolean hasSeen(Hash256 block) {
+        return chain.block(block).isPresent();
+    }
+
+    /** Whether the chain has seen a block, and the member that sent it has it on its disk. */
+    boolean hasClaimed(String name, Hash256 block) {
+        return hasSeen(block)
+                && BlockNotes.left(member(name).data()).stream().anyMatch(claim -> claim.contains(block.toString()));
+    }
+
+    OlderCopy copyFollower(Leader now, Random random) {
+        List<DemoMember> others = members.values().stream()
+                .filter(one -> !one.name().equals(now.member))
+                .toList();
+        return new OlderCopy(others.get(random.nextInt(others.size())));
+    }
+
+    boolean hasLeftBehind(OlderCopy copy) {
+        Leader now = leader;
+        return now != null && copy.isLeftBehindBy(member(now.member));
+    }
+
+    /** From now on that member has to catch up by itself. */
+    void restore(OlderCopy copy, Leader now) {
+        agreed = lastRecord(now.member);
+        copy.restore();
+        startEnded();
+    }
+
+    /** Whether the metrics of the leader show each other member as one that runs, and is not as it should be. */
+    boolean warnsOfOthers() {
+        Leader now = leader;
+        if (now == null) {
+            return false;
+        }
+        try (InputStream page = URI.create("http://" + pages.get(now.member) + "/metrics")
+                .toURL()
+                .openStream()) {
+            String metrics = new String(page.readAllBytes(), StandardCharsets.UTF_8);
+            return followers.stream()
+                    .allMatch(name ->
+                            metrics.contains("otedama_component_status{component=\"replica/" + name + "\"} 0.5"));
+        } catch (IOException e) {
+            return false; // its page has not opened yet
+        }
+    }
+
+    private DemoMember member(String name) {
+        return Objects.requireNonNull(members.get(name));
+    }
+
+    /** Rewards can be spent from now on, so the pool pays. */
+    void mature() {
+        var unused = chain.mineBlocks(MATURITY);
+    }
+
+    /** Whether every block is booked and everything is paid, and all members know it. Asked again, the chain has gone on. */
+    boolean isSettled(Map<Hash256, Finder> finders) {
+        Leader now = leader;
+        if (now == null) {
+            return false;
+        }
+        OfflineLedger books = books(now.member);
+        Set<Hash256> mature = books.blocks().stream()
+                .filter(block -> block.status() == BlockRecord.Status.MATURE)
+                .map(block -> block.hash())
+                .collect(Collectors.toSet());
+        List<Hash256> open = found(finders).stream()
+                .map(PlainSum.Block::hash)
+                .filter(block -> !mature.contains(block))
+                .toList();
+        boolean owes = books.balances().stream()
+                .anyMatch(one -> one.miner() && (one.payable() >= THRESHOLD || one.paying() > 0));
+        if (owes || !open.isEmpty()) {
+            var unused = chain.mineBlocks(
+                    open.stream().anyMatch(block -> chain.confirmations(block) < MATURITY) ? MATURITY : 1);
+            return false;
+        }
+        return members.keySet().stream().map(this::lastRecord).distinct().count() == 1;
+    }
+
+    /** Those that the chain has kept. */
+    private List<PlainSum.Block> found(Map<Hash256, Finder> finders) {
+        List<PlainSum.Block> found = new ArrayList<>();
+        finders.forEach((hash, finder) -> chain.block(hash)
+                .filter(block -> chain.confirmations(hash) > 0)
+                .ifPresent(block -> found.add(new PlainSum.Block(
+                        hash,
+                        finder.shift,
+                        LeaderMiner.accountOf(finder.shift),
+                        block.coinbase().outputs().stream()
+                                .mapToLong(one -> one.value())
+                                .sum(),
+                        Work.of(Target.ofCompact(BITS)).lo(),
+                        fee(List.copyOf(members.keySet()).indexOf(finder.member))))));
+        return found;
+    }
+
+    /** Once all is settled. */
+    MoneyAudit money(Map<Hash256, Finder> finders) {
+        try (JournalReader journal = journal(newest())) {
+            return MoneyAudit.of(journal, chain, found(finders));
+        }
+    }
+
+    private String newest() {
+        return members.keySet().stream()
+                .max(Comparator.comparingLong(this::lastRecord))
+                .orElseThrow();
+    }
+
+    private OfflineLedger books(String name) {
+        try (JournalReader journal = journal(name)) {
+            return OfflineLedger.replay(journal, sequence -> {});
+        }
+    }
+
+    /** 0 as long as there is no journal that can be read, as before the member has joined. */
+    private long lastRecord(String name) {
+        try (JournalReader journal = journal(name)) {
+            return journal.lastSequence();
+        } catch (JournalException e) {
+            return 0;
+        }
+    }
+
+    private JournalReader journal(String name) {
+        return JournalReader.open(DataDirectory.journal(member(name).data()));
+    }
+
+    /**
+     * @param acknowledged headers of shares that the miner was told are accepted
+     * @param areAlike whether all members should have the same by now
+     */
+    Losses losses(Set<Hash256> acknowledged, boolean areAlike) {
+        String newest = newest();
+        if (lastRecord(newest) == 0) {
+            return new Losses(acknowledged.size(), 0, 0, true);
+        }
+        try (JournalReader journal = journal(newest)) {
+            ShareAudit shares = ShareAudit.of(journal, acknowledged);
+            OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
+            boolean isOne = !areAlike
+                    || members.keySet().stream()
+                            .allMatch(name -> books(name).digest().equals(books.digest()));
+            long unbooked = LeaderMiner.ACCOUNTS.stream()
+                    .mapToLong(account -> PaymentAudit.unbooked(books, chain, account))
+                    .sum();
+            return new Losses(shares.lost().size(), shares.again().size(), unbooked, isOne);
+        }
+    }
+
+    /** Ends the members by force: nobody needs what they have. */
+    @Override
+    public void close() throws IOException {
+        members.values().forEach(DemoMember::kill);
+        if (network != null) {
+            network.close();
+        }
+        daemon.close();
+        chain.close();
+    }
+}

@@ -1,0 +1,77 @@
+package io.otedama.pool.drill;
+
+import io.otedama.chain.Hash256;
+import io.otedama.internal.Threads;
+import io.otedama.pool.demo.DemoChain;
+import io.otedama.pool.drill.DrillPool.Leader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Mines at one leader, on a thread of its own, until it is closed. Each has a shift, and the next one mines for another account. */
+final class LeaderMiner implements AutoCloseable {
+    static final List<String> ACCOUNTS = Stream.concat(
+                    Stream.of(DemoChain.BITCOIN_ADDRESS), DemoChain.ACCOUNTS.stream())
+            .toList();
+
+    /** Hundred shares a second leave the processor to the members. */
+    private static final Duration REST = Duration.ofMillis(10);
+
+    private final Leader leader;
+    private final int shift;
+    private final AckMiner miner = new AckMiner(REST);
+    private final Thread thread = Threads.of("otedama-drill-miner", this::mine);
+    private volatile boolean ends;
+
+    LeaderMiner(Leader leader, int shift) {
+        this.shift = shift;
+        this.leader = leader;
+
+        thread.start();
+    }
+
+    static String accountOf(int shift) {
+        return ACCOUNTS.get(shift % ACCOUNTS.size());
+    }
+
+    /** Of a worker {@code ACCOUNT.SHIFT.rig}. */
+    static int shiftOf(String worker) {
+        return Integer.parseInt(worker.substring(worker.indexOf('.') + 1, worker.lastIndexOf('.')));
+    }
+
+    private void mine() {
+        try {
+            miner.mine(leader.port(), accountOf(shift) + "." + shift, () -> ends);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    Leader leader() {
+        return leader;
+    }
+
+    int shift() {
+        return shift;
+    }
+
+    AckMiner miner() {
+        return miner;
+    }
+
+    /** Headers of the shares that it has accepted. */
+    Set<Hash256> acknowledged() {
+        return miner.acknowledged();
+    }
+
+    @Override
+    public void close() {
+        ends = true;
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

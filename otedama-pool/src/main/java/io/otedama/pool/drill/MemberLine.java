@@ -1,0 +1,112 @@
+package io.otedama.pool.drill;
+
+import io.otedama.internal.Threads;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** One direction of the network between two members: who connects here reaches the other. While it is cut, it holds everything back. */
+final class MemberLine implements AutoCloseable {
+    private static final int BACKLOG = 50;
+    private static final int BUFFER = 64 * 1024;
+
+    private final ServerSocket door;
+    private final InetSocketAddress target;
+    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private boolean isCut;
+
+    /**
+     * @param near address of this machine at which one member finds the others
+     * @param port of the member at its end, and of the line itself
+     */
+    MemberLine(InetAddress near, int port) throws IOException {
+        this.door = new ServerSocket(port, BACKLOG, near);
+        this.target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        start(this::accept);
+    }
+
+    private static void start(Runnable work) {
+        Threads.of("otedama-line", work).start();
+    }
+
+    private void accept() {
+        while (!door.isClosed()) {
+            try {
+                Socket caller = door.accept();
+                open.add(caller);
+                start(() -> connect(caller));
+            } catch (IOException e) {
+                return; // closed
+            }
+        }
+    }
+
+    private void connect(Socket caller) {
+        Socket member = new Socket();
+        try {
+            awaitHealed();
+            open.add(member);
+            member.connect(target);
+            caller.setTcpNoDelay(true);
+            member.setTcpNoDelay(true);
+            start(() -> pass(member, caller));
+            pass(caller, member);
+        } catch (IOException e) {
+            end(caller, member);
+        }
+    }
+
+    private void pass(Socket from, Socket to) {
+        byte[] buffer = new byte[BUFFER];
+        try {
+            InputStream in = from.getInputStream();
+            OutputStream out = to.getOutputStream();
+            for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                awaitHealed();
+                out.write(buffer, 0, length);
+            }
+        } catch (IOException e) {
+            // the other side is told the same way
+        }
+        end(from, to);
+    }
+
+    private synchronized void awaitHealed() throws IOException {
+        try {
+            while (isCut) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            throw new IOException("the line is closed", e);
+        }
+    }
+
+    private void end(Socket... sockets) {
+        for (Socket socket : sockets) {
+            open.remove(socket);
+            try {
+                socket.close();
+            } catch (IOException e) {
+                // it is closed then
+            }
+        }
+    }
+
+    synchronized void cut(boolean cut) {
+        isCut = cut;
+        notifyAll();
+    }
+
+    @Override
+    public void close() throws IOException {
+        door.close();
+        cut(false);
+        end(open.toArray(new Socket[0]));
+    }
+}

@@ -1,0 +1,91 @@
+package io.otedama.pool.drill;
+
+import io.otedama.error.PoolException;
+import io.otedama.pool.demo.DemoMember;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The network between members on one machine, of which each can be cut off. All know each other by name, and each finds another address
+ * behind it:
+ *
+ * <pre>
+ *   a --b.drill = 127.0.0.2--&gt; line from a to b --127.0.0.1--&gt; b
+ *   c --b.drill = 127.0.0.4--&gt; line from c to b --127.0.0.1--&gt; b, for which b.drill is 127.0.0.1
+ * </pre>
+ */
+final class MemberNetwork implements AutoCloseable {
+    private static final String DOMAIN = ".drill";
+    private static final int FIRST_ADDRESS = 2;
+
+    private final Path home;
+    private final List<Link> links = new ArrayList<>();
+
+    private record Link(String from, String to, MemberLine line) {}
+
+    /**
+     * @param home gets a file of addresses for each
+     * @throws PoolException when this machine has one loopback address only
+     */
+    MemberNetwork(Path home, List<DemoMember> members) throws IOException {
+        this.home = home;
+        for (int i = 0; i < members.size(); i++) {
+            String near = "127.0.0." + (FIRST_ADDRESS + i);
+            String from = members.get(i).name();
+            StringBuilder hosts = new StringBuilder("127.0.0.1 localhost " + host(from) + "\n");
+            for (DemoMember to : members) {
+                if (!to.name().equals(from)) {
+                    hosts.append(near + " " + host(to.name()) + "\n");
+                    links.add(new Link(from, to.name(), line(near, to.port())));
+                }
+            }
+            Files.writeString(hosts(from), hosts);
+        }
+    }
+
+    private MemberLine line(String near, int port) throws IOException {
+        try {
+            return new MemberLine(InetAddress.getByName(near), port);
+        } catch (IOException e) {
+            close();
+            throw new PoolException(
+                    "lines between members need the address " + near + " on this machine; leave the fault cut out: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    private Path hosts(String member) {
+        return home.resolve(member + ".hosts");
+    }
+
+    /** By which the members know each other. */
+    static String host(String member) {
+        return member + DOMAIN;
+    }
+
+    /** What the Java of a member is told to find the others. */
+    String option(String member) {
+        return "-Djdk.net.hosts.file=" + hosts(member);
+    }
+
+    /**
+     * @param cut false: heals it
+     */
+    void cut(String member, boolean cut) {
+        links.stream()
+                .filter(link -> link.from.equals(member) || link.to.equals(member))
+                .forEach(link -> link.line.cut(cut));
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Link link : links) {
+            link.line.close();
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.otedama.pool.drill;
+
+import io.otedama.BlockStatement;
+import io.otedama.OfflineLedger;
+import io.otedama.chain.Hash256;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.WorkerRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Splits, credits and payments of a pool that has paid all, beside the {@link PlainSum}.
+ *
+ * @param blocks that were compared
+ * @param differences one sentence each
+ */
+record MoneyAudit(int blocks, List<String> differences) {
+    /** Of a drill that was broken off. */
+    static final MoneyAudit NONE = new MoneyAudit(0, List.of());
+
+    /**
+     * @param found as the drill's miners and the chain know them
+     */
+    static MoneyAudit of(JournalSource journal, RegtestChain chain, List<PlainSum.Block> found) {
+        PlainSum sum = new PlainSum(shares(journal));
+        found.forEach(block -> sum.compareSplit(block, booked(journal, block.hash())));
+        OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
+        for (String account : LeaderMiner.ACCOUNTS) {
+            long credited = books.balance(account)
+                    .map(its -> its.immature() + its.payable() + its.paying() + its.paid())
+                    .orElse(0L);
+            sum.compareMiner(account, credited, PaymentAudit.received(chain, account), DrillPool.THRESHOLD);
+        }
+        return new MoneyAudit(found.size(), sum.differences());
+    }
+
+    private static Map<String, Long> booked(JournalSource journal, Hash256 block) {
+        Map<String, Long> parts = new TreeMap<>();
+        OfflineLedger.explain(journal, null, block).map(BlockStatement::lines).orElse(List.of()).stream()
+                .filter(line -> LeaderMiner.ACCOUNTS.contains(line.account()))
+                .forEach(line -> parts.put(line.account(), line.owed() + line.direct()));
+        return parts;
+    }
+
+    private static List<PlainSum.Share> shares(JournalSource journal) {
+        List<PlainSum.Share> shares = new ArrayList<>();
+        Map<Integer, Integer> shifts = new HashMap<>();
+        WorkerRecord worker = new WorkerRecord();
+        ShareRecord share = new ShareRecord();
+        try (JournalCursor cursor = journal.readFrom(1)) {
+            while (cursor.next()) {
+                if (cursor.record().type() == RecordType.WORKER) {
+                    worker.wrap(cursor.record());
+                    shifts.put(worker.workerId(), LeaderMiner.shiftOf(worker.workerName()));
+                } else if (cursor.record().type() == RecordType.SHARE) {
+                    share.wrap(cursor.record());
+                    byte[] hash = new byte[Hash256.BYTES];
+                    share.headerHash(hash);
+                    int shift = Objects.requireNonNull(shifts.get(share.workerId()));
+                    shares.add(new PlainSum.Share(
+                            Hash256.ofInternal(hash), shift, LeaderMiner.accountOf(shift), share.workLo()));
+                }
+            }
+        }
+        return shares;
+    }
+}

@@ -1,0 +1,83 @@
+package io.otedama.pool.drill;
+
+import io.otedama.error.PoolException;
+import io.otedama.pool.demo.DemoMember;
+import io.otedama.pool.settings.DataDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The directory of a member that runs, as the snapshot of a virtual machine has it. */
+final class OlderCopy {
+    /** With these a leader drops old entries after seconds, and not after a quarter of an hour. */
+    static final List<String> SHORT_LOG = List.of("-Dotedama.replicaSegment=16KB", "-Dotedama.replicaEntries=100");
+
+    /** A file of the members' log, with the number of its first entry. */
+    private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?([0-9]+)(?:-[0-9]+)?");
+
+    private final DemoMember member;
+    private final Path copy;
+
+    /** The copy lacks this entry, and all behind it. */
+    private long lacked = Long.MAX_VALUE;
+
+    OlderCopy(DemoMember member) {
+        this.member = member;
+        this.copy = member.data().resolveSibling(member.name() + "-older");
+        member.signal("STOP");
+        try (Stream<Path> files = Files.walk(member.data())) {
+            for (Path file : files.filter(
+                            one -> Files.isDirectory(one) || Files.isRegularFile(one, LinkOption.NOFOLLOW_LINKS))
+                    .toList()) {
+                Files.copy(file, copy.resolve(member.data().relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        } catch (IOException e) {
+            throw new PoolException("the directory of member " + member.name() + " cannot be copied: " + e, e);
+        } finally {
+            member.signal("CONT");
+        }
+    }
+
+    /** Whether the leader has dropped entries that the copy lacks. */
+    boolean isLeftBehindBy(DemoMember leader) {
+        long newestHere = segments(copy).max().orElse(0);
+        lacked = Math.min(
+                lacked,
+                segments(leader.data())
+                        .filter(first -> first > newestHere)
+                        .min()
+                        .orElse(lacked));
+        return segments(leader.data()).min().orElse(0) > lacked;
+    }
+
+    private static LongStream segments(Path data) {
+        try (Stream<Path> files = Files.walk(DataDirectory.replicaMembers(data))) {
+            return LongStream.of(
+                    files.map(file -> SEGMENT.matcher(file.getFileName().toString()))
+                            .filter(Matcher::matches)
+                            .mapToLong(segment -> Long.parseLong(segment.group(1)))
+                            .toArray());
+        } catch (IOException | UncheckedIOException e) {
+            return LongStream.empty(); // one was renamed meanwhile
+        }
+    }
+
+    /** Kills the member, and puts the copy in the place of its directory. */
+    void restore() {
+        member.kill();
+        try {
+            DataDirectory.delete(member.data());
+            Files.move(copy, member.data());
+        } catch (IOException e) {
+            throw new PoolException("the directory of member " + member.name() + " cannot be restored: " + e, e);
+        }
+    }
+}

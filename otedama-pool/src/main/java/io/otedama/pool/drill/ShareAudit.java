@@ -1,0 +1,43 @@
+package io.otedama.pool.drill;
+
+import io.otedama.chain.Hash256;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.ShareRecord;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a journal makes of the shares that a pool has acknowledged.
+ *
+ * @param lost headers that it lacks
+ * @param again records that credit a header which an earlier one credits
+ */
+public record ShareAudit(Set<Hash256> lost, List<Long> again) {
+    /**
+     * @param acknowledged headers of shares that miners were told are accepted
+     */
+    public static ShareAudit of(JournalSource journal, Set<Hash256> acknowledged) {
+        Set<Hash256> credited = new HashSet<>();
+        List<Long> again = new ArrayList<>();
+        ShareRecord share = new ShareRecord();
+        byte[] hash = new byte[Hash256.BYTES];
+        try (JournalCursor cursor = journal.readFrom(1)) {
+            while (cursor.next()) {
+                if (cursor.record().type() == RecordType.SHARE) {
+                    share.wrap(cursor.record());
+                    share.headerHash(hash);
+                    if (!credited.add(Hash256.ofInternal(hash.clone()))) {
+                        again.add(share.sequence());
+                    }
+                }
+            }
+        }
+        Set<Hash256> lost = new HashSet<>(acknowledged);
+        credited.forEach(lost::remove);
+        return new ShareAudit(lost, again);
+    }
+}

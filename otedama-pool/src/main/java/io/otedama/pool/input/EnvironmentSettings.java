@@ -1,0 +1,135 @@
+package io.otedama.pool.input;
+
+import io.otedama.chain.SavedText;
+import io.otedama.error.NearestKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Settings in the environment, as containers get them: {@code OTEDAMA_PAYMENTS_MAXFEE} is {@code payments.maxFee}, and
+ * {@code OTEDAMA_PAYMENTS_MAXFEE_FILE} names a file with the value. One thread.
+ */
+@SuppressWarnings("removal")
+public final class EnvironmentSettings {
+    private static final String PREFIX = "OTEDAMA_";
+    private static final String FILE = "_FILE";
+
+    /** Begins what Kubernetes tells each container of a service, such as {@code OTEDAMA_PORT}. */
+    private static final String KUBERNETES = "tcp://";
+
+    private final Map<String, String> variables = new TreeMap<>();
+    private final Map<String, Optional<Text>> values = new HashMap<>();
+    private final Set<String> keys = new TreeSet<>();
+
+    /** A value to the letter: nothing in it refers to another variable. */
+    record Text(String value) {
+        @Override
+        public String toString() {
+            return value;
+        }
+    }
+
+    /**
+     * @param environment an empty variable counts as none, as composers of containers leave it
+     * @param replaced keys at the root that options have set
+     */
+    public EnvironmentSettings(Map<String, String> environment, Set<String> replaced) {
+        environment.forEach((name, value) -> {
+            if (name.startsWith(PREFIX) && !value.isBlank()) {
+                variables.put(name, value);
+            }
+        });
+        replaced.forEach(key ->
+                variables.keySet().removeIf(name -> name.equals(name(key)) || name.startsWith(name(key) + "_")));
+    }
+
+    /** The variable for a key. Of a list of sections the first one has variables, for lists mostly have one. */
+    static String name(String key) {
+        return PREFIX + key.toUpperCase(Locale.ROOT).replace("[0].", "_").replace('.', '_');
+    }
+
+    /** Whether the key, or one below it, is there. */
+    boolean has(String key) {
+        String name = name(key);
+        return variables.containsKey(name) || variables.keySet().stream().anyMatch(one -> one.startsWith(name + "_"));
+    }
+
+    /** Null when the variable is not set, or cannot be read, which is noted. */
+    @Nullable
+    Text value(String key, Problems problems) {
+        String name = name(key);
+        keys.add(name);
+        return values.computeIfAbsent(name, unread -> Optional.ofNullable(read(name, problems)))
+                .orElse(null);
+    }
+
+    private @Nullable Text read(String name, Problems problems) {
+        String value = variables.get(name);
+        String file = variables.get(name + FILE);
+        if (value != null && file != null) {
+            problems.add(name, "stands beside " + name + FILE, "Leave one of them out");
+            return null;
+        }
+        if (file != null) {
+            try {
+                value = SavedText.decode(Files.readAllBytes(Path.of(file))).replaceFirst("[\r\n]+$", "");
+            } catch (IOException | RuntimeException e) {
+                problems.add(name + FILE, file + " cannot be read", "Name a file that has the value, as UTF-8");
+                return null;
+            }
+        }
+        return value == null ? null : new Text(value);
+    }
+
+    /** For a key that takes a list or a section: what stands in brackets is YAML there. Null after having noted a mistake. */
+    static @Nullable Object nested(String key, Text text, Problems problems) {
+        String bare = EnvironmentText.unquoted(text.value().strip());
+        if (!bare.startsWith("[") && !bare.startsWith("{")) {
+            return text;
+        }
+        String name = name(key);
+        return problems.attempt(
+                wrong -> name,
+                () -> YamlFile.read(Path.of(name), "value: " + bare).get("value"));
+    }
+
+    /** The variable that says what holds for a key, and the place in its value; empty when none does. */
+    public Optional<String> written(String key) {
+        for (int end = key.length();
+                end > 0;
+                end = Math.max(key.lastIndexOf('.', end - 1), key.lastIndexOf('[', end - 1))) {
+            String name = name(key.substring(0, end));
+            if (variables.containsKey(name) || variables.containsKey(name + FILE)) {
+                return Optional.of((variables.containsKey(name) ? name : name + FILE) + key.substring(end));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Variables that nobody asked for and that look like one that is known. */
+    public List<String> doubts() {
+        List<String> doubts = new ArrayList<>();
+        List<String> endings =
+                keys.stream().map(key -> key.substring(PREFIX.length())).toList();
+        for (String name : variables.keySet()) {
+            String key = name.endsWith(FILE) ? name.substring(0, name.length() - FILE.length()) : name;
+            boolean isKnown = keys.contains(key) || keys.contains(name);
+            if (!isKnown && !variables.getOrDefault(name, "").startsWith(KUBERNETES)) {
+                NearestKey.of(key.substring(PREFIX.length()), endings)
+                        .ifPresent(near -> doubts.add(name + ", which may be meant as " + PREFIX + near));
+            }
+        }
+        return doubts;
+    }
+}

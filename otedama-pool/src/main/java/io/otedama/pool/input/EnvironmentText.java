@@ -1,0 +1,142 @@
+package io.otedama.pool.input;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces <code>${NAME}</code> by the environment variable, so that secrets stay out of files. One thread. */
+public final class EnvironmentText {
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^}]*)}");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+
+    /** What a shell would replace and we do not: in any text, and in a path. */
+    private static final Pattern BARE = Pattern.compile("^\\$([A-Za-z_][A-Za-z0-9_]*)(?=/|$)");
+
+    private static final Pattern BARE_IN_PATH = Pattern.compile("\\$([A-Za-z_][A-Za-z0-9_]*)");
+
+    /** Of a variable that was read from a file with ends of lines, perhaps those of Windows. */
+    private static final Pattern LINE_END = Pattern.compile("[\r\n]+$");
+
+    /** What Java has lost before anybody could read it: with {@code LC_ALL=C} arguments and variables keep their ASCII letters only. */
+    private static final char LOST = '\ufffd';
+
+    static final String LOST_REMEDY = "Start the pool with LC_ALL=C.UTF-8 in its environment, or use plain letters";
+
+    private final Function<String, @Nullable String> variables;
+    private final EnvironmentSettings settings;
+    private final Set<String> quoted = new TreeSet<>();
+
+    /**
+     * @param variables value of a variable, or null when it is not set
+     */
+    public EnvironmentText(Function<String, @Nullable String> variables) {
+        this(variables, new EnvironmentSettings(Map.of(), Set.of()));
+    }
+
+    private EnvironmentText(Function<String, @Nullable String> variables, EnvironmentSettings settings) {
+        this.variables = variables;
+        this.settings = settings;
+    }
+
+    /** The same, with settings that stand in the environment themselves. */
+    public EnvironmentText with(EnvironmentSettings own) {
+        return new EnvironmentText(variables, own);
+    }
+
+    EnvironmentSettings settings() {
+        return settings;
+    }
+
+    /** Names of the variables that were used and stand in quotes, which count: Docker, for one, leaves those of its files in place. */
+    public Set<String> quoted() {
+        return quoted;
+    }
+
+    static boolean hasLostLetters(String text) {
+        return text.indexOf(LOST) >= 0;
+    }
+
+    /** Whether a quote that somebody may have meant for a shell stands on both sides. */
+    static boolean isQuoted(String text) {
+        char first = text.length() < 2 ? ' ' : text.charAt(0);
+        return (first == '"' || first == '\'') && text.charAt(text.length() - 1) == first;
+    }
+
+    /** The same without quotes around it. */
+    public static String unquoted(String text) {
+        return isQuoted(text) ? text.substring(1, text.length() - 1) : text;
+    }
+
+    /** The text with its references replaced, or null after having noted what is wrong. */
+    @Nullable
+    public String expand(String key, String text, Problems problems) {
+        if (refuses(key, BARE.matcher(text), problems)) {
+            return null;
+        }
+        Matcher matcher = REFERENCE.matcher(text);
+        StringBuilder out = new StringBuilder();
+        boolean good = true;
+        while (matcher.find()) {
+            String value = value(key, String.valueOf(matcher.group(1)), problems);
+            good &= value != null;
+            matcher.appendReplacement(out, Matcher.quoteReplacement(value == null ? "" : value));
+        }
+        matcher.appendTail(out);
+        if (good && out.length() == 0 && !text.isEmpty()) {
+            problems.add(key, "the environment variable " + text + " is empty", "Set it, or write the value");
+            return null;
+        }
+        return good ? out.toString() : null;
+    }
+
+    /** True after having noted that a path has a variable as a shell would replace it. */
+    boolean refusesPath(String key, String path, Problems problems) {
+        return refuses(key, BARE_IN_PATH.matcher(path), problems);
+    }
+
+    private boolean refuses(String key, Matcher bare, Problems problems) {
+        while (bare.find()) {
+            String name = String.valueOf(bare.group(1));
+            if (variables.apply(name) != null) {
+                problems.add(key, "$" + name + " is not replaced by the environment variable", "Write ${" + name + "}");
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private @Nullable String value(String key, String name, Problems problems) {
+        if (!NAME.matcher(name).matches()) { // perhaps a piece of a password, so it is not shown
+            problems.add(
+                    key,
+                    "has ${ with something behind it that is no name of a variable",
+                    "Write the whole text into a variable, and ${NAME} here");
+            return null;
+        }
+        String value = variables.apply(name);
+        if (value == null) {
+            problems.add(
+                    key,
+                    "the environment variable ${" + name + "} is not set",
+                    "Set it, or write the value; one that has ${ in it can only stand in a variable");
+        } else if (hasLostLetters(value)) {
+            problems.add(
+                    key,
+                    "the environment variable ${" + name + "} has letters that are lost in this locale",
+                    LOST_REMEDY);
+            return null;
+        }
+        if (value == null) {
+            return null;
+        }
+        String line = LINE_END.matcher(value).replaceAll("");
+        if (isQuoted(line)) {
+            quoted.add(name);
+        }
+        return line;
+    }
+}

@@ -1,0 +1,170 @@
+package io.otedama.pool.input;
+
+import static java.util.Map.entry;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.internal.RecordCopy;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.security.AddressRange;
+import io.otedama.security.RateLimit;
+import io.otedama.storage.journal.Durability;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fills a record from a section: each component stands there under its own name, and keeps its default where nothing is
+ * written. One thread.
+ *
+ * <pre>
+ *   limits:                     StratumLimits(
+ *     idleMillis: 600000   --&gt;      int idleMillis, …)     the type says how the value is written
+ * </pre>
+ *
+ * @param names how the file calls a component or constant, if otherwise: {@code a.b} stands in a section of its own, and what has an empty name cannot be written
+ */
+record RecordReader(Section section, Problems problems, Map<String, String> names) {
+    /** How a value of one type is written. */
+    private interface Form {
+        /**
+         * @param unset when nothing is written, or there is a mistake, which was noted then
+         */
+        @Nullable
+        Object read(Section section, String name, @Nullable Object unset);
+    }
+
+    private static final Map<Type, Form> FORMS = Map.ofEntries(
+            entry(int.class, (section, name, unset) -> section.integer(name, (int) Objects.requireNonNull(unset))),
+            entry(long.class, (section, name, unset) -> section.baseUnits(name, (long) Objects.requireNonNull(unset))),
+            entry(boolean.class, (section, name, unset) -> section.has(name) ? section.flag(name) : unset),
+            entry(Duration.class, (section, name, unset) -> seconds(section, name, (Duration) unset)),
+            entry(String.class, (section, name, unset) -> or(section.text(name), unset)),
+            entry(Path.class, (section, name, unset) -> or(section.path(name), unset)),
+            entry(
+                    RateLimit.class,
+                    (section, name, unset) -> section.rate(name, (RateLimit) Objects.requireNonNull(unset))),
+            entry(Difficulty.class, (section, name, unset) -> or(section.difficulty(name), unset)),
+            entry(InetSocketAddress.class, parsed(Section::text, ListenAddress::parse)),
+            entry(ProofOfWork.class, parsed(Section::word, ProofOfWorks::byName)),
+            entry(Durability.class, parsed(Section::word, Durability::parse)));
+
+    private static final Pattern CONSTANT = Pattern.compile("[A-Z]+(_[A-Z]+)*");
+
+    /**
+     * @param known what was read otherwise, by component
+     */
+    <T extends Record> T read(T unset, Map<String, @Nullable Object> known) {
+        Map<String, @Nullable Object> values = new HashMap<>(known);
+        for (RecordComponent component : unset.getClass().getRecordComponents()) {
+            if (!known.containsKey(component.getName())) {
+                values.put(component.getName(), value(component, RecordCopy.value(component, unset)));
+            }
+        }
+        T made = problems.attempt(this::written, () -> RecordCopy.with(unset, values));
+        return made == null ? unset : made;
+    }
+
+    private @Nullable Object value(RecordComponent component, @Nullable Object unset) {
+        String name = names.getOrDefault(component.getName(), component.getName());
+        int dot = name.indexOf('.');
+        if (dot < 0) {
+            return name.isEmpty() ? unset : value(section, name, component.getGenericType(), unset);
+        }
+        Section inner = section.section(name.substring(0, dot));
+        Object value = value(inner, name.substring(dot + 1), component.getGenericType(), unset);
+        inner.end();
+        return value;
+    }
+
+    private @Nullable Object value(Section from, String name, Type type, @Nullable Object unset) {
+        Form form = FORMS.get(type);
+        if (form != null) {
+            return form.read(from, name, unset);
+        }
+        if (unset instanceof Record inner) {
+            return from.section(name).record(inner, names);
+        }
+        if (unset instanceof Enum<?> constant) {
+            return word(from, name, constant);
+        }
+        if (unset instanceof List<?> && type instanceof ParameterizedType list) {
+            boolean networks = list.getActualTypeArguments()[0] == AddressRange.class;
+            return !from.has(name) ? unset : networks ? from.networks(name) : from.texts(name);
+        }
+        if (unset instanceof Map<?, ?> numbers) {
+            boolean named = type instanceof ParameterizedType map && map.getActualTypeArguments()[0] == String.class;
+            return named ? from.amounts(name) : numbers(from.section(name), numbers);
+        }
+        throw new IllegalArgumentException("a " + type + " has no written form");
+    }
+
+    private static Form parsed(BiFunction<Section, String, @Nullable String> written, Function<String, Object> parser) {
+        return (section, name, unset) -> {
+            String text = written.apply(section, name);
+            return text == null ? unset : or(section.attempt(name, () -> parser.apply(text)), unset);
+        };
+    }
+
+    private static Duration seconds(Section section, String name, @Nullable Object unset) {
+        Duration usual = (Duration) Objects.requireNonNull(unset);
+        int seconds = section.seconds(name, usual);
+        return seconds == usual.toSeconds() ? usual : Duration.ofSeconds(seconds);
+    }
+
+    private static @Nullable Object or(@Nullable Object read, @Nullable Object unset) {
+        return read == null ? unset : read;
+    }
+
+    private Object word(Section from, String name, Enum<?> unset) {
+        List<Enum<?>> all = List.of(unset.getDeclaringClass().getEnumConstants());
+        List<String> words = all.stream().map(this::word).toList();
+        int chosen = from.choice(name, words);
+        return chosen < 0 ? unset : all.get(chosen);
+    }
+
+    private String word(Enum<?> constant) {
+        return names.getOrDefault(
+                constant.name(), constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    }
+
+    /** A number for each constant. */
+    private static Map<Object, Object> numbers(Section from, Map<?, ?> unset) {
+        Map<Object, Object> numbers = new HashMap<>(unset);
+        numbers.replaceAll((constant, number) -> from.integer(camelCase(constant.toString()), (int) number));
+        from.end();
+        return numbers;
+    }
+
+    /** What the engine calls {@code guard.points.STALE_SHARE}, as the file has it. */
+    private String written(String engineKey) {
+        String inner = section.withoutPath(engineKey);
+        return section.key(Stream.of(inner.split("\\.", -1))
+                .map(part -> CONSTANT.matcher(part).matches() ? camelCase(part) : part)
+                .reduce((a, b) -> a + '.' + b)
+                .orElse(inner));
+    }
+
+    private static String camelCase(String constant) {
+        String[] words = constant.toLowerCase(Locale.ROOT).split("_", -1);
+        return words[0]
+                + Arrays.stream(words)
+                        .skip(1)
+                        .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
+                        .reduce("", String::concat);
+    }
+}

@@ -1,0 +1,465 @@
+package io.otedama.pool.input;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.error.NearestKey;
+import io.otedama.security.AddressRange;
+import io.otedama.security.RateLimit;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One map of the settings, read strictly: every value is the text that was written until a key says what it must be, and
+ * {@link #end} reports the keys that nobody asked for. A mistake is noted and reads as "not set". One thread.
+ */
+@SuppressWarnings("removal")
+public final class Section {
+    private static final Set<String> YES = Set.of("true", "yes", "on");
+    private static final Set<String> NO = Set.of("false", "no", "off", "none");
+
+    /** What YAML calls nothing, and a shell the home directory. */
+    private static final String NOTHING = "~";
+
+    private static final Pattern UNSEEN = Pattern.compile("[\\p{Z}\\p{C}&&[^ ]]");
+    private static final Pattern ODD_BLANK = Pattern.compile("[\\h&&[^ \t]]");
+    private static final Pattern EDGES = Pattern.compile("^[\\p{Z}\\p{C}]+|[\\p{Z}\\p{C}]+$");
+
+    /** What people write as sections although it is one text. */
+    private static final Map<String, String> EXAMPLES = Map.of(
+            "payout", "pplns:fee=100",
+            "wallet", "http://user:password@127.0.0.1:8332/wallet/NAME",
+            "listen", "0.0.0.0:3333",
+            "sv2", "0.0.0.0:3336",
+            "http", "127.0.0.1:8080");
+
+    private static final long EXAMPLE_UNITS = 1_000_000;
+
+    private final String path;
+    private final Map<?, ?> values;
+    private final Problems problems;
+    private final EnvironmentText environment;
+    private final Set<String> known = new LinkedHashSet<>();
+    private final Set<String> sections = new HashSet<>();
+
+    /**
+     * @param path of the section with a dot at its end; empty for the root
+     */
+    public Section(String path, Map<?, ?> values, Problems problems, EnvironmentText environment) {
+        this.path = path;
+        this.values = values;
+        this.problems = problems;
+        this.environment = environment;
+    }
+
+    /** The whole key of this section. */
+    public String key() {
+        return path.replaceFirst("\\.$", "");
+    }
+
+    /** The whole key, as the user knows it. */
+    public String key(String name) {
+        return path + name;
+    }
+
+    public boolean has(String name) {
+        return raw(name) != null || environment.settings().has(key(name));
+    }
+
+    private @Nullable Object raw(String name) {
+        known.add(name);
+        Object set = environment.settings().value(key(name), problems);
+        Object value = set == null ? values.get(name) : set;
+        return NOTHING.equals(value) ? null : value;
+    }
+
+    /** The same of a key that takes a list or a section. */
+    private @Nullable Object nested(String name) {
+        Object value = raw(name);
+        return value instanceof EnvironmentSettings.Text text
+                ? EnvironmentSettings.nested(key(name), text, problems)
+                : value;
+    }
+
+    /** True when the words say that there shall be none. */
+    public boolean isOff(String name) {
+        return NO.contains(String.valueOf(raw(name)).strip().toLowerCase(Locale.ROOT));
+    }
+
+    /** Yes or no; no when nothing is written. */
+    public boolean flag(String name) {
+        String text = text(key(name), raw(name), "true or false");
+        String word = text == null ? null : text.toLowerCase(Locale.ROOT);
+        if (word != null && !YES.contains(word) && !NO.contains(word)) {
+            wrong(name, "is neither true nor false", "Write true or false");
+        }
+        return word != null && YES.contains(word);
+    }
+
+    /**
+     * A text with references to the environment replaced. What surrounds it unseen, such as the spaces that web pages put there,
+     * is left out, and so are quotes that a shell or an environment file has left there.
+     */
+    @Nullable
+    public String text(String name) {
+        return text(key(name), raw(name), aText(name));
+    }
+
+    /** A number greater than 0, or null when there is none. */
+    public @Nullable Difficulty difficulty(String name) {
+        String text = text(key(name), raw(name), "a number");
+        if (text == null) {
+            return null;
+        }
+        try {
+            return Difficulty.of(WrittenNumber.plain(text));
+        } catch (IllegalArgumentException e) {
+            wrong(name, "is not a number greater than 0", "Write a decimal number, for example 1024");
+            return null;
+        }
+    }
+
+    private @Nullable String text(String key, @Nullable Object value, String expected) {
+        String exact = exact(key, value, expected);
+        if (exact == null) {
+            return null;
+        }
+        String bare = EnvironmentText.unquoted(EDGES.matcher(exact).replaceAll(""));
+        String text = ODD_BLANK.matcher(bare).replaceAll(" ");
+        Matcher unseen = UNSEEN.matcher(text);
+        if (unseen.find()) {
+            String code = String.format(Locale.ROOT, "U+%04X", text.codePointAt(unseen.start()));
+            problems.add(
+                    key,
+                    "has an invisible character (" + code + ") at place " + (unseen.start() + 1),
+                    "Delete it, or type the text anew");
+            return null;
+        }
+        return text;
+    }
+
+    /** One of a few words, in small letters. */
+    @Nullable
+    public String word(String name) {
+        String text = text(name);
+        return text == null ? null : text.toLowerCase(Locale.ROOT);
+    }
+
+    /** A text to the letter, with references to the environment replaced: for secrets. */
+    @Nullable
+    public String exact(String name) {
+        return exact(key(name), raw(name), aText(name));
+    }
+
+    private static String aText(String name) {
+        String example = EXAMPLES.get(name);
+        return example == null ? "a text" : "one text, such as " + example;
+    }
+
+    private @Nullable String exact(String key, @Nullable Object value, String expected) {
+        if (value == null) {
+            return null;
+        }
+        if (value instanceof Map || value instanceof List) {
+            problems.add(key, "is " + kind(value), "Write " + expected);
+            return null;
+        }
+        String text = value.toString();
+        if (EnvironmentText.hasLostLetters(text)) {
+            problems.add(key, "has letters that are lost in this locale", EnvironmentText.LOST_REMEDY);
+            return null;
+        }
+        if (text.chars().anyMatch(Character::isISOControl)) {
+            problems.add(
+                    key,
+                    "has a control character",
+                    "Write it in 'single quotes': in double quotes \\ begins a special sign");
+            return null;
+        }
+        return value instanceof EnvironmentSettings.Text ? text : environment.expand(key, text, problems);
+    }
+
+    /** A file or directory as people type it. */
+    @Nullable
+    public Path path(String name) {
+        if (NOTHING.equals(values.get(name))) {
+            known.add(name);
+            wrong(name, "'~' alone is nothing in YAML", "Write ${HOME}, or leave it out");
+            return null;
+        }
+        String text = text(name);
+        if (text == null) {
+            return null;
+        }
+        Path path = problems.attempt(k -> key(name), () -> TypedPath.parse(text));
+        boolean exists = path != null && Files.exists(path); // then it is called so
+        return exists || path == null || !environment.refusesPath(key(name), text, problems) ? path : null;
+    }
+
+    /** Texts; one alone need not be a list. */
+    public List<String> texts(String name) {
+        Object value = nested(name);
+        if (value == null) {
+            return List.of();
+        }
+        List<?> list = listOf(value);
+        return IntStream.range(0, list.size())
+                .mapToObj(i -> text(elementKey(name, i), list.get(i), "a list of texts"))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** A whole number, or {@code unset} when there is none. */
+    public int integer(String name, int unset) {
+        return Math.toIntExact(number(name, unset, Integer.MAX_VALUE, ""));
+    }
+
+    /** A whole number of seconds, or {@code unset} when there is none. */
+    public int seconds(String name, Duration unset) {
+        return Math.toIntExact(number(name, unset.toSeconds(), Integer.MAX_VALUE, "seconds in "));
+    }
+
+    /** A whole number of base units, or {@code unset} when there is none. */
+    public long baseUnits(String name, long unset) {
+        return number(name, unset, Long.MAX_VALUE, "base units in ");
+    }
+
+    private long number(String name, long unset, long max, String unit) {
+        String text = text(key(name), raw(name), "a whole number, default " + unset);
+        if (text == null) {
+            return unset;
+        }
+        Long number = WrittenNumber.whole(text);
+        if (number == null) {
+            wrong(name, "is not a whole number", "Write " + unit + "digits alone, such as " + unset);
+            return unset;
+        }
+        if (Math.abs(number) > max) {
+            wrong(name, "is too large a number", "Use at most " + max);
+            return unset;
+        }
+        return number;
+    }
+
+    /** Which of these words is written; -1 for none, or another, which is noted. */
+    public int choice(String name, List<String> words) {
+        String text = word(name);
+        int chosen = text == null ? -1 : words.indexOf(isOff(name) && words.contains("off") ? "off" : text);
+        if (text != null && chosen < 0) {
+            int last = words.size() - 1;
+            String all = String.join(", ", words.subList(0, last)) + " or " + words.get(last);
+            wrong(name, "'" + text + "' does not exist", "Use " + all);
+        }
+        return chosen;
+    }
+
+    /** A token bucket's terms, or {@code unset} when there are none. */
+    RateLimit rate(String name, RateLimit unset) {
+        String text = text(name);
+        if (text == null) {
+            return unset;
+        }
+        String[] parts = text.split("/", -1);
+        Long burst = WrittenNumber.whole(parts[0]);
+        Long perSecond = parts.length == 2 ? WrittenNumber.whole(parts[1]) : null;
+        if (burst != null && perSecond != null) {
+            return new RateLimit(burst, perSecond);
+        }
+        wrong(name, "is no rate", "Write BURST/PER_SECOND, default " + unset.burst() + "/" + unset.perSecond());
+        return unset;
+    }
+
+    /** Networks, such as {@code 10.0.0.0/8}; one alone need not be a list. */
+    public List<AddressRange> networks(String name) {
+        List<AddressRange> networks = new ArrayList<>();
+        for (String text : texts(name)) {
+            try {
+                networks.add(AddressRange.parse(text));
+            } catch (IllegalArgumentException e) {
+                wrong(name, String.valueOf(e.getMessage()), "Write 203.0.113.0/24 or 2001:db8::/32");
+            }
+        }
+        return networks;
+    }
+
+    /** Base units by whatever names are written. */
+    Map<String, Long> amounts(String name) {
+        Section amounts = section(name);
+        Map<String, Long> read = new HashMap<>();
+        amounts.values.keySet().forEach(key -> {
+            String account = String.valueOf(key);
+            read.put(account, amounts.baseUnits(account, EXAMPLE_UNITS));
+        });
+        return read;
+    }
+
+    /** The same record with what is written here under the names of its components. Ends the section. */
+    public <T extends Record> T record(T unset) {
+        return record(unset, Map.of());
+    }
+
+    /**
+     * @param names how the file calls a component or a constant, if otherwise; empty: it cannot be written
+     */
+    public <T extends Record> T record(T unset, Map<String, String> names) {
+        return record(unset, names, Map.of());
+    }
+
+    /**
+     * @param known what was read otherwise, by component
+     */
+    public <T extends Record> T record(T unset, Map<String, String> names, Map<String, @Nullable Object> known) {
+        T read = part(unset, names, known);
+        end();
+        return read;
+    }
+
+    /** The same of a record that shares this section with another one, which ends it. */
+    public <T extends Record> T part(T unset, Map<String, String> names, Map<String, @Nullable Object> known) {
+        return new RecordReader(this, problems, names).read(unset, known);
+    }
+
+    /** Notes a mistake in what is written there. */
+    public void wrong(String name, String problem, String remedy) {
+        problems.add(key(name), problem, remedy);
+    }
+
+    /** Notes it when nothing is written there. */
+    public void require(String name, String remedy) {
+        if (!has(name)) {
+            wrong(name, "is missing", remedy);
+        }
+    }
+
+    /** What {@code maker} makes of the text there, or null after having noted its mistakes. */
+    public <T> @Nullable T attempt(String name, Supplier<T> maker) {
+        return problems.attempt(wrong -> key(name), maker);
+    }
+
+    /** A key in the engine's words: {@code stratum.limits.idleMillis} is {@code idleMillis} here. */
+    String withoutPath(String engineKey) {
+        String own = path.replaceAll("(\\[\\d+])?\\.$", "").replaceFirst("^.*\\.", "") + '.';
+        int at = engineKey.indexOf(own);
+        return at < 0 ? engineKey : engineKey.substring(at + own.length());
+    }
+
+    public boolean isSection(String name) {
+        Object value = nested(name);
+        return value instanceof Map || (value == null && has(name));
+    }
+
+    /** A section of its own; empty when it is not set. */
+    public Section section(String name) {
+        sections.add(name);
+        Object value = nested(name);
+        if (value != null && !(value instanceof Map)) {
+            wrong(name, "is " + kind(value), "Write its keys below it, indented, or leave it out");
+        }
+        return new Section(key(name) + '.', value instanceof Map<?, ?> map ? map : Map.of(), problems, environment);
+    }
+
+    /** The elements of a list; a list of one need not be a list. */
+    public List<?> elements(String name) {
+        Object value = nested(name);
+        return value == null ? List.of() : listOf(value);
+    }
+
+    /**
+     * The same of a list of sections. One alone need not be written when the environment has its keys.
+     *
+     * @param needed the key that no section lacks
+     */
+    public List<?> elements(String name, String needed) {
+        sections.add(name);
+        List<?> written = elements(name);
+        return written.isEmpty() && element(name, 0, Map.of()).has(needed) ? List.of(Map.of()) : written;
+    }
+
+    /** One alone need not be a list; a variable has them with commas between. */
+    private static List<?> listOf(Object value) {
+        if (value instanceof EnvironmentSettings.Text text) {
+            return Stream.of(EnvironmentText.unquoted(text.value().strip()).split(","))
+                    .filter(one -> !one.isBlank())
+                    .map(EnvironmentSettings.Text::new)
+                    .toList();
+        }
+        return value instanceof List<?> list ? list : List.of(value);
+    }
+
+    /** The sections of a list; of whatever else stands there it is noted that it has no keys. */
+    public List<Section> sections(String name, String needed, String remedy) {
+        List<Section> found = new ArrayList<>();
+        List<?> elements = elements(name, needed);
+        for (int i = 0; i < elements.size(); i++) {
+            if (elements.get(i) instanceof Map<?, ?> map) {
+                found.add(element(name, i, map));
+            } else {
+                problems.add(elementKey(name, i), "has no keys", remedy);
+            }
+        }
+        return found;
+    }
+
+    public Section element(String name, int index, Map<?, ?> map) {
+        return new Section(elementKey(name, index) + '.', map, problems, environment);
+    }
+
+    public String elementKey(String name, int index) {
+        return key(name) + '[' + index + ']';
+    }
+
+    /** Reports every key that was never asked for. */
+    public void end() {
+        String empty = null;
+        for (Map.Entry<?, ?> entry : values.entrySet()) {
+            String name = String.valueOf(entry.getKey());
+            if (!known.contains(name)) {
+                wrong(name, "is not a setting", remedy(name, empty));
+            } else if (entry.getValue() == null && sections.contains(name)) {
+                empty = name;
+            }
+        }
+    }
+
+    /**
+     * @param empty the last section before it with nothing in it, for which it may be meant
+     */
+    private String remedy(String name, @Nullable String empty) {
+        int dot = name.indexOf('.');
+        if (dot > 0 && known.contains(name.substring(0, dot))) {
+            return "Write " + name.substring(dot + 1) + " on a line of its own below " + name.substring(0, dot)
+                    + ":, indented";
+        }
+        Optional<String> near = NearestKey.of(name, known);
+        if (near.isPresent()) {
+            return "Did you mean " + key(near.get()) + "?";
+        }
+        return empty == null
+                ? "Known here: " + known.stream().sorted().collect(Collectors.joining(", "))
+                : "Indent it by two spaces if it belongs to " + key(empty);
+    }
+
+    /** Says what was found without repeating it: it may be a secret in the wrong place. */
+    static String kind(Object value) {
+        if (value instanceof Map) {
+            return "a section";
+        }
+        return value instanceof List ? "a list" : "a text";
+    }
+}

@@ -1,0 +1,62 @@
+package io.otedama.pool.input;
+
+import io.otedama.error.ConfigurationException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads the name of a file or directory as people type it: {@code ~/} is the home directory wherever no shell has seen it. */
+public final class TypedPath {
+    private static final Pattern URL = Pattern.compile("(?i)file:.*");
+
+    private TypedPath() {}
+
+    /**
+     * @throws ConfigurationException when it names nothing, or not what one would think; its key is {@code path}
+     */
+    public static Path parse(String text) {
+        if (text.isBlank()) {
+            throw problem("is empty", "Name a file or directory, or leave it out");
+        }
+        if (URL.matcher(text).matches()) {
+            throw problem("is a URL", "Write the path alone, such as /var/lib/otedama");
+        }
+        boolean home = text.equals("~") || text.startsWith("~/") || text.startsWith("~\\");
+        if (text.startsWith("~") && !home) {
+            throw problem("begins with the home directory of another user", "Write the whole path");
+        }
+        try {
+            return home ? Path.of(home(), text.substring(1)) : Path.of(text);
+        } catch (InvalidPathException e) {
+            boolean letters = text.chars().anyMatch(c -> c > '~');
+            throw problem(
+                    "is not a path: " + e.getReason(),
+                    letters ? EnvironmentText.LOST_REMEDY : "Name a file or directory");
+        }
+    }
+
+    /** As the shell knows it, which a service may set; else as the system does. */
+    private static String home() {
+        String home = System.getenv("HOME");
+        return home == null || home.isEmpty() ? System.getProperty("user.home") : home;
+    }
+
+    private static ConfigurationException problem(String problem, String remedy) {
+        return new ConfigurationException("path", problem, remedy);
+    }
+
+    /** For options. */
+    public static ITypeConverter<Path> converter() {
+        return text -> {
+            try {
+                return parse(text);
+            } catch (ConfigurationException e) {
+                throw new TypeConversionException(
+                        "'" + text + "' " + e.problems().get(0).problem() + ". "
+                                + e.problems().get(0).remedy());
+            }
+        };
+    }
+}

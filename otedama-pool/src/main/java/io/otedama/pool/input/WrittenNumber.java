@@ -1,0 +1,47 @@
+package io.otedama.pool.input;
+
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads whole numbers as people write them: {@code 010} is ten, {@code 1_000_000} a million, in quotes or not. */
+public final class WrittenNumber {
+    private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]{1,18}");
+    private static final Pattern SEPARATOR = Pattern.compile("(?<=[0-9])_(?=[0-9])");
+
+    private WrittenNumber() {}
+
+    /** The number, or null when it is none, or has more than 18 digits. */
+    public static @Nullable Long whole(String text) {
+        String digits = plain(text.strip());
+        return WHOLE.matcher(digits).matches() ? Long.valueOf(digits) : null;
+    }
+
+    /** Without the lines that may part its digits. */
+    public static String plain(String text) {
+        return SEPARATOR.matcher(text).replaceAll("");
+    }
+
+    /** For options. */
+    public static ITypeConverter<Integer> ints() {
+        return text -> {
+            Long number = whole(text);
+            if (number == null || number != number.intValue()) {
+                throw new TypeConversionException("'" + text + "' is not a whole number. Write digits alone");
+            }
+            return number.intValue();
+        };
+    }
+
+    /** For options. */
+    public static ITypeConverter<Long> longs() {
+        return text -> {
+            Long number = whole(text);
+            if (number == null) {
+                throw new TypeConversionException("'" + text + "' is not a whole number. Write digits alone");
+            }
+            return number;
+        };
+    }
+}

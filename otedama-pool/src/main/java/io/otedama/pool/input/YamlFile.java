@@ -1,0 +1,285 @@
+package io.otedama.pool.input;
+
+import io.otedama.chain.SavedText;
+import io.otedama.error.ConfigurationException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.representer.Representer;
+import org.yaml.snakeyaml.resolver.Resolver;
+
+/**
+ * Reads a settings file: plain YAML of bounded size, no objects, no duplicate keys. Every value is the text that was written:
+ * {@code 010}, {@code 1e5} and {@code off} are no numbers and no truths before somebody asks for such.
+ */
+public final class YamlFile {
+    /** A settings file is a few kilobytes. */
+    public static final int MAX_BYTES = 1 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(YamlFile.class);
+    private static final int MAX_DEPTH = 10;
+
+    /** From the beginning of a line to its value. */
+    private static final Pattern BEFORE_VALUE =
+            Pattern.compile("(?m)^[\\h\u200b\ufeff]*(-[\\h]+)*([A-Za-z0-9]+:[\\h]+)?");
+
+    /** What YAML does not take: some kinds of blanks before the end of a line, and the fences of a text that was copied from a chat. */
+    private static final Pattern LINE_REST = Pattern.compile("(?m)(?<!\\h)\\h++$|^```[a-z]*$");
+
+    /** Blanks that editors and web pages put in the place of a space. */
+    private static final Pattern ODD_BLANK = Pattern.compile("[\\h&&[^ \t]]");
+
+    private static final Pattern ZERO_WIDTH = Pattern.compile("[\u200b\ufeff]");
+
+    /** A letter that could not be decoded, before any comment. */
+    private static final Pattern LOST = Pattern.compile("(?m)^(?:(?!(?:^|\\h)#).)*?\ufffd");
+
+    /** A secret without quotes, under its key or in a URL, with a comment behind it that looks like its rest. */
+    private static final Pattern CUT_SECRET = Pattern.compile(
+            "(?im)^[^#\n]*?(?:(?:password|passphrase|secret):\\h++(?!['\"]|\\$\\{)[^#\n]+\\h#\\S|:\\h++\\w+://[^#@\n]+\\h#\\S*@)");
+
+    private static final String SECRET_SIGNS =
+            "A text that begins with one of the signs !&*%@`|>{[ goes in 'single quotes'";
+
+    private YamlFile() {}
+
+    /**
+     * @return sections and lists of texts; null where nothing is written
+     * @throws ConfigurationException when it cannot be read, naming line and column, never showing the text there
+     */
+    public static Map<?, ?> read(Path file) {
+        String text = text(file);
+        ForeignSettings.refuse(file, text);
+        CUT_SECRET
+                .matcher(text)
+                .results()
+                .forEach(cut -> LOG.warn(
+                        "{}, line {}: ' #' begins a comment. If that belongs to the password, put the whole text in"
+                                + " 'single quotes'",
+                        file,
+                        text.substring(0, cut.end()).lines().count()));
+        return read(file, text);
+    }
+
+    /**
+     * The file's keys, to which options of a command line can be added; none without a file.
+     *
+     * @throws ConfigurationException as {@link #read} does
+     */
+    public static Map<String, Object> document(@Nullable Path file) {
+        Map<String, Object> document = new LinkedHashMap<>();
+        if (file != null) {
+            read(file).forEach((key, value) -> document.put(String.valueOf(key), value));
+        }
+        return document;
+    }
+
+    /**
+     * @param file how the text is called in messages
+     */
+    static Map<?, ?> read(Path file, String text) {
+        LoaderOptions options = new LoaderOptions();
+        options.setAllowDuplicateKeys(false);
+        options.setAllowRecursiveKeys(false);
+        options.setMaxAliasesForCollections(0);
+        options.setNestingDepthLimit(MAX_DEPTH);
+        options.setCodePointLimit(MAX_BYTES);
+        DumperOptions unused = new DumperOptions();
+        Object root;
+        try {
+            root = new Yaml(new AsWritten(options), new Representer(unused), unused, options, new TextsOnly())
+                    .load(text);
+        } catch (MarkedYAMLException e) {
+            // of a line without a blank behind its colon the parser complains at the next one
+            Mark mark = isNoKey(e) ? e.getContextMark() : e.getProblemMark();
+            String where =
+                    mark == null ? "" : " in line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1);
+            throw problem(file, "is not valid YAML" + where, "Repair that place: " + advice(e));
+        } catch (YAMLException e) {
+            throw String.valueOf(e.getMessage()).contains("aliases")
+                    ? problem(file, "repeats a section with *", "Write that section out where it is needed")
+                    : problem(file, "is not valid YAML", "Repair it: " + e.getMessage());
+        }
+        if (root == null) {
+            return Map.of();
+        }
+        if (!(root instanceof Map<?, ?> map)) {
+            throw problem(file, "is " + Section.kind(root), "Write lines of the form key: value");
+        }
+        return map;
+    }
+
+    private static boolean isNoKey(MarkedYAMLException e) {
+        return String.valueOf(e.getProblem()).contains("could not find expected ':'");
+    }
+
+    /** What the parser says, but where it repeats a value, which may be a password. */
+    private static String advice(MarkedYAMLException e) {
+        String said = String.valueOf(e.getProblem());
+        if (said.contains("alias") || said.contains("tag") || said.contains("escape")) {
+            return SECRET_SIGNS;
+        }
+        if (said.contains("TAB")) {
+            return "indent with spaces, not with tabs";
+        }
+        if (isNoKey(e)) {
+            return "write key: value, with a blank after the colon";
+        }
+        if (e instanceof CurlyQuotes || said.contains("duplicate key")) {
+            return said;
+        }
+        return said + ". "
+                + (said.contains("cannot start any token")
+                        ? SECRET_SIGNS
+                        : "A text with ': ' or ' #' in it goes in 'single quotes', and keys of one section begin in"
+                                + " one column");
+    }
+
+    private static String text(Path file) {
+        try {
+            if (Files.isDirectory(file)) {
+                throw problem(file, "is a directory", "Name the settings file in it");
+            }
+            if (Files.size(file) > MAX_BYTES) {
+                throw problem(file, "is larger than " + MAX_BYTES + " bytes", "Name a settings file");
+            }
+            String text = SavedText.decode(Files.readAllBytes(file));
+            if (text.indexOf('\0') >= 0) {
+                throw problem(file, "is not UTF-8 text", "Save it as UTF-8");
+            }
+            Matcher lost = LOST.matcher(text);
+            if (lost.find()) {
+                long line = text.substring(0, lost.end()).lines().count();
+                throw problem(file, "has letters in line " + line + " that are not UTF-8", "Save it as UTF-8");
+            }
+            String lines = LINE_REST.matcher(text).replaceAll("");
+            return BEFORE_VALUE.matcher(lines).replaceAll(head -> plain(head.group()));
+        } catch (NoSuchFileException e) {
+            throw problem(file, "does not exist", "Name an existing file");
+        } catch (AccessDeniedException e) {
+            throw problem(file, "cannot be read by this user", "Let the user that runs the pool read it");
+        } catch (IOException e) {
+            throw problem(file, "cannot be read (" + e.getClass().getSimpleName() + ")", "Check its permissions");
+        }
+    }
+
+    private static String plain(String head) {
+        return ODD_BLANK.matcher(ZERO_WIDTH.matcher(head).replaceAll("")).replaceAll(" ");
+    }
+
+    static ConfigurationException problem(Path file, String problem, String remedy) {
+        return new ConfigurationException(file.toString(), problem, remedy);
+    }
+
+    /** Takes no text for a number, a truth or a date; only nothing is nothing. */
+    private static final class TextsOnly extends Resolver {
+        @Override
+        protected void addImplicitResolvers() {
+            addImplicitResolver(Tag.MERGE, MERGE, "<");
+            addImplicitResolver(Tag.NULL, Pattern.compile("null|Null|NULL"), "nN");
+            addImplicitResolver(Tag.NULL, EMPTY, null);
+        }
+    }
+
+    /** Without quotes, blanks around a text are none of it, whatever kind they are. */
+    private static final class AsWritten extends SafeConstructor {
+        private static final Pattern EDGES = Pattern.compile("^[\\h\u200b\ufeff]+|[\\h\u200b\ufeff]+$");
+        private static final String CURLY = "\u201c\u201d\u201e\u2018\u2019\u201a";
+
+        AsWritten(LoaderOptions options) {
+            super(options);
+        }
+
+        @Override
+        protected String constructScalar(ScalarNode node) {
+            if (!node.isPlain()) {
+                return node.getValue();
+            }
+            String text = EDGES.matcher(node.getValue()).replaceAll("");
+            if (!text.isEmpty() && CURLY.indexOf(text.charAt(0)) >= 0) {
+                throw new CurlyQuotes(node);
+            }
+            return text;
+        }
+    }
+
+    /** Quotes of a word processor, which would become part of the value. */
+    private static final class CurlyQuotes extends MarkedYAMLException {
+        private static final long serialVersionUID = 1L;
+
+        CurlyQuotes(ScalarNode at) {
+            super(null, null, "it has curly quotes; write \" or '", at.getStartMark());
+        }
+    }
+
+    /** Knows the settings files of other programs by keys that only they have. Read as YAML they are wrong somewhere, which helps nobody. */
+    private static final class ForeignSettings {
+        /**
+         * @param sign what only such a file has, outside comments
+         * @param name of the file, for people
+         */
+        private record Program(Pattern sign, String name, String remedy) {}
+
+        private static final String WRITE = "Write a pool.yaml (docs/settings.md)";
+
+        private static final List<Program> PROGRAMS = List.of(
+                new Program(
+                        keys("btcd|btcaddress"),
+                        "a ckpool.conf",
+                        "See docs/operating.md#coming-from-ckpool: it says what becomes of each key"),
+                new Program(
+                        keys("rewardRecipients|paymentProcessing|clusterName"), "a file of Miningcore or NOMP", WRITE),
+                new Program(keys("rpcurl|coinbase_tag_primary"), "a file of DATUM Gateway", WRITE),
+                new Program(table("bitcoinrpc"), "a file of Hydrapool or P2Poolv2", WRITE),
+                new Program(lines("BITCOIN_RPC_(?:URL|USER|PASSWORD|PORT)"), "the .env file of public-pool", WRITE),
+                new Program(
+                        lines("rpcuser|rpcpassword|rpcauth|rpcport|rpcallowip|server"),
+                        "the file of a coin daemon",
+                        "It stays with the daemon. " + WRITE),
+                new Program(table("[A-Za-z][\\w.-]*"), "a file of another program, in TOML or INI", WRITE));
+
+        private ForeignSettings() {}
+
+        private static Pattern keys(String names) {
+            return Pattern.compile("(?m)^[^#\n]*\"(?:" + names + ")\"\\s*:");
+        }
+
+        private static Pattern table(String names) {
+            return Pattern.compile("(?m)^\\[(?:" + names + ")]$");
+        }
+
+        private static Pattern lines(String names) {
+            return Pattern.compile("(?m)^\\s*(?:" + names + ")\\s*=");
+        }
+
+        /**
+         * @throws io.otedama.error.ConfigurationException when the text is that of another program
+         */
+        static void refuse(Path file, String text) {
+            for (Program program : PROGRAMS) {
+                if (program.sign().matcher(text).find()) {
+                    throw YamlFile.problem(file, "is " + program.name(), program.remedy());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.otedama.pool.payout;
+
+import io.otedama.OfflineCoin;
+import io.otedama.OfflinePayouts;
+import io.otedama.chain.Network;
+import io.otedama.error.PoolException;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.wallet.CoreWallet;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.Json;
+import io.otedama.pool.data.StoppedPoolCommand;
+import io.otedama.pool.demo.DemoChain;
+import io.otedama.pool.demo.StoppedDemo;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PayingWallet;
+import io.otedama.spi.LedgerStore;
+import io.otedama.storage.journal.FileJournal;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A command that makes or ends payments of a pool that does not run. */
+abstract class PayingCommand extends StoppedPoolCommand {
+    @Option(
+            names = "--wallet",
+            paramLabel = "URL",
+            description = {
+                "The wallet that pays, http://user:password@host:port/wallet/NAME. A demo's needs none.",
+                "Other users of this machine see a password given here; $${NAME} (quoted) reads it from the"
+                        + " environment."
+            })
+    private @Nullable String wallet;
+
+    @Option(
+            names = "--passphrase",
+            paramLabel = "TEXT",
+            description = "Of an encrypted wallet; $${NAME} (quoted) reads it from the environment.")
+    private @Nullable String passphrase;
+
+    @Mixin
+    private final PayoutOptions options = new PayoutOptions();
+
+    private @Nullable StoppedDemo demo;
+
+    /** For subclasses. */
+    protected PayingCommand(CommandOutput output) {
+        super(output);
+    }
+
+    @Override
+    protected final String instead() {
+        return "ask the running pool, POST /api/v1/admin/payout/"
+                + getClass().getAnnotation(Command.class).name() + ", or stop it first";
+    }
+
+    @Override
+    protected final int write(FileJournal journal, LedgerStore snapshots, LongConsumer progress) {
+        Problems problems = new Problems(key -> "--" + key);
+        NodeEndpoint endpoint = endpoint(problems);
+        String secret = expand("passphrase", passphrase, problems);
+        problems.throwIfAny();
+        options.policy(); // its mistakes are told before the journal is read
+        OfflineCoin asked = coin.find(journal, snapshots);
+        Network chain = asked.requireNetwork(journal, snapshots);
+        PaymentPolicy given = options.policy(asked, chain);
+        PaymentPolicy policy = endpoint == null ? DemoChain.soon(given) : given;
+        Function<Network, CoreWallet> opener = network -> open(endpoint, network, given, secret);
+        try (OfflinePayouts payouts = OfflinePayouts.open(chain, journal, snapshots, opener, policy, progress)) {
+            if (payouts.paysInCoinbases() && DataDirectory.hasOpenBlocks(data())) {
+                output.note("otedama-pool: " + DataDirectory.blocks(data())
+                        + " holds a block that the journal may not know, and its"
+                        + " coinbase may pay what is owed. Start the pool once, then try again");
+                return ExitCode.FAILURE;
+            }
+            return pay(payouts.run());
+        } finally {
+            if (demo != null) {
+                demo.close();
+            }
+        }
+    }
+
+    private @Nullable NodeEndpoint endpoint(Problems problems) {
+        if (wallet == null && !StoppedDemo.isIn(data())) {
+            problems.add("wallet", "is missing", "Name the wallet that run was given");
+        }
+        String url = expand("wallet", wallet, problems);
+        return url == null ? null : PayingWallet.endpoint("wallet", url, problems);
+    }
+
+    private static @Nullable String expand(String key, @Nullable String text, Problems problems) {
+        return text == null ? null : new EnvironmentText(System::getenv).expand(key, text, problems);
+    }
+
+    private CoreWallet open(
+            @Nullable NodeEndpoint endpoint, Network network, PaymentPolicy policy, @Nullable String secret) {
+
+        if (endpoint != null) {
+            return new PayingWallet(endpoint, policy, true, secret == null ? null : secret::toCharArray)
+                    .open(data(), network);
+        }
+        StoppedDemo opened = StoppedDemo.open(data(), network);
+        demo = opened;
+        return new PayingWallet(opened.endpoint(), policy).open(network);
+    }
+
+    /** Does the work and returns the exit code. */
+    protected abstract int pay(PayoutRun run);
+
+    /**
+     * Waits for what was asked of payments, and says that it is done, or why not: exit code 1.
+     *
+     * @param done such as {@code cancelled}
+     * @param subject to what it was done
+     */
+    protected final int await(CompletableFuture<PayoutStatus> order, String done, Object subject) {
+        return await(order, done, status -> subject);
+    }
+
+    /** As that, for an order about transactions: {@code all} may be none. */
+    protected final int awaitExplained(CompletableFuture<PayoutStatus> order, String done, String transaction) {
+        return await(order, done, status -> {
+            if (status.explained() == 0) {
+                output.note("otedama-pool: " + status.reason() + ". A coin that is mined along needs --coin");
+            }
+            return status.explained() == 0 ? "none" : transaction;
+        });
+    }
+
+    private int await(CompletableFuture<PayoutStatus> order, String done, Function<PayoutStatus, Object> toWhat) {
+        Object subject;
+        try {
+            subject = toWhat.apply(order.join());
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof PoolException refused) {
+                output.note("otedama-pool: " + refused.getMessage());
+                return ExitCode.FAILURE;
+            }
+            throw e;
+        }
+        output.contract(isJson() ? Json.line(Map.of(done, subject)) : "payout: " + done + "=" + subject);
+        return ExitCode.OK;
+    }
+}

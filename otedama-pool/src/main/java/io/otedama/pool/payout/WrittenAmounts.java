@@ -1,0 +1,100 @@
+package io.otedama.pool.payout;
+
+import io.otedama.chain.Amount;
+import io.otedama.chain.Network;
+import java.math.BigDecimal;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Amounts of coins as spreadsheets and wallets write them: with a point or a comma, thousands, an exponent, a sign or a ticker. */
+final class WrittenAmounts {
+    private static final String NUMBER = "-?\\.?\\d(?:[\\d.,' ]{0,40}\\d)?(?:E[-+]?\\d{1,2})?";
+    private static final String OTHER_UNITS = "sats?|(?:sa|li)toshis?|bits|USDT?|EUR|GBP|JPY|CHF|CNY";
+
+    private static final Pattern WITH_POINT = decimal("\\.", ",");
+    private static final Pattern WITH_COMMA = decimal(",", "\\.");
+
+    /** A thousand times as much in another country. */
+    private static final Pattern THOUSANDS_OR_DECIMALS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
+
+    private final String ticker;
+    private final Pattern units;
+    private final Pattern amount;
+
+    /**
+     * @param ticker of the coin that was paid
+     */
+    WrittenAmounts(String ticker) {
+        this.ticker = ticker;
+        String tickers = Network.known().stream()
+                .map(chain -> Pattern.quote(chain.rules().ticker()))
+                .collect(Collectors.joining("|"));
+        String unit = "[mu\u03bc]?(?:" + tickers + ")|" + OTHER_UNITS;
+        String sign = "(?:[\\p{Sc}\u0141\u00d0]|" + unit + ")?";
+        this.units = Pattern.compile("(?i)(?<!\\p{L})(?:" + unit + ")(?!\\p{L})");
+        this.amount = Pattern.compile("(?i)" + sign + " *(" + NUMBER + ") *" + sign);
+    }
+
+    private static Pattern decimal(String mark, String thousands) {
+        return Pattern.compile("(?i)(\\d*|[1-9]\\d{0,2}(?:[" + thousands + "' ]\\d{3})+)(?:" + mark + "(\\d+))?(E.*)?");
+    }
+
+    /** The number of a cell that has nothing else but a unit. */
+    Optional<String> number(String cell) {
+        Matcher found = amount.matcher(cell);
+        return found.matches() ? Optional.of(found.group(1)) : Optional.empty();
+    }
+
+    boolean isUnit(String cell) {
+        return units.matcher(cell).matches();
+    }
+
+    /** A unit in the text that is not the coin that was paid. */
+    Optional<String> otherUnit(String text) {
+        return units.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(unit -> !ticker.equalsIgnoreCase(unit))
+                .findFirst();
+    }
+
+    /** The remedy for another unit. */
+    String rightUnit() {
+        return "Write amounts in " + ticker;
+    }
+
+    /** Whether a number can be read in no other way than with a comma before its decimals. */
+    static boolean hasDecimalComma(String number) {
+        return !WITH_POINT.matcher(number).matches()
+                && WITH_COMMA.matcher(number).matches();
+    }
+
+    /**
+     * @param besideDecimalCommas else a point stands before decimals, as in all that the pool prints
+     */
+    static boolean isAmbiguous(String number, boolean besideDecimalCommas) {
+        return THOUSANDS_OR_DECIMALS.matcher(number).matches() && (besideDecimalCommas != number.contains(","));
+    }
+
+    /** Base units; below zero when that is no amount of coins. */
+    static long baseUnits(String number, boolean besideDecimalCommas) {
+        Matcher comma = WITH_COMMA.matcher(number);
+        Matcher parts = besideDecimalCommas && comma.matches() ? comma : WITH_POINT.matcher(number);
+        if (!parts.matches()) {
+            return -1;
+        }
+        String plain = parts.group(1).replaceAll("\\D", "")
+                + (parts.group(2) == null ? "" : "." + parts.group(2))
+                + (parts.group(3) == null ? "" : parts.group(3));
+        try {
+            return new BigDecimal(plain)
+                    .multiply(BigDecimal.valueOf(Amount.UNITS_PER_COIN))
+                    .longValueExact();
+        } catch (ArithmeticException | NumberFormatException e) {
+            return -1;
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.otedama.pool.replica;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ReadingCommand;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.ReplicaSettings;
+import io.otedama.security.TlsFiles;
+import io.otedama.storage.replica.Membership;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Option;
+
+/** A command that asks the machines that run a pool, from one of them. It changes nothing here, and the others make a change whole or not at all. */
+abstract class GroupCommand implements Callable<Integer>, ReadingCommand {
+    /** Where results and messages go. */
+    protected final CommandOutput output;
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            required = true,
+            description = "Settings of a member, with replica.")
+    private Path config = Path.of("");
+
+    /** For subclasses. */
+    protected GroupCommand(CommandOutput output) {
+        this.output = output;
+    }
+
+    @Override
+    public final Integer call() {
+        ReplicaEngine.require();
+        PoolSettings settings = PoolOptions.ofFile(config).load(new EnvironmentText(System::getenv));
+        ReplicaSettings group = settings.replica();
+        Path data = settings.data();
+        if (group == null || data == null) {
+            throw new ConfigurationException(
+                    "replica", "is missing in " + config, "Name the settings of a pool that runs on several machines");
+        }
+        GroupKey key = GroupKey.of(data);
+        try {
+            Path own = Files.createTempDirectory("otedama-replica"); // those of the running member stay as they are
+            own.toFile().deleteOnExit();
+            try {
+                TlsFiles tls = key.authority().issue(own, group.name(), group.host());
+                Path authority = GroupAuthority.certificate(own);
+                List.of(tls.key(), tls.certificates(), authority)
+                        .forEach(file -> file.toFile().deleteOnExit()); // a signal leaves no key behind
+                return run(new Membership(group.config(key.group(), own, tls, authority)));
+            } finally {
+                DataDirectory.delete(own);
+            }
+        } catch (IOException e) {
+            throw new PoolException("the system's temporary directory cannot be used: " + e, e);
+        }
+    }
+
+    /** Does the work and returns the exit code. */
+    protected abstract int run(Membership group);
+}

@@ -1,0 +1,150 @@
+package io.otedama.pool.replica;
+
+import io.otedama.chain.Hex;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.security.SecretFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The secret that the members of one group have in common. Who has it can join: each member makes its own certificate with it, and knows
+ * those of the others by it.
+ */
+public final class GroupKey {
+    private static final int BYTES = 32;
+    private static final int MAX_FILE_BYTES = 256;
+    private static final Pattern FORM = Pattern.compile("(?<!\\p{Alnum})(\\p{XDigit}{" + 2 * BYTES + "})[\"'\\s]*$");
+
+    private final String text;
+
+    private GroupKey(String text) {
+        this.text = text;
+    }
+
+    /** Of a new group. */
+    public static GroupKey create() {
+        byte[] secret = new byte[BYTES];
+        new SecureRandom().nextBytes(secret);
+        return new GroupKey(Hex.encode(secret));
+    }
+
+    /**
+     * @param text the key, or the line that ends with it, as a file or a terminal gives it
+     * @throws ConfigurationException when it is none
+     */
+    static GroupKey parse(String text) {
+        Matcher key = FORM.matcher(text);
+        if (!key.find()) {
+            throw new ConfigurationException(
+                    "KEY", "is no key of a group", "Copy the whole line that `replica found` has printed");
+        }
+        return new GroupKey(key.group(1).toLowerCase(Locale.ROOT));
+    }
+
+    /**
+     * The key that a machine was given.
+     *
+     * @param data its data directory
+     * @throws ConfigurationException when there is none, or others can read it
+     */
+    public static GroupKey of(Path data) {
+        Path file = DataDirectory.groupKey(data);
+        try {
+            byte[] content = SecretFile.read(file, "group key", MAX_FILE_BYTES);
+            return parse(new String(content, StandardCharsets.US_ASCII));
+        } catch (NoSuchFileException e) {
+            throw new ConfigurationException(
+                    "replica",
+                    "finds no group key in " + data,
+                    "Run `replica found` on one machine, and the line that it prints on each other");
+        } catch (IOException e) {
+            throw new ConfigurationException("replica", "cannot read " + file + ": " + e, "Check its permissions");
+        }
+    }
+
+    /**
+     * As {@link #of}, to run with it.
+     *
+     * @throws ConfigurationException also when the machine was removed from the group
+     */
+    public static GroupKey ofMember(Path data) {
+        if (Files.exists(DataDirectory.leftGroup(data))) {
+            throw removed(data);
+        }
+        return of(data);
+    }
+
+    /** A machine that was removed does not join again by itself. Returns what its process ends with. */
+    public static ConfigurationException retire(Path data) {
+        ConfigurationException removed = removed(data);
+        try {
+            Files.writeString(DataDirectory.leftGroup(data), "");
+        } catch (IOException e) {
+            removed.addSuppressed(e);
+        }
+        return removed;
+    }
+
+    private static ConfigurationException removed(Path data) {
+        return new ConfigurationException(
+                "replica",
+                "this machine was removed from its group",
+                "To let it join again, run `replica join --data " + data + " - < " + DataDirectory.groupKey(data)
+                        + "`");
+    }
+
+    /**
+     * Keeps it for the runs of this machine, which may have it already.
+     *
+     * @param isFirst whether this machine begins the group
+     * @throws ConfigurationException when the machine is in a group already, or nothing can be written
+     */
+    public void keep(Path data, boolean isFirst) {
+        Path file = DataDirectory.groupKey(data);
+        try {
+            Files.createDirectories(DataDirectory.replica(data));
+            if (!isFirst) {
+                Files.deleteIfExists(DataDirectory.leftGroup(data));
+            }
+            if (isFirst && !Files.exists(file)) {
+                Files.writeString(DataDirectory.foundsGroup(data), "");
+            }
+            SecretFile.create(file, (text + "\n").getBytes(StandardCharsets.US_ASCII));
+        } catch (FileAlreadyExistsException e) {
+            if (of(data).text.equals(text)) {
+                return;
+            }
+            throw new ConfigurationException(
+                    "--data",
+                    data + " belongs to a group already",
+                    "Name another directory, or delete " + DataDirectory.replica(data) + " if that group is gone");
+        } catch (IOException e) {
+            throw new ConfigurationException("--data", file + " cannot be written: " + e, "Name another directory");
+        }
+    }
+
+    /** Members of different groups do not talk to each other. */
+    public UUID group() {
+        return UUID.nameUUIDFromBytes(("otedama group " + text).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** What signs the certificates of this group. */
+    public GroupAuthority authority() {
+        return new GroupAuthority(Hex.decode(text));
+    }
+
+    /** As the next machine needs it. */
+    String text() {
+        return text;
+    }
+}

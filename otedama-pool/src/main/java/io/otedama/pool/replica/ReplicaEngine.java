@@ -1,0 +1,30 @@
+package io.otedama.pool.replica;
+
+import io.otedama.error.ConfigurationException;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** The libraries by which members agree. They lie beside the program, since most pools do not need them. */
+public final class ReplicaEngine {
+    private static final String SERVER = "org.apache.ratis.server.RaftServer";
+
+    /** Some of it does not write to our log; kept here, since Java forgets the level of a logger that nobody holds. */
+    private static final Logger LOG = Logger.getLogger("org.apache.ratis");
+
+    private ReplicaEngine() {}
+
+    /**
+     * @throws ConfigurationException when they are missing
+     */
+    public static void require() {
+        try {
+            Class.forName(SERVER, false, ReplicaEngine.class.getClassLoader());
+            LOG.setLevel(Level.WARNING);
+        } catch (ClassNotFoundException e) {
+            throw new ConfigurationException(
+                    "replica",
+                    "needs the folder otedama-replica beside otedama-pool.jar",
+                    "Copy it from where the jar came from");
+        }
+    }
+}

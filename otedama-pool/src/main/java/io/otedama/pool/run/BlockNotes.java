@@ -1,0 +1,107 @@
+package io.otedama.pool.run;
+
+import io.otedama.Pool;
+import io.otedama.PoolCoin;
+import io.otedama.block.BlockClaim;
+import io.otedama.error.PoolException;
+import io.otedama.merged.AuxPowRules;
+import io.otedama.pool.settings.DataDirectory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Blocks that a machine found in its last moment as leader, as it tells them to the one that leads now.
+ *
+ * <pre>
+ *   of the pool's own chain   its claim
+ *   of a merged chain         merged CHAINID, its claim in base 64: an older version must not take it for one of its own chain
+ * </pre>
+ */
+public final class BlockNotes {
+    private static final String CLAIMS = "*.claim";
+    private static final Pattern MERGED = Pattern.compile("merged ([0-9]{1,9}) (\\S+)");
+    private static final Logger LOG = LoggerFactory.getLogger(BlockNotes.class);
+
+    private BlockNotes() {}
+
+    /** Of blocks that nodes or journal did not get. */
+    public static List<String> left(Path data) {
+        List<String> notes = new ArrayList<>();
+        for (Path file : list(DataDirectory.blocks(data), CLAIMS)) {
+            add(notes, file, claim -> new String(claim, StandardCharsets.UTF_8));
+        }
+        for (Path file : list(DataDirectory.merged(data), "[0-9]*")) {
+            String chainId = file.getFileName().toString().split("-", 2)[0];
+            list(file, CLAIMS).forEach(each -> add(notes, each, claim -> merged(chainId, claim)));
+            if (file.toString().endsWith(".auxpow")) { // older versions kept the claim behind its proof
+                add(
+                        notes,
+                        file,
+                        both -> merged(chainId, Arrays.copyOfRange(both, AuxPowRules.length(both, 0), both.length)));
+            }
+        }
+        return notes;
+    }
+
+    private static String merged(String chainId, byte[] claim) {
+        return "merged " + chainId + " " + Base64.getEncoder().encodeToString(claim);
+    }
+
+    /** One that cannot be read hides no other. */
+    private static void add(List<String> notes, Path file, Function<byte[], String> note) {
+        try {
+            notes.add(note.apply(Files.readAllBytes(file)));
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.debug("{} is gone, or the next pool here names it", file, e);
+        }
+    }
+
+    private static List<Path> list(Path directory, String names) {
+        List<Path> found = new ArrayList<>();
+        if (Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, names)) {
+                files.forEach(found::add);
+            } catch (IOException | DirectoryIteratorException e) {
+                throw new PoolException(directory + " cannot be read: " + e.getMessage(), e);
+            }
+        }
+        return found;
+    }
+
+    /** Completes when the journal has the block. */
+    static CompletableFuture<?> recover(Pool pool, String note) {
+        Matcher merged = MERGED.matcher(note);
+        if (!merged.matches()) {
+            return recover(pool.coins().stream(), note);
+        }
+        OptionalInt chainId = OptionalInt.of(Integer.parseInt(merged.group(1)));
+        return recover(
+                pool.coins().stream()
+                        .skip(1)
+                        .filter(coin -> coin.chain().rules().chainId().equals(chainId)),
+                new String(Base64.getDecoder().decode(merged.group(2)), StandardCharsets.UTF_8));
+    }
+
+    private static CompletableFuture<?> recover(Stream<PoolCoin> its, String claim) {
+        return its.findFirst()
+                .<CompletableFuture<?>>map(coin -> coin.recover(BlockClaim.parse(claim)))
+                .orElseGet(() -> CompletableFuture.failedFuture(
+                        new PoolException("the pool has not started, or does not mine that chain")));
+    }
+}

@@ -1,0 +1,111 @@
+package io.otedama.pool.run;
+
+import io.otedama.internal.Threads;
+import io.otedama.internal.WholeFile;
+import io.otedama.p2p.Federation;
+import io.otedama.pool.console.Json;
+import io.otedama.pool.input.ListenAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes down beside the pool's key how the other pools are, so that {@code federation show} can tell. For one thread; it has one
+ * of its own for the disk.
+ *
+ * <pre>
+ *   {"key": …, "listen": "HOST:PORT" or null,
+ *    "members": [{"key": …, "linked": true, "height": …, …}, …]: each a {@link io.otedama.p2p.MemberState},
+ *    "starting": true   only until miners can connect}
+ * </pre>
+ */
+public final class FederationNotes implements AutoCloseable {
+    public static final String STARTING = "starting";
+
+    private static final long EVERY_MS = 1_000;
+    private static final long CLOSE_WAIT_MS = 5_000;
+    private static final Logger LOG = LoggerFactory.getLogger(FederationNotes.class);
+
+    private final Federation federation;
+    private final Path file;
+    private final CountDownLatch end = new CountDownLatch(1);
+    private final Thread thread = Threads.of("otedama-federation-notes", this::run);
+    private String written = "";
+
+    public FederationNotes(Federation federation, Path file) {
+        this.federation = federation;
+        this.file = file;
+
+        write(true);
+    }
+
+    /** Of a pool without a federation: what an earlier one wrote does not hold for it. */
+    public static void forget(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            LOG.warn("{} not deleted, so `federation show` tells old news: {}", file, e.toString());
+        }
+    }
+
+    public Federation federation() {
+        return federation;
+    }
+
+    /** Once the pool has started. */
+    void start() {
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            do {
+                write(false);
+            } while (!end.await(EVERY_MS, TimeUnit.MILLISECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * @param starting before miners can connect: the state before the last end shall not be taken for the present one
+     */
+    private void write(boolean starting) {
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("key", federation.key());
+        all.put(
+                "listen",
+                federation
+                        .address()
+                        .map(address -> ListenAddress.show(address, address.getPort()))
+                        .orElse(null));
+        all.put("members", starting ? List.of() : federation.members());
+        if (starting) {
+            all.put(STARTING, true);
+        }
+        String now = Json.line(all);
+        if (now.equals(written)) {
+            return;
+        }
+        try {
+            WholeFile.writeUnforced(file, now + "\n");
+        } catch (IOException e) {
+            LOG.warn("{} not written, so `federation show` tells old news: {}", file, e.toString());
+        }
+        written = now;
+    }
+
+    /** What is written stays, and nothing more is written afterwards. */
+    @Override
+    public void close() {
+        end.countDown();
+        Threads.join(thread, CLOSE_WAIT_MS);
+    }
+}

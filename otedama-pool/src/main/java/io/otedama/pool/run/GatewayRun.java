@@ -1,0 +1,236 @@
+package io.otedama.pool.run;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.Gateway;
+import io.otedama.gateway.GatewayBuilder;
+import io.otedama.gateway.http.PublicAccess;
+import io.otedama.gateway.metrics.PrometheusExposition;
+import io.otedama.gateway.view.PoolCard;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.input.ListenAddress;
+import io.otedama.pool.settings.HttpPort;
+import io.otedama.pool.settings.OpenPort;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.MetricsSink;
+import io.otedama.stratum.StratumServer;
+import java.math.BigDecimal;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.AbstractList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The gateway of one run. Opened by any thread, else for one.
+ */
+public final class GatewayRun implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayRun.class);
+
+    private final @Nullable HttpPort port;
+    private final @Nullable Path data;
+    private final @Nullable PayoutTerms payout;
+    private final long startedAt = System.currentTimeMillis();
+    private final PrometheusExposition exposition;
+
+    /** Where miners connect; none before the ports are open. */
+    private final List<String> doors = new CopyOnWriteArrayList<>();
+
+    /** The ports close while there is no work. */
+    private volatile BooleanSupplier accepting = () -> false;
+
+    private volatile @Nullable Gateway gateway;
+    private boolean closed;
+
+    GatewayRun(PoolSettings settings) {
+        this(settings.http(), settings.data(), settings.payout());
+    }
+
+    /** Of a pool that runs elsewhere. */
+    public GatewayRun(HttpPort port) {
+        this(port, null, null);
+    }
+
+    private GatewayRun(@Nullable HttpPort port, @Nullable Path data, @Nullable PayoutTerms payout) {
+        this.port = port;
+        this.data = data;
+        this.payout = payout;
+        this.exposition = new PrometheusExposition(PoolCard.of("").version());
+    }
+
+    /** Where the pool's numbers go; null when HTTP is off, and nobody could read them. */
+    @Nullable
+    MetricsSink metrics() {
+        return port == null ? null : exposition.metrics();
+    }
+
+    /**
+     * Before miners are told that they can connect, which they are before {@link #open}.
+     *
+     * @throws ConfigurationException when somebody else has the port that was asked for
+     */
+    void requirePort() {
+        if (port != null && port.chosen()) {
+            Gateway.requireFree(port.listen());
+        }
+    }
+
+    /**
+     * Listens, unless HTTP is off or this was done before. Any thread.
+     *
+     * @param output told the first admin key, once, when there is none yet
+     * @throws ConfigurationException when the address that was asked for cannot be used, key {@code http.listen}
+     */
+    public synchronized void open(PoolSource pool, CommandOutput output) {
+        HttpPort wanted = port;
+        if (wanted == null || gateway != null || closed) {
+            return;
+        }
+        exposition.watch(pool::health);
+        try {
+            gateway = started(pool, output, wanted, wanted.listen());
+        } catch (ConfigurationException e) {
+            if (wanted.chosen() || !HttpPort.isBusy(e)) {
+                throw e;
+            }
+            LOG.info("{} is busy: HTTP takes a free port", HttpPort.DEFAULT_LISTEN);
+            gateway = started(pool, output, wanted, wanted.onFreePort().listen());
+        }
+    }
+
+    private Gateway started(PoolSource pool, CommandOutput output, HttpPort wanted, InetSocketAddress listen) {
+        GatewayBuilder builder = Gateway.builder()
+                .pool(pool)
+                .card(card())
+                .listen(listen)
+                .origins(wanted.origins())
+                .proxies(wanted.proxies())
+                .metrics(exposition::scrape)
+                .access(PublicAccess.valueOf(wanted.access().toUpperCase(Locale.ROOT)))
+                .oneTimeKey(key -> output.note("http: admin key, shown this once: " + key));
+        if (data != null) {
+            builder.dataDirectory(data);
+        }
+        if (wanted.tls() != null) {
+            builder.tls(wanted.tls());
+        }
+        Gateway made = builder.build();
+        made.start();
+        return made;
+    }
+
+    private PoolCard card() {
+        PoolCard card = PoolCard.of("Otedama")
+                .withStratum(only(() -> accepting.getAsBoolean(), doors))
+                .withLinks(port == null ? List.of() : port.links());
+        return payout == null ? card : card.withPayout(words(payout));
+    }
+
+    /** Tells people where miners connect, as the ports of this start are. */
+    void showPorts(PoolSettings settings, StratumServer server) {
+        accepting = server::isAccepting;
+        doors.addAll(
+                OpenPort.of(settings, server).stream().map(GatewayRun::door).toList());
+    }
+
+    /** What a list has as long as the condition is true, and nothing else; any thread. */
+    static List<String> only(BooleanSupplier condition, List<String> all) {
+        return new AbstractList<>() {
+            private List<String> now() {
+                return condition.getAsBoolean() ? all : List.of();
+            }
+
+            @Override
+            public String get(int index) {
+                return now().get(index);
+            }
+
+            @Override
+            public int size() {
+                return now().size();
+            }
+
+            @Override
+            public Iterator<String> iterator() {
+                return now().iterator(); // one look: the ports may close meanwhile
+            }
+        };
+    }
+
+    /** All addresses of a machine are none that a miner could use: then the port alone. */
+    private static String door(OpenPort port) {
+        return (port.wished().listen().getAddress().isAnyLocalAddress()
+                        ? "port " + port.bound().getPort()
+                        : port.address())
+                + (port.isTls() ? " (TLS)" : "");
+    }
+
+    /** Scheme, its parameters and what is taken before miners share, as people read them. */
+    public static String words(PayoutTerms terms) {
+        StringBuilder words = new StringBuilder(terms.scheme().toUpperCase(Locale.ROOT));
+        new TreeMap<>(terms.parameters())
+                .forEach((key, value) ->
+                        words.append(", ").append(key).append(' ').append(value));
+        words.append(", fee ").append(percent(terms.feeBasisPoints()));
+        if (terms.donationBasisPoints() > 0) {
+            words.append(", donation ").append(percent(terms.donationBasisPoints()));
+        }
+        return words.toString();
+    }
+
+    private static String percent(int basisPoints) {
+        return BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString() + " %";
+    }
+
+    /** Null without a certificate: nothing else of a gateway fails while it runs. */
+    @Nullable
+    ComponentHealth health() {
+        Gateway open = gateway;
+        return open == null || !open.isTls() ? null : open.health();
+    }
+
+    /** What gateways on other machines are told. */
+    PoolSource.About about() {
+        Gateway open = gateway;
+        return open == null ? new PoolSource.About(card(), startedAt, "", null) : open.about();
+    }
+
+    /** The dashboard; empty when HTTP is off. */
+    Optional<String> url() {
+        return gateway == null || port == null
+                ? Optional.empty()
+                : Optional.of((gateway.isTls() ? "https://" : "http://")
+                        + ListenAddress.show(
+                                port.listen(), gateway.localAddress().getPort()) + "/");
+    }
+
+    /** Tells scripts where it listens; says nothing when HTTP is off. */
+    public void announce(CommandOutput output) {
+        Gateway open = gateway;
+        if (open != null && port != null) {
+            output.contract("http: listening on "
+                    + ListenAddress.show(port.listen(), open.localAddress().getPort()) + (open.isTls() ? " tls" : ""));
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        Gateway open = gateway;
+        if (open != null) {
+            gateway = null;
+            open.close();
+        }
+        exposition.close();
+    }
+}

@@ -1,0 +1,82 @@
+package io.otedama.pool.run;
+
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.settings.MergedSettings;
+import io.otedama.pool.settings.PayingWallet;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings that decide who gets how much, and when. The machines of a group compare them, so what means the same reads the same. Hosts
+ * and passwords are left out: each machine may reach the same wallet in its own way.
+ */
+final class MoneySettings {
+    private MoneySettings() {}
+
+    /** By key; empty for one that is not set. */
+    static Map<String, String> of(PoolSettings settings) {
+        Map<String, String> all = new HashMap<>();
+        all.put("address", address(settings.address()));
+        addPayout(all, settings.payout());
+        addWallet(all, "", settings.wallet());
+        all.put(
+                "merged",
+                settings.merged().stream()
+                        .map(coin -> coin.chain().name())
+                        .sorted()
+                        .collect(Collectors.joining(", ")));
+        for (MergedSettings coin : settings.merged()) {
+            String prefix = "merged[" + coin.chain().name() + "].";
+            all.put(prefix + "address", address(coin.address()));
+            addWallet(all, prefix, coin.wallet());
+        }
+        return all;
+    }
+
+    /** One in capitals alone is Bech32, where they mean the same. */
+    private static String address(String text) {
+        return text.equals(text.toUpperCase(Locale.ROOT)) ? text.toLowerCase(Locale.ROOT) : text;
+    }
+
+    private static void addPayout(Map<String, String> all, @Nullable PayoutTerms terms) {
+        all.put("payout", terms == null ? "" : GatewayRun.words(terms.withDefaults()));
+        if (terms != null && terms.donationBasisPoints() > 0) {
+            all.put("payout donation-to", address(terms.donationAccount()));
+        }
+    }
+
+    private static void addWallet(Map<String, String> all, String prefix, @Nullable PayingWallet wallet) {
+        all.put(prefix + "wallet", wallet == null ? "" : "'" + wallet.endpoint().walletName() + "'");
+        if (wallet == null) {
+            return;
+        }
+        PaymentPolicy policy = wallet.policy();
+        Map<String, Object> payments = Map.of(
+                "threshold", policy.threshold(),
+                "thresholds", thresholds(policy),
+                "interval", policy.interval().toSeconds() + " s",
+                "fee", policy.feePayer() == FeePayer.WALLET ? "pool" : "miners",
+                "maxFee", policy.maxFee(),
+                "confirmations", policy.confirmations(),
+                "approval", policy.approval());
+        payments.forEach((key, value) ->
+                all.put(prefix + "payments." + key, value.toString().toLowerCase(Locale.ROOT)));
+    }
+
+    /** There may be thousands. */
+    private static String thresholds(PaymentPolicy policy) {
+        Map<String, Long> own = new TreeMap<>();
+        policy.thresholds().forEach((account, units) -> own.put(address(account), units));
+        return own.isEmpty()
+                ? ""
+                : "a list of " + own.size() + " ("
+                        + Integer.toHexString(own.toString().hashCode()) + ")";
+    }
+}

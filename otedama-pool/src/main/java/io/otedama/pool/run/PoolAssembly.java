@@ -1,0 +1,246 @@
+package io.otedama.pool.run;
+
+import io.otedama.Pool;
+import io.otedama.PoolBuilder;
+import io.otedama.gateway.notify.Notifier;
+import io.otedama.internal.Threads;
+import io.otedama.node.CoreNode;
+import io.otedama.node.CoreNodeBuilder;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.FederationSettings;
+import io.otedama.pool.settings.NodeReader;
+import io.otedama.pool.settings.PayingWallet;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.PoolSettings.ShareDifficulty;
+import io.otedama.pool.store.CoinStore;
+import io.otedama.security.AddressRange;
+import io.otedama.session.PoissonVardiff;
+import io.otedama.spi.CoinNode;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.ShareJournal;
+import io.otedama.storage.guard.FileGuardStore;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.replica.ReplicatedJournal;
+import io.otedama.storage.session.FileSessionStore;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import io.otedama.stratum.StratumConfig;
+import io.otedama.stratum.StratumServer;
+import io.otedama.stratum.template.TemplateProviderNode;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Settings turned into a pool and its server for miners. The pool owns both.
+ *
+ * @param server of the pool, to learn the ports in use
+ * @param http its face to people and their tools
+ * @param federation other pools, null: none
+ * @param feedErrors what went wrong with the daemons
+ * @param notifier tells people what happens, null: nobody asked for it
+ * @param journal of the pool, null: in memory
+ */
+public record PoolAssembly(
+        Pool pool,
+        StratumServer server,
+        PoolSettings settings,
+        GatewayRun http,
+        @Nullable FederationNotes federation,
+        WorkFetchErrors feedErrors,
+        @Nullable Notifier notifier,
+        @Nullable JournalSource journal) {
+    private static final Logger LOG = LoggerFactory.getLogger(PoolAssembly.class);
+
+    /**
+     * @throws io.otedama.error.ConfigurationException with every mistake; nothing is left open
+     * @throws io.otedama.error.JournalException when the journal is in use, damaged, or its disk fails
+     */
+    public static PoolAssembly of(PoolSettings settings) {
+        if (settings.data() != null) {
+            DataDirectory.requireAlone(settings.data());
+        }
+        Feed feed = Feed.of(settings);
+        feed.askAhead();
+        @Nullable FileJournal journal;
+        try {
+            journal = journal(settings);
+        } catch (RuntimeException e) {
+            feed.source.close();
+            throw e;
+        }
+        return of(settings, feed, journal);
+    }
+
+    /** Completes when another machine runs the pool from now on. */
+    CompletableFuture<String> leadershipEnd() {
+        return journal instanceof ReplicatedJournal shared ? shared.ended() : new CompletableFuture<>();
+    }
+
+    /**
+     * Where work comes from.
+     *
+     * @param errors what went wrong there
+     */
+    private record Feed(CoinNode source, WorkFetchErrors errors) {
+        static Feed of(PoolSettings settings) {
+            WorkFetchErrors errors = new WorkFetchErrors();
+            return new Feed(PoolAssembly.source(settings, errors), errors);
+        }
+
+        /**
+         * Lets the node say its chain while this thread opens the journal: the first call of a process takes as long as that. The node remembers
+         * it; whoever asks it next hears what went wrong.
+         */
+        void askAhead() {
+            Thread asking = Threads.of("otedama-ask-ahead", () -> {
+                try {
+                    source.network();
+                } catch (RuntimeException e) {
+                    LOG.debug("no node has told its chain yet: {}", e.toString());
+                }
+            });
+            asking.start();
+        }
+    }
+
+    /** For as long as this machine leads those that share the journal. */
+    static PoolAssembly of(PoolSettings settings, ReplicatedJournal journal) {
+        return of(settings, null, journal);
+    }
+
+    private static PoolAssembly of(PoolSettings settings, @Nullable Feed feed, @Nullable ShareJournal journal) {
+        try {
+            return assemble(settings, feed == null ? Feed.of(settings) : feed, journal);
+        } catch (RuntimeException e) {
+            if (journal != null) {
+                journal.close();
+            }
+            throw e;
+        }
+    }
+
+    private static @Nullable FileJournal journal(PoolSettings settings) {
+        return settings.data() == null ? null : openJournal(settings, settings.data());
+    }
+
+    static FileJournal openJournal(PoolSettings settings, Path data) {
+        return FileJournal.open(
+                DataDirectory.journal(data), settings.journal().config().withDurability(settings.durability()));
+    }
+
+    private static CoinNode source(PoolSettings settings, WorkFetchErrors errors) {
+        CoreNodeBuilder nodes = NodeReader.builder(settings.nodes(), settings.zmq())
+                .errorHandler(errors)
+                .emptyBlocks(settings.emptyBlocks());
+        Optional.ofNullable(settings.algorithmName()).ifPresent(nodes::algorithm);
+        CoreNode core = nodes.build();
+        return settings.templateProvider() == null ? core : new TemplateProviderNode(core, settings.templateProvider());
+    }
+
+    private static PoolAssembly assemble(PoolSettings settings, Feed feed, @Nullable ShareJournal journal) {
+        CoinNode source = feed.source;
+
+        StratumServer server = server(settings);
+        PoolBuilder builder = Pool.builder()
+                .config(settings.engine())
+                .node(source)
+                .frontEnd(server)
+                .listener(new EventLog());
+        configure(builder, settings, journal);
+        FederationNotes federation = federation(settings, server);
+        if (federation != null) {
+            builder.relay(federation.federation());
+        }
+        GatewayRun http = http(settings, builder);
+        try {
+            Pool pool = builder.build();
+            return new PoolAssembly(
+                    pool, server, settings, http, federation, feed.errors, notifier(settings, pool, journal), journal);
+        } catch (RuntimeException e) {
+            source.close();
+            throw e;
+        }
+    }
+
+    private static GatewayRun http(PoolSettings settings, PoolBuilder builder) {
+        GatewayRun http = new GatewayRun(settings);
+        if (http.metrics() != null) {
+            builder.metrics(http.metrics());
+        }
+        return http;
+    }
+
+    private static @Nullable FederationNotes federation(PoolSettings settings, StratumServer server) {
+        FederationSettings federation = settings.federation();
+        if (federation == null) {
+            if (settings.data() != null) {
+                FederationNotes.forget(DataDirectory.federationNotes(settings.data()));
+            }
+            return null;
+        }
+        return new FederationNotes(
+                federation.open(settings, server),
+                DataDirectory.federationNotes(federation.keyFile().resolveSibling("")));
+    }
+
+    private static @Nullable Notifier notifier(PoolSettings settings, Pool pool, @Nullable ShareJournal journal) {
+        return journal == null || settings.data() == null || settings.news().isEmpty()
+                ? null
+                : new Notifier(pool, journal, settings.news(), DataDirectory.news(settings.data()));
+    }
+
+    private static StratumServer server(PoolSettings settings) {
+        StratumConfig.Builder config = stratum(settings);
+        if (settings.sv2() != null) {
+            config.sv2(settings.sv2().open(settings.listen()));
+        }
+        return new StratumServer(config.build());
+    }
+
+    /** Everything but Stratum V2, which may make a key. */
+    public static StratumConfig.Builder stratum(PoolSettings settings) {
+        StratumConfig.Builder config = StratumConfig.builder()
+                .ports(settings.stratumPorts())
+                .proxies(settings.ports().proxies())
+                .limits(settings.limits())
+                .exemptNetworks(settings.engine().guard().exempt().stream()
+                        .map(AddressRange::toString)
+                        .toList());
+        if (settings.ports().tls() != null) {
+            config.tls(settings.ports().tls());
+        }
+        return config;
+    }
+
+    private static void configure(PoolBuilder builder, PoolSettings settings, @Nullable ShareJournal journal) {
+        ShareDifficulty difficulty = settings.difficulty();
+        if (difficulty.fixed() != null) {
+            builder.fixedDifficulty(difficulty.fixed());
+        } else {
+            builder.vardiff(new PoissonVardiff(difficulty.vardiff()));
+        }
+        builder.difficultyBounds(difficulty.min(), difficulty.max());
+        if (settings.ports().firmware() != null) {
+            builder.firmware(settings.ports().firmware());
+        }
+
+        PayingWallet wallet = settings.wallet();
+        if (wallet != null) {
+            builder.paymentsByChain(network -> wallet.open(settings.data(), network), wallet::policyOn);
+        }
+        settings.merged().forEach(coin -> builder.merge(coin.open(settings.data())));
+        if (journal != null) {
+            builder.journal(journal);
+        }
+        if (settings.data() != null) {
+            builder.dataDirectory(settings.data())
+                    .guardStore(FileGuardStore.open(DataDirectory.guard(settings.data())))
+                    .sessionStore(FileSessionStore.open(DataDirectory.sessions(settings.data())))
+                    .ledgerStore(FileLedgerStore.open(DataDirectory.snapshots(settings.data())))
+                    .store(CoinStore.ofPool(settings.data(), settings.store()).open());
+        }
+    }
+}

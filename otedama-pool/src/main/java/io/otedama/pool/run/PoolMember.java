@@ -1,0 +1,152 @@
+package io.otedama.pool.run;
+
+import io.otedama.error.PoolException;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.ThreadBreak;
+import io.otedama.pool.replica.GroupAuthority;
+import io.otedama.pool.replica.GroupKey;
+import io.otedama.pool.replica.ReplicaEngine;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.ReplicaSettings;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.replica.MemberRemovedException;
+import io.otedama.storage.replica.Membership.Role;
+import io.otedama.storage.replica.Replica;
+import io.otedama.storage.replica.ReplicaConfig;
+import io.otedama.storage.replica.ReplicatedJournal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One of the machines that run a pool together. It gives a pool each time it leads, which has to be closed when it no longer does. One
+ * thread.
+ */
+public final class PoolMember implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PoolMember.class);
+    private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
+
+    private final PoolSettings settings;
+    private final String name;
+    private final CommandOutput output;
+    private final StopSignal stop;
+    private final FileJournal journal;
+    private final Replica replica;
+    private final Path data;
+
+    private PoolMember(PoolSettings settings, Path data, ReplicaConfig config, CommandOutput output, StopSignal stop) {
+        this.settings = settings;
+        this.data = data;
+        this.name = config.self();
+        this.output = output;
+        this.stop = stop;
+        this.journal = PoolAssembly.openJournal(settings, data);
+        try {
+            Path founds = DataDirectory.foundsGroup(data);
+            this.replica = Replica.isMember(config)
+                    ? Replica.start(config, journal)
+                    : Files.exists(founds) ? Replica.found(config, journal) : Replica.join(config, journal);
+            replica.leaveNotes(() -> BlockNotes.left(data));
+            replica.compareSettings(MoneySettings.of(settings));
+            Files.deleteIfExists(founds);
+        } catch (IOException | RuntimeException e) {
+            journal.close();
+            throw e instanceof RuntimeException failed ? failed : new PoolException("cannot begin a group: " + e, e);
+        }
+    }
+
+    /**
+     * Begins to follow the others. A machine that is no member yet joins them first, which takes as long as the copy of their journal; while
+     * they do not answer, it tries again.
+     *
+     * @return null when a stop signal came before this machine was a member
+     * @throws io.otedama.error.ConfigurationException when this machine has no key of the group, or the program lacks what replicas need
+     * @throws PoolException when journal, port or files cannot be used
+     */
+    public static @Nullable PoolMember open(
+            PoolSettings settings, ReplicaSettings group, Path data, CommandOutput output, StopSignal stop)
+            throws InterruptedException {
+        ReplicaEngine.require();
+        boolean isFirst = Files.exists(DataDirectory.foundsGroup(data));
+        ReplicaConfig config = config(isFirst ? group.alone() : group, data);
+        if (isFirst || Replica.isMember(config)) {
+            return new PoolMember(settings, data, config, output, stop);
+        }
+        output.contract("replica: " + group.name() + " joins");
+        while (true) {
+            try (ThreadBreak breakOff = new ThreadBreak()) {
+                var unused = stop.requested().thenRun(breakOff);
+                Replica.copyJournal(config, DataDirectory.journal(data), sequence -> {});
+                return new PoolMember(settings, data, config, output, stop);
+            } catch (PoolException e) {
+                boolean hasBegun = Files.exists(config.directory()); // then only the others can be the reason
+                if (!hasBegun && !stop.isRequested()) {
+                    throw e;
+                }
+                if (stop.isRequestedWithin(ASK_AGAIN)) {
+                    return null;
+                }
+                LOG.info("this machine has not joined yet, tried again until it has: {}", e.getMessage());
+            }
+        }
+    }
+
+    private static ReplicaConfig config(ReplicaSettings group, Path data) {
+        GroupKey key = GroupKey.ofMember(data);
+        Path files = DataDirectory.replica(data);
+        return group.config(
+                key.group(),
+                DataDirectory.replicaMembers(data),
+                key.authority().issue(files, group.name(), group.host()),
+                GroupAuthority.certificate(files));
+    }
+
+    /**
+     * Waits until this machine leads.
+     *
+     * @param startCheck throws a {@link PoolException} when no pool could start here; asked while another machine leads
+     * @return a pool that has not started; null when a stop signal came before
+     */
+    public @Nullable PoolAssembly awaitLeadership(Runnable startCheck) {
+        output.contract("replica: " + name + " follows");
+        ReplicatedJournal leading;
+        try (FollowerWork meanwhile = new FollowerWork(settings, data, journal, replica, startCheck)) {
+            meanwhile.start(output);
+            try (ThreadBreak breakOff = new ThreadBreak()) { // only the wait: page and store open and close in order
+                var unused = stop.requested().thenRun(breakOff);
+                leading = replica.awaitLeadership();
+            }
+        } catch (InterruptedException e) {
+            return null;
+        } catch (MemberRemovedException e) {
+            throw GroupKey.retire(data);
+        }
+        output.contract("replica: " + name + " leads");
+        PoolAssembly assembly = PoolAssembly.of(settings, leading);
+        replica.cannotLead("");
+        assembly.pool().addHealth(replica::health);
+        leading.onNote(note -> BlockNotes.recover(assembly.pool(), note));
+        return assembly;
+    }
+
+    /** Whether the others still follow this machine. */
+    public boolean leads() {
+        return replica.role() == Role.LEADS;
+    }
+
+    /** The others go on. */
+    @Override
+    public void close() {
+        try {
+            replica.close();
+        } finally {
+            journal.close();
+        }
+    }
+}

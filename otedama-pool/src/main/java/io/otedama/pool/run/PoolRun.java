@@ -1,0 +1,211 @@
+package io.otedama.pool.run;
+
+import io.otedama.Pool;
+import io.otedama.PoolState;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
+import io.otedama.gateway.remote.PoolReporter;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.p2p.Federation;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.ThreadBreak;
+import io.otedama.pool.input.ListenAddress;
+import io.otedama.pool.settings.OpenPort;
+import io.otedama.pool.settings.Sv2Port;
+import io.otedama.storage.jdbc.PostgresStore;
+import io.otedama.stratum.StratumServer;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One life of a pool in a command: starts it, tells scripts, waits until it shall end. For one thread. */
+public final class PoolRun implements AutoCloseable {
+    private static final Set<String> LISTEN = Set.of("stratum.listen", "http.listen", "federation.listen");
+
+    private static final long HTTP_SECONDS = 5;
+
+    private final PoolAssembly assembly;
+    private final CommandOutput output;
+    private final StopSignal stop;
+    private boolean brokenOff;
+    private boolean lostLeadership;
+    private @Nullable PostgresStore reports;
+    private @Nullable PoolReporter reporter;
+
+    public PoolRun(PoolAssembly assembly, CommandOutput output, StopSignal stop) {
+        this.assembly = assembly;
+        this.output = output;
+        this.stop = stop;
+    }
+
+    /** The other pools, if there are any. */
+    @Nullable
+    public Federation federation() {
+        return assembly.federation() == null ? null : assembly.federation().federation();
+    }
+
+    /**
+     * Returns when miners can get work; a stop signal breaks it off.
+     *
+     * @return false when it was broken off
+     * @throws ConfigurationException when a setting does not fit the node's chain
+     * @throws PoolException when it failed otherwise
+     */
+    public boolean start() {
+        ThreadBreak breakOff = new ThreadBreak();
+        var unused = stop.requested().thenRun(breakOff);
+        CompletableFuture<Void> http = openHttpSoon(breakOff);
+        try {
+            try (breakOff) {
+                assembly.http().requirePort();
+                pool().start();
+            }
+            sayWhereMinersConnect(); // before people and their tools can: to set that up takes a second
+            assembly.http().open(PoolSource.of(pool()), output);
+            assembly.http().showPorts(assembly.settings(), assembly.server());
+            assembly.http().announce(output);
+            startWhatIsBeside();
+            return true;
+        } catch (ConfigurationException e) {
+            throw translate(e);
+        } catch (PoolException e) {
+            if (stop.isRequested()) {
+                brokenOff = true;
+                return false;
+            }
+            throw http.isCompletedExceptionally() ? reason(http) : e;
+        }
+    }
+
+    /** Miners that wait for a restart come first. A pool that waits itself, for its node, shows and tells its health meanwhile. */
+    private CompletableFuture<Void> openHttpSoon(Runnable failed) {
+        CompletableFuture<Void> open = CompletableFuture.runAsync(
+                () -> {
+                    assembly.http().open(PoolSource.of(pool()), output);
+                    startNews();
+                },
+                CompletableFuture.delayedExecutor(
+                        HTTP_SECONDS, TimeUnit.SECONDS, task -> new Thread(task, "otedama-http").start()));
+        return open.whenComplete((none, failure) -> {
+            if (failure != null) {
+                failed.run();
+            }
+        });
+    }
+
+    private static RuntimeException reason(CompletableFuture<Void> failed) {
+        try {
+            failed.join();
+            throw new IllegalStateException("it has not failed");
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof ConfigurationException wrong) {
+                return translate(wrong);
+            }
+            return e.getCause() instanceof PoolException known ? known : e;
+        }
+    }
+
+    private void startWhatIsBeside() {
+        pool().addHealth(assembly.http()::health);
+        if (assembly.federation() != null) {
+            assembly.federation().start();
+        }
+        startNews();
+        if (assembly.settings().store() != null && assembly.journal() != null) {
+            reports = assembly.settings().store().open();
+            reports.belongTo(assembly.journal());
+            reporter = new PoolReporter(PoolSource.of(pool()), reports, assembly.http()::about);
+            reporter.start();
+        }
+    }
+
+    private void startNews() {
+        if (assembly.notifier() != null) {
+            assembly.notifier().start();
+        }
+    }
+
+    private void sayWhereMinersConnect() {
+        for (OpenPort port : OpenPort.of(assembly.settings(), assembly.server())) {
+            output.contract("stratum: listening on " + port.address() + (port.isTls() ? " tls" : ""));
+        }
+        Sv2Port sv2 = assembly.settings().sv2();
+        if (sv2 != null) {
+            int port = assembly.server().sv2Address().getPort();
+            output.contract("sv2: listening on " + ListenAddress.show(sv2.listen(), port) + " authority="
+                    + assembly.server().authorityKey());
+        }
+    }
+
+    /** A port that somebody else has is no mistake in the settings. */
+    private static PoolException translate(ConfigurationException e) {
+        boolean onlyPort = e.problems().stream().allMatch(p -> LISTEN.contains(p.key()));
+        return onlyPort
+                ? new PoolException(e.problems().get(0).problem() + ". "
+                        + e.problems().get(0).remedy())
+                : e;
+    }
+
+    /** What miners connect to. */
+    public StratumServer server() {
+        return assembly.server();
+    }
+
+    /** Where miners connect, with the real port. */
+    public InetSocketAddress localAddress() {
+        return assembly.server().localAddress();
+    }
+
+    /** The dashboard; empty when HTTP is off. */
+    public Optional<String> httpUrl() {
+        return assembly.http().url();
+    }
+
+    public Pool pool() {
+        return assembly.pool();
+    }
+
+    /** Completes when the pool shall end, or has ended by itself. */
+    public CompletableFuture<?> ending() {
+        return CompletableFuture.anyOf(
+                stop.requested(), pool().termination(), assembly.feedErrors().spent(), assembly.leadershipEnd());
+    }
+
+    /** Drains the pool. */
+    @Override
+    public void close() {
+        lostLeadership = pool().state() == PoolState.RUNNING
+                && !stop.isRequested()
+                && assembly.leadershipEnd().isDone();
+        assembly.http().close();
+        if (assembly.notifier() != null) {
+            assembly.notifier().close();
+        }
+        if (assembly.federation() != null) {
+            assembly.federation().close();
+        }
+        pool().close();
+        if (reporter != null && reports != null) {
+            reporter.close(); // tells that the pool has ended
+            reports.close();
+        }
+    }
+
+    /** After the pool was closed: whether that was because another machine leads, or none, and this one goes on without it. */
+    public boolean hasLostLeadership() {
+        return lostLeadership;
+    }
+
+    /** After the pool was closed. */
+    public int exitCode() {
+        boolean failed = pool().state() == PoolState.FAILED
+                || assembly.feedErrors().spent().isDone();
+        return failed && !brokenOff ? ExitCode.FAILURE : ExitCode.OK;
+    }
+}

@@ -1,0 +1,144 @@
+package io.otedama.pool.settings;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.p2p.Federation;
+import io.otedama.p2p.FederationBuilder;
+import io.otedama.pool.input.Section;
+import io.otedama.stratum.StratumServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pools that this one helps, and that help it.
+ *
+ * @param keyFile made when it does not exist
+ * @param listen null: this pool only dials
+ * @param name empty: none
+ * @param members as {@code KEY@HOST:PORT} or {@code KEY}
+ * @param publicHost by which miners of the other pools reach this one; null: it is not offered to them
+ * @param relay whether blocks go from pool to pool
+ * @param watch whether a member on another chain is reported
+ * @param lookUp whether addresses are asked for among pools that are no members
+ */
+public record FederationSettings(
+        Path keyFile,
+        @Nullable InetSocketAddress listen,
+        String name,
+        List<String> members,
+        @Nullable String publicHost,
+        boolean relay,
+        boolean watch,
+        boolean lookUp) {
+    private static final String NAME = "federation";
+    private static final Pattern PUBLIC_HOST = Pattern.compile("[A-Za-z0-9.-]+|[0-9A-Fa-f:.]{2,45}");
+
+    /** Characters of a host that fit into what other pools are told: {@code stratum+tcp://HOST:PORT}. */
+    private static final int MAX_HOST = 120;
+
+    /** The same where the authority key of Stratum V2 stands behind it. */
+    private static final int MAX_SV2_HOST = 64;
+
+    public FederationSettings {
+        members = List.copyOf(members);
+    }
+
+    /** Of a pool that does everything but offer itself to others' miners. */
+    public FederationSettings(Path keyFile, @Nullable InetSocketAddress listen, String name, List<String> members) {
+        this(keyFile, listen, name, members, null, true, true, true);
+    }
+
+    /**
+     * The key in a file, which is made when it does not exist.
+     *
+     * @throws ConfigurationException when the file cannot be used
+     */
+    public static String key(Path file) {
+        try {
+            return Federation.keyOf(file);
+        } catch (IOException e) {
+            throw new ConfigurationException(
+                    "--data",
+                    file + " cannot be used: " + e.getMessage(),
+                    "Let this user alone read the file and write to its directory, or name another directory");
+        }
+    }
+
+    /**
+     * @param pool whose federation this is
+     * @param server where its miners connect
+     * @throws io.otedama.error.ConfigurationException with every mistake
+     */
+    public Federation open(PoolSettings pool, StratumServer server) {
+        FederationBuilder builder = builder();
+        if (publicHost != null) {
+            builder.miners(
+                    new PublicAddresses(publicHost, pool, server)::urls,
+                    pool.limits().maxConnections());
+        }
+        return builder.build();
+    }
+
+    FederationBuilder builder() {
+        FederationBuilder builder = Federation.builder()
+                .keyFile(keyFile)
+                .name(name)
+                .relay(relay)
+                .watch(watch)
+                .lookUp(lookUp);
+        if (listen != null) {
+            builder.listen(listen);
+        }
+        members.forEach(builder::member);
+        return builder;
+    }
+
+    /**
+     * @param data where the pool's key is kept
+     * @return null when the pool has no federation, or one with mistakes
+     */
+    static @Nullable FederationSettings read(Section root, @Nullable Path data) {
+        Section section = root.section(NAME);
+        if (!root.isSection(NAME)) {
+            return null;
+        }
+        Path keyFile = data == null ? Path.of("") : DataDirectory.federationKey(data);
+        FederationSettings read =
+                section.record(new FederationSettings(keyFile, null, "", List.of()), Map.of("keyFile", ""));
+        if (data == null) {
+            root.wrong(NAME, "needs a place for the pool's key", "Name a directory with data");
+        }
+        if (section.elements("members").isEmpty()) {
+            section.wrong(
+                    "members",
+                    "names no pool",
+                    "Write the others as KEY@HOST:PORT; `federation key` shows the key of each");
+        }
+        read.builder().problems().forEach(p -> root.wrong(p.key(), p.problem(), p.remedy()));
+        if (read.publicHost() != null) {
+            checkPublicHost(root, section, read.publicHost());
+        }
+        return data == null ? null : read;
+    }
+
+    private static void checkPublicHost(Section root, Section section, String host) {
+        int most = root.has("sv2") ? MAX_SV2_HOST : MAX_HOST;
+        if (!PUBLIC_HOST.matcher(host).matches()) {
+            section.wrong(
+                    "publicHost",
+                    "'" + host + "' is no host name",
+                    "Write the name alone, such as pool.example: the ports are those of listen, ports and sv2");
+        } else if (host.length() > most) {
+            section.wrong(
+                    "publicHost",
+                    "has " + host.length() + " characters",
+                    "Use a name of at most " + most + ", such as an alias (CNAME) of this one");
+        } else if (!root.has("payout")) {
+            section.wrong("publicHost", "offers a pool that pays no miners", "Set payout, or leave it out");
+        }
+    }
+}

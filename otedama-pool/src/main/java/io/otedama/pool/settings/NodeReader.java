@@ -1,0 +1,176 @@
+package io.otedama.pool.settings;
+
+import io.otedama.chain.Network;
+import io.otedama.chain.SavedText;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.node.CoreNode;
+import io.otedama.node.CoreNodeBuilder;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.Section;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads {@code nodes} and {@code zmq}. A node is a URL with user and password, or a section with {@code url} and either
+ * {@code user} and {@code password} or {@code cookie}.
+ */
+public final class NodeReader {
+    private static final String NODES = "nodes";
+    private static final String URL = "url";
+    private static final String COOKIE = "cookie";
+
+    /** Tells a chain's file from somebody's notes of the same name. */
+    private static final Pattern DATED = Pattern.compile("(?m)^\\h*checked:");
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeReader.class);
+
+    private NodeReader() {}
+
+    static List<NodeEndpoint> nodes(Section root) {
+        List<?> elements = root.elements(NODES, URL);
+        if (elements.isEmpty()) {
+            root.wrong(NODES, "is missing", "Name at least one node as http://user:password@127.0.0.1:8332");
+        }
+        return IntStream.range(0, elements.size())
+                .mapToObj(i -> node(root, i, elements.get(i)))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private static @Nullable NodeEndpoint node(Section root, int index, @Nullable Object element) {
+        if (element instanceof Map<?, ?> map) {
+            Section section = root.element(NODES, index, map);
+            NodeEndpoint node = fromSection(section);
+            section.end();
+            return node;
+        }
+        String place = NODES + '[' + index + ']';
+        if (element == null || element instanceof List) {
+            root.wrong(place, "is no node", "Write a URL, or a section with url, user and password");
+            return null;
+        }
+        // as a section of its own, so that references to the environment are understood here, too
+        Section section = root.element(NODES, index, Map.of(URL, element));
+        String url = section.exact(URL);
+        boolean hasMore = hasLogin(section) || section.has(COOKIE);
+        if (hasMore && url != null && url.indexOf('@') < 0) {
+            return fromSection(section); // the environment has the rest
+        }
+        return url == null ? null : root.attempt(place, () -> NodeEndpoint.parse(EnvironmentText.unquoted(url)));
+    }
+
+    private static @Nullable NodeEndpoint fromSection(Section section) {
+        section.require(URL, "Write it as http://127.0.0.1:8332");
+        String written = section.exact(URL);
+        String url = written == null ? null : EnvironmentText.unquoted(written);
+        Path cookie = section.path(COOKIE);
+        boolean login = hasLogin(section);
+        String user = section.exact("user");
+        String password = section.exact("password");
+        if (section.has(COOKIE) && login) {
+            section.wrong(COOKIE, "stands beside user or password", "Give one of the two");
+            return null;
+        }
+        if (login && (user == null || password == null)) {
+            requireBoth(section);
+            return null;
+        }
+        if (url == null || (section.has(COOKIE) && cookie == null)) {
+            return null;
+        }
+        if (login && url.indexOf('@') >= 0) {
+            section.wrong(URL, "has a user beside " + section.key("user"), "Give one of the two");
+            return null;
+        }
+        if (cookie != null) {
+            return section.attempt(URL, () -> NodeEndpoint.cookie(url, cookie));
+        }
+        String whole = user == null || password == null ? url : withLogin(url, user, password);
+        return section.attempt(URL, () -> NodeEndpoint.parse(whole));
+    }
+
+    private static boolean hasLogin(Section section) {
+        boolean hasUser = section.has("user");
+        return section.has("password") || hasUser; // ask for both: what nobody asks for counts as misspelled
+    }
+
+    private static void requireBoth(Section section) {
+        String remedy = "Give both user and password, or a cookie file; a password that begins with # goes in 'single"
+                + " quotes'";
+        section.require("user", remedy);
+        section.require("password", remedy);
+    }
+
+    private static String withLogin(String url, String user, String password) {
+        int scheme = url.indexOf("://");
+        return scheme < 0
+                ? url
+                : url.substring(0, scheme + 3)
+                        + escape(user)
+                        + ':'
+                        + escape(password)
+                        + '@'
+                        + url.substring(scheme + 3);
+    }
+
+    private static String escape(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Also checks what concerns all nodes together. */
+    static List<String> zmq(Section root, List<NodeEndpoint> nodes) {
+        List<String> zmq = root.texts("zmq");
+        try {
+            builder(nodes, zmq).build().close();
+        } catch (ConfigurationException e) {
+            for (ConfigProblem problem : e.problems()) {
+                boolean ofZmq = problem.key().equals("zmq");
+                if (ofZmq || !nodes.isEmpty()) { // that there are none has been said
+                    root.wrong(ofZmq ? "zmq" : NODES, problem.problem(), problem.remedy());
+                }
+            }
+        }
+        return zmq;
+    }
+
+    public static CoreNodeBuilder builder(List<NodeEndpoint> nodes, List<String> zmq) {
+        CoreNodeBuilder builder = CoreNode.builder();
+        nodes.forEach(builder::endpoint);
+        zmq.forEach(builder::zmqBlocks);
+        return builder;
+    }
+
+    /** Reads each {@code NAME.txt} of a known chain beside the settings; one that is older than the built-in file changes nothing. */
+    static void newerChains(Path settings, Problems problems) {
+        for (Network network : Network.known()) {
+            Path file = settings.resolveSibling(network.name() + ".txt");
+            if (Files.isRegularFile(file) && isDated(file)) {
+                problems.attempt(
+                        fileAndLine -> fileAndLine, () -> CoreNode.builder().chains(file));
+            }
+        }
+    }
+
+    private static boolean isDated(Path file) {
+        try {
+            return DATED.matcher(SavedText.decode(Files.readAllBytes(file))).find();
+        } catch (IOException e) {
+            LOG.warn("{} cannot be read, and is left aside: {}", file, e.toString());
+            return false;
+        }
+    }
+}

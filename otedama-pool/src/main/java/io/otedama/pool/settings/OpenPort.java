@@ -1,0 +1,36 @@
+package io.otedama.pool.settings;
+
+import io.otedama.pool.input.ListenAddress;
+import io.otedama.stratum.StratumPort;
+import io.otedama.stratum.StratumServer;
+import io.otedama.stratum.TlsUse;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A port for miners that is open.
+ *
+ * @param wished as the settings have it
+ * @param bound with the number in use
+ */
+public record OpenPort(StratumPort wished, InetSocketAddress bound) {
+    /** All of a pool, that of {@code listen} first. */
+    public static List<OpenPort> of(PoolSettings settings, StratumServer server) {
+        List<StratumPort> wished = settings.stratumPorts();
+        List<InetSocketAddress> bound = server.localAddresses();
+        return IntStream.range(0, wished.size())
+                .mapToObj(i -> new OpenPort(wished.get(i), bound.get(i)))
+                .toList();
+    }
+
+    /** The host as it was written with the number in use. */
+    public String address() {
+        return ListenAddress.show(wished.listen(), bound.getPort());
+    }
+
+    /** Whether miners must encrypt. */
+    public boolean isTls() {
+        return wished.tls() == TlsUse.REQUIRED;
+    }
+}

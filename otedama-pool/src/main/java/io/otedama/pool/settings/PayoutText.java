@@ -1,0 +1,50 @@
+package io.otedama.pool.settings;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.payout.PayoutSchemes;
+import io.otedama.payout.PayoutTerms;
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads payout terms as people type them: {@code PPLNS: window=2, fee=1%}. */
+public final class PayoutText {
+    private static final Pattern KEY = Pattern.compile("(?<=[:,])[^=,]+(?==)");
+
+    /** Terms count basis points. */
+    private static final Pattern PERCENT = Pattern.compile("(?<=[:,](?:fee|donation)=)(\\d{1,3}(?:\\.\\d{1,2})?) ?%");
+
+    /** A comma ends a parameter. */
+    private static final Pattern COMMA_IN_NUMBER = Pattern.compile("[:,]([^=,]+)=(\\d+(?:,\\d+)+)( ?%)?(?=,|$)");
+
+    private PayoutText() {}
+
+    /**
+     * @throws ConfigurationException with every mistake
+     */
+    public static PayoutTerms parse(String text) {
+        String tight = text.strip().replaceAll("\\s*([:,=])\\s*", "$1").replaceAll("[:,]$", "");
+        int colon = tight.indexOf(':');
+        String scheme = colon < 0 ? tight : tight.substring(0, colon);
+        String lower = scheme.toLowerCase(Locale.ROOT); // a plug-in may have capitals in its name
+        String parameters = tight.substring(scheme.length());
+        Matcher comma = COMMA_IN_NUMBER.matcher(parameters);
+        if (comma.find()) {
+            throw new ConfigurationException(
+                    "payout." + lower + "." + comma.group(1),
+                    "has a comma in its number",
+                    comma.group(3) == null
+                            ? "Write a dot before a fraction, and nothing between thousands"
+                            : "Write " + comma.group(1) + "=" + comma.group(2).replace(',', '.') + "%");
+        }
+        String terms = PayoutSchemes.builtIn().contains(lower)
+                ? lower + KEY.matcher(parameters).replaceAll(key -> key.group().toLowerCase(Locale.ROOT))
+                : scheme + parameters;
+        return PayoutTerms.parse(PERCENT.matcher(terms)
+                .replaceAll(percent -> new BigDecimal(percent.group(1))
+                        .movePointRight(2)
+                        .toBigInteger()
+                        .toString()));
+    }
+}

@@ -1,0 +1,103 @@
+package io.otedama.pool.settings;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.input.Section;
+import io.otedama.security.TlsFiles;
+import io.otedama.storage.replica.ReplicaConfig;
+import io.otedama.storage.replica.ReplicaConfig.Kind;
+import io.otedama.storage.replica.ReplicaConfig.Member;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machines that run this pool together.
+ *
+ * @param name of this one
+ * @param members this one, and those that it can ask for the others, as {@code NAME@HOST:PORT}
+ * @param votes whether it helps to choose who leads, and may be chosen, from the time on at which it joins
+ */
+public record ReplicaSettings(String name, List<String> members, boolean votes) {
+    private static final String NAME = "replica";
+
+    private static final Pattern MEMBER = Pattern.compile("([^@]+)@(\\[[0-9A-Fa-f:.]+]|[^:/@]+):([0-9]{1,5})");
+
+    public ReplicaSettings {
+        members = List.copyOf(members);
+    }
+
+    /**
+     * @param group the same for all members
+     * @param directory for what the members compare
+     * @param authority certificate that has signed those of all members
+     * @throws ConfigurationException with every mistake
+     */
+    public ReplicaConfig config(UUID group, Path directory, TlsFiles tls, Path authority) {
+        return new ReplicaConfig(
+                group,
+                name,
+                members.stream()
+                        .map(ReplicaSettings::member)
+                        .map(member -> votes || !member.name().equals(name) ? member : member.as(Kind.OBSERVER))
+                        .toList(),
+                directory,
+                tls,
+                authority);
+    }
+
+    /** As long as no other machine has joined. The first one votes, also a former observer that begins anew. */
+    public ReplicaSettings alone() {
+        return new ReplicaSettings(
+                name,
+                members.stream()
+                        .filter(member -> member(member).name().equals(name))
+                        .toList(),
+                true);
+    }
+
+    /**
+     * @throws ConfigurationException when it has another form
+     */
+    public static Member member(String text) {
+        Matcher parts = MEMBER.matcher(text);
+        if (!parts.matches()) {
+            throw new ConfigurationException("members", "has '" + text + "'", "Write NAME@HOST:PORT");
+        }
+        return new Member(parts.group(1), parts.group(2), Integer.parseInt(parts.group(3)));
+    }
+
+    /** Where the others reach this one. */
+    public String host() {
+        return members.stream()
+                .map(ReplicaSettings::member)
+                .filter(member -> member.name().equals(name))
+                .map(Member::host)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * @param data where the journal is that the members share
+     * @return null when the pool runs on one machine, or there are mistakes
+     */
+    static @Nullable ReplicaSettings read(Section root, @Nullable Path data) {
+        Section section = root.section(NAME);
+        if (!root.isSection(NAME)) {
+            return null;
+        }
+        ReplicaSettings read = section.record(new ReplicaSettings("", List.of(), true));
+        if (data == null) {
+            root.wrong(NAME, "needs a journal on disk", "Name its directory with data");
+        }
+        section.require("name", "Say which of the members this machine is");
+        section.require("members", "Write this machine and the others, each as NAME@HOST:PORT");
+        if (section.has("name") && section.has("members")) {
+            Path none = Path.of("");
+            section.attempt("members", () -> read.config(new UUID(0, 0), none, new TlsFiles(none, none), none));
+        }
+        return data == null ? null : read;
+    }
+}

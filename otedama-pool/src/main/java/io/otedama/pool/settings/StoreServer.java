@@ -1,0 +1,54 @@
+package io.otedama.pool.settings;
+
+import io.otedama.pool.input.Section;
+import io.otedama.storage.jdbc.PostgresStore;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A PostgreSQL server that has the query store in place of {@code store.db}.
+ *
+ * @param url with user and password
+ */
+public record StoreServer(String url) {
+    /**
+     * @param data where the journal is that the store copies
+     * @return null when the store is a file, or there are mistakes
+     */
+    static @Nullable StoreServer read(Section root, @Nullable Path data) {
+        String url = root.text("store");
+        if (url != null && data == null) {
+            root.wrong("store", "is of no use without a journal on disk", "Name its directory with data");
+        }
+        return read(root);
+    }
+
+    /**
+     * @return null when there is none, or it is a mistake
+     */
+    public static @Nullable StoreServer read(Section root) {
+        String url = root.text("store");
+        return url == null
+                ? null
+                : root.attempt("store", () -> {
+                    PostgresStore.at(url).close(); // connects to nothing yet
+                    return new StoreServer(url);
+                });
+    }
+
+    /** For a user that may only read. */
+    public PostgresStore openToRead() {
+        return PostgresStore.readOnly(url);
+    }
+
+    /** Connects when it is needed. */
+    public PostgresStore open() {
+        return PostgresStore.at(url);
+    }
+
+    /** Shows no password. */
+    @Override
+    public String toString() {
+        return "a PostgreSQL server";
+    }
+}

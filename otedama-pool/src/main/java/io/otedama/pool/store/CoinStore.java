@@ -1,0 +1,119 @@
+package io.otedama.pool.store;
+
+import io.otedama.OfflineCoin;
+import io.otedama.StoreAudit;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.StoreServer;
+import io.otedama.spi.QueryStore;
+import io.otedama.storage.jdbc.PostgresStore;
+import io.otedama.storage.jdbc.SqliteStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Where the query store of a coin is. What asks it may fail with a {@link io.otedama.error.StoreException}. */
+public interface CoinStore {
+    /**
+     * That of the pool's own coin.
+     *
+     * @param server null: it is a file in the data directory
+     */
+    static CoinStore ofPool(Path data, @Nullable StoreServer server) {
+        Path file = DataDirectory.store(data);
+        return server == null
+                ? new Sqlite(file, () -> SqliteStore.at(file))
+                : new Postgres(server::open, server::openToRead);
+    }
+
+    /** Asked of the pool's store, which wraps those of merged coins as its journal wraps their records. */
+    default CoinStore ofCoin(OfflineCoin coin) {
+        return coin.isOwn() ? this : beside(coin.chain());
+    }
+
+    /** Where {@link QueryStore#ofCoin} has its store. */
+    CoinStore beside(String chain);
+
+    boolean exists();
+
+    /** To be filled; its tables are made when there are none. */
+    QueryStore open();
+
+    /** All that it has at this moment, whoever writes meanwhile. */
+    StoreAudit read();
+
+    /** How to have a running pool fill it again. */
+    String removal();
+
+    /** A file. */
+    record Sqlite(Path file, Supplier<QueryStore> writer) implements CoinStore {
+        @Override
+        public CoinStore beside(String chain) {
+            return new Sqlite(SqliteStore.fileOfCoin(file, chain), () -> {
+                try (QueryStore pool = open()) { // has opened nothing
+                    return pool.ofCoin(chain).orElseThrow();
+                }
+            });
+        }
+
+        @Override
+        public boolean exists() {
+            return Files.exists(file);
+        }
+
+        @Override
+        public QueryStore open() {
+            return writer.get();
+        }
+
+        @Override
+        public StoreAudit read() {
+            try (SqliteStore store = SqliteStore.openSnapshot(file)) {
+                return StoreAudit.of(store);
+            }
+        }
+
+        @Override
+        public String removal() {
+            return "delete " + file;
+        }
+    }
+
+    /** A schema on a server. */
+    record Postgres(Supplier<PostgresStore> writer, Supplier<PostgresStore> reader) implements CoinStore {
+        @Override
+        public CoinStore beside(String chain) {
+            return new Postgres(
+                    () -> ask(writer, pool -> pool.storeOfCoin(chain)),
+                    () -> ask(reader, pool -> pool.storeOfCoin(chain)));
+        }
+
+        @Override
+        public boolean exists() {
+            return ask(reader, PostgresStore::exists);
+        }
+
+        @Override
+        public QueryStore open() {
+            return writer.get();
+        }
+
+        @Override
+        public StoreAudit read() {
+            return ask(reader, store -> store.atOneMoment(StoreAudit::of));
+        }
+
+        @Override
+        public String removal() {
+            return "drop " + ask(reader, PostgresStore::toString);
+        }
+
+        /** Connects only when the question needs the server. */
+        private static <T> T ask(Supplier<PostgresStore> opener, Function<PostgresStore, T> question) {
+            try (PostgresStore store = opener.get()) {
+                return question.apply(store);
+            }
+        }
+    }
+}

@@ -1,0 +1,267 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.testkit.BrowserTab;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.FreePort;
+import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.pool.testkit.SmallDisk;
+import io.otedama.pool.testkit.TestMiner;
+import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.testkit.HttpReceiver;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
+
+/** Six things go wrong at once, each for real. Wherever the operator looks, each has the same cause and the same remedy. */
+@EnabledOnOs(OS.LINUX)
+class BadEveningIT {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String NO_NODE = "no node gives work";
+    private static final String DISK_HANGS = "the journal's disk hangs";
+    private static final List<String> LASTING = List.of(
+            NO_NODE,
+            "a member of the group does not answer",
+            "the query store cannot be reached",
+            "a receiver does not take its news",
+            "the disk is nearly full");
+    private static final Pattern SERIES = Pattern.compile("(?m)^otedama_trouble\\{(.*)} (\\S+)$");
+    private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
+    private static final Pattern RULE = Pattern.compile("otedama_trouble == (\\S+)");
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final String http = "127.0.0.1:" + FreePort.find();
+    private final String members = "a@127.0.0.1:" + FreePort.find() + ", b@127.0.0.1:" + FreePort.find();
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void makeTheGroup() {
+        String key = CommandRun.of("replica", "found", "--data", data("a"))
+                .out()
+                .get(0)
+                .replaceFirst(".* ", "");
+        assertThat(CommandRun.of("replica", "join", "--data", data("b"), key).exitCode())
+                .isZero();
+    }
+
+    @Test
+    void everyTroubleIsToldInTheSameWordsEverywhere() throws Exception {
+        try (BrowserTab page = BrowserTab.open(Files.createDirectory(directory.resolve("profile")), "about:blank")) {
+            passTheEvening(page, new SmallDisk(Path.of(data("a"))));
+        }
+    }
+
+    private void passTheEvening(BrowserTab page, SmallDisk disk) throws Exception {
+        RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
+        try (RegtestServer node = RegtestServer.start(chain);
+                EmbeddedPostgres database = EmbeddedPostgres.start();
+                HttpReceiver hears = new HttpReceiver();
+                HttpReceiver refuses = new HttpReceiver();
+                PoolProcess a = disk.start(PoolMain.class, "run", "--config", leader(node, database, hears, refuses));
+                TestMiner miner = new TestMiner(a.awaitPort(), new Sha256dProofOfWork(), ADDRESS, "x");
+                PoolProcess b = PoolProcess.start(PoolMain.class, "run", "--config", follower(node))) {
+            eventually(() ->
+                    assertThat(ask("/api/v1/pool").path("hasWork").asBoolean()).isTrue());
+            page.value("location.href = 'http://" + http + "'");
+            b.awaitLine(line -> line.equals("replica: b follows"));
+            eventually(() -> assertAllIsWell(page));
+
+            refuses.answer(400);
+            miner.start();
+            await().until(() -> !refuses.posts().isEmpty()); // of a block
+            disk.fill(a, fact("disk", "freeBytes"));
+            b.kill();
+            stop(database);
+            disk.hang();
+            eventually(() -> assertThat(get("/health/live")).contains(DISK_HANGS));
+            stop(miner);
+            stop(node);
+
+            eventually(() -> assertIsToldEverywhere(DISK_HANGS, page, hears));
+            eventually(this::assertNoneHidesAnotherOrIsToldTwice);
+            disk.goOn(); // after a minute the machine would give up its lead
+            for (String cause : LASTING) {
+                eventually(() -> assertIsToldEverywhere(cause, page, hears));
+            }
+            assertThat(get("/health/live")).as("for a stranger").doesNotContain("127.0.0.1", directory.toString());
+            eventually(() -> assertThat(text(page, "body")).contains("no work"));
+            eventually(() -> assertOnlyTheDiskIsBack(page));
+        }
+    }
+
+    private static void stop(AutoCloseable part) throws Exception {
+        part.close();
+    }
+
+    private static void eventually(ThrowingRunnable check) {
+        await().pollInterval(Duration.ofSeconds(1))
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(check);
+    }
+
+    private void assertAllIsWell(BrowserTab page) throws Exception {
+        assertThat(ask("/health/live").path("troubles")).isEmpty();
+        assertThat(fact("replica", "membersUp")).isEqualTo(2);
+        assertThat(alerts()).isEmpty();
+
+        assertThat(text(page, "body")).contains("running");
+        assertThat(text(page, "#troubles")).isEmpty();
+    }
+
+    private void assertIsToldEverywhere(String cause, BrowserTab page, HttpReceiver hears) throws Exception {
+        JsonNode trouble = with(cause, ask("/health/live").path("troubles"));
+        String remedy = trouble.path("remedy").asText();
+        assertThat(remedy).isNotEmpty();
+        assertThat(trouble.path("sinceAt").asLong()).isPositive();
+
+        JsonNode told = with(cause, news(hears, "component-down"));
+        assertThat(told.path("remedy").asText()).isEqualTo(remedy);
+        assertThat(told.path("text").asText()).startsWith(cause + ". " + remedy);
+        assertThat(get("/metrics")).contains("cause=\"" + cause + '"', "remedy=\"" + remedy + '"');
+        assertThat(alerts()).anyMatch(summary -> summary.endsWith(cause + ". " + remedy));
+        assertThat(text(page, "#troubles")).contains(cause + ". " + remedy);
+    }
+
+    private void assertNoneHidesAnotherOrIsToldTwice() throws Exception {
+        assertThat(ask("/health/live").path("troubles").findValuesAsText("cause"))
+                .containsAll(LASTING)
+                .hasSize(LASTING.size() + 1);
+    }
+
+    private void assertOnlyTheDiskIsBack(BrowserTab page) throws Exception {
+        JsonNode pool = ask("/api/v1/pool");
+        assertThat(pool.path("troubles").findValuesAsText("cause"))
+                .contains(NO_NODE)
+                .doesNotContain(DISK_HANGS);
+        assertThat(pool.path("hasWork").asBoolean(true)).isFalse();
+        assertThat(pool.path("workAgeSeconds").asLong()).isGreaterThan(20);
+        assertThat(alerts()).noneMatch(summary -> summary.contains(DISK_HANGS));
+        assertThat(text(page, "#troubles")).contains(NO_NODE).doesNotContain(DISK_HANGS);
+    }
+
+    private static JsonNode with(String cause, Iterable<JsonNode> troubles) {
+        for (JsonNode trouble : troubles) {
+            if (trouble.path("cause").asText().equals(cause)) {
+                return trouble;
+            }
+        }
+        throw new AssertionError("'" + cause + "' is not in " + troubles);
+    }
+
+    private static List<JsonNode> news(HttpReceiver receiver, String kind) throws IOException {
+        List<JsonNode> news = new ArrayList<>();
+        for (HttpReceiver.Post post : receiver.posts()) {
+            JsonNode message = JSON.readTree(post.body());
+            if (message.path("kind").asText().equals(kind)) {
+                message.path("newest").forEach(news::add);
+            }
+        }
+        return news;
+    }
+
+    /** Summaries of the shipped rules about troubles whose condition holds now. */
+    private List<String> alerts() throws Exception {
+        Map<String, Object> file = new Yaml().load(Files.readString(Path.of("../examples/monitoring/alerts.yaml")));
+        List<String> summaries = new ArrayList<>();
+        Matcher series = SERIES.matcher(get("/metrics"));
+        while (series.find()) {
+            for (JsonNode rule : JSON.valueToTree(file).findParents("expr")) {
+                Matcher condition = RULE.matcher(rule.path("expr").asText());
+                if (condition.matches()
+                        && Double.parseDouble(condition.group(1)) == Double.parseDouble(series.group(2))) {
+                    String summary = rule.at("/annotations/summary").asText();
+                    for (Matcher label = LABEL.matcher(series.group(1)); label.find(); ) {
+                        summary = summary.replace("{{ $labels." + label.group(1) + " }}", label.group(2));
+                    }
+                    summaries.add(summary);
+                }
+            }
+        }
+        return summaries;
+    }
+
+    private static String text(BrowserTab page, String selector) {
+        return page.value("document.querySelector('" + selector + "')?.innerText");
+    }
+
+    private long fact(String component, String name) throws Exception {
+        for (JsonNode health : ask("/health/live").path("components")) {
+            if (health.path("component").asText().equals(component)) {
+                return health.path("facts").path(name).asLong();
+            }
+        }
+        throw new AssertionError("no component " + component);
+    }
+
+    private JsonNode ask(String path) throws Exception {
+        return JSON.readTree(get(path));
+    }
+
+    private String get(String path) throws Exception {
+        return client.send(
+                        HttpRequest.newBuilder(URI.create("http://" + http + path))
+                                .build(),
+                        BodyHandlers.ofString())
+                .body();
+    }
+
+    private String data(String member) {
+        return directory.resolve(member).toString();
+    }
+
+    private String leader(RegtestServer node, EmbeddedPostgres database, HttpReceiver first, HttpReceiver second)
+            throws IOException {
+        return settings("a", node, """
+                http: %s
+                store: postgresql://postgres:x@127.0.0.1:%d/postgres
+                notify: [%s, %s]
+                replica: { name: a, members: [%s] }
+                """.formatted(http, database.getPort(), first.url(), second.url(), members));
+    }
+
+    /** Without a vote, so that the leader stays the leader. */
+    private String follower(RegtestServer node) throws IOException {
+        return settings("b", node, "http: off\nreplica: { name: b, votes: false, members: [" + members + "] }\n");
+    }
+
+    private String settings(String name, RegtestServer node, String own) throws IOException {
+        return Files.writeString(
+                        directory.resolve(name + ".yaml"), """
+                nodes: %s
+                address: %s
+                payout: prop
+                data: %s
+                listen: 127.0.0.1:0
+                workTimeout: 20
+                """.formatted(node.url(), ADDRESS, data(name)) + own)
+                .toString();
+    }
+}

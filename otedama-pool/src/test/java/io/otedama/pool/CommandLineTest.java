@@ -1,0 +1,172 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.testkit.CommandRun;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+class CommandLineTest {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--nonsense", "nonsense", "run --nod x", "demo --blocks many", "demo --log-level loud"})
+    void aWrongCommandLineIsAConfigurationError(String args) {
+        CommandRun run = CommandRun.of(args.isEmpty() ? new String[0] : args.split(" "));
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err()).isNotBlank().doesNotContain("\tat ");
+    }
+
+    @Test
+    void aMistakeIsNotBuriedUnderAllOptions() {
+        assertThat(CommandRun.of("run", "--address").err().lines())
+                .containsExactly(
+                        "Missing required parameter for option '--address' (ADDR)",
+                        "All options: otedama-pool run --help");
+        assertThat(CommandRun.of("payout").err()).contains("Missing command: plan", "Lists who would be paid");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--help",
+                "demo --help",
+                "run --help",
+                "check --help",
+                "journal tail --help",
+                "ledger show --help",
+                "payout paid --help",
+                "--version"
+            })
+    void helpIsNoError(String args) {
+        CommandRun run = CommandRun.of(args.split(" "));
+
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.out()).isNotEmpty();
+        assertThat(run.err()).isEmpty();
+    }
+
+    /** Picocli puts the value of a variable in the place of its name, and "null" when it is not set. */
+    @Test
+    void noHelpShowsAVariableOfTheEnvironment() {
+        List<CommandLine> commands =
+                new ArrayList<>(List.of(new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine()));
+        for (int i = 0; i < commands.size(); i++) {
+            commands.addAll(commands.get(i).getSubcommands().values());
+            assertThat(commands.get(i).getUsageMessage()).doesNotContain("null");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --store postgres://db/p?password=${NOT_SET_ANYWHERE} --data d | 1 problem: | --store: the environment variable
+        --payout pplns:window=abc,fee=x | --payout window: is | --payout fee: is
+        --payout pplns:fee=1,5%         | 1 problem:          | Write fee=1.5%
+        --payout pps:reserve=1,000,000  | 1 problem:          | nothing between thousands
+        """)
+    void aMistakeIsToldOnceWithItsPlace(String options, String first, String second) {
+        String check = "check --node http://a:b@127.0.0.1:1 --address bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080 ";
+
+        assertThat(CommandRun.of((check + options).split(" ")).err()).contains(first, second);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "payout run --data d --pasphrase geheim, There is no option --pasphrase here, --passphrase",
+        "payout run --data d --passphrase a geheim, Something after --passphrase belongs to no option, in quotes",
+        "check --node = http://a:geheim@127.0.0.1:1, There is a blank, Write --option=value",
+        "check \u2014node http://a:geheim@127.0.0.1:1, begins with a dash, Write two hyphens",
+        "check pool.yaml, 'pool.yaml' is no command or option, Write --config pool.yaml"
+    })
+    void whatIsNotUnderstoodGetsAFewLinesWithoutSecrets(String args, String problem, String remedy) {
+        String err = CommandRun.of(args.split(" ")).err();
+
+        assertThat(err).contains(problem, remedy, "--help").doesNotContain("geheim");
+        assertThat(err.lines()).hasSizeLessThan(4);
+    }
+
+    @Test
+    void everyMistakeOfTheOptionsIsListedAtOnce() {
+        CommandRun run = CommandRun.of(
+                "run",
+                "--node",
+                "foo",
+                "--address",
+                "bc1nonsense",
+                "--listen",
+                "here",
+                "--difficulty",
+                "-1",
+                "--algorithm",
+                "md5",
+                "--zmq",
+                "nowhere",
+                "--start-timeout",
+                "0");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err())
+                .contains("7 problems", "--node: ", "--address: ", "--listen: ", "--difficulty: ", "--algorithm: ")
+                .contains("--zmq: ", "--start-timeout: ");
+    }
+
+    @Test
+    void whatIsMissingIsNamedByItsOption() {
+        CommandRun run = CommandRun.of("run", "--cookie", "here");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(run.err()).contains("--node: is missing", "--address: is missing", "--cookie: stands alone");
+    }
+
+    @Test
+    void aFileThatIsMissingIsNamed() {
+        Path file = directory.resolve("none.yaml");
+        CommandRun run = CommandRun.of("check", "--config", file.toString());
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(run.out()).containsExactly("check: problems=1");
+        assertThat(run.err()).contains(file.toString(), "does not exist");
+    }
+
+    @Test
+    void everyMistakeOfTheDemoIsListedAtOnce() {
+        CommandRun run = CommandRun.of(
+                "demo",
+                "--listen",
+                "x",
+                "--algorithm",
+                "md5",
+                "--difficulty",
+                "0",
+                "--miners",
+                "-1",
+                "--blocks",
+                "0",
+                "--maturity",
+                "101",
+                "--durability",
+                "fast");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(run.err())
+                .contains("8 problems", "--listen: ", "--algorithm: ", "--difficulty: ", "--miners: ", "--blocks: ")
+                .contains(
+                        "--maturity: is 101",
+                        "--durability: is of no use without",
+                        "--durability: \"fast\" is no mode");
+    }
+}

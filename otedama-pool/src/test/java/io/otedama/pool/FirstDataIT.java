@@ -1,0 +1,317 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.StepMiner;
+import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.TargetRecord;
+import io.otedama.spi.WorkerState;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.session.FileSessionStore;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Data directories that released versions have written: every later one opens them, agrees and goes on. */
+@Timeout(300)
+class FirstDataIT extends ReleasedDirectories {
+    /** 12 was given up before it was released. */
+    private static final Set<Integer> TYPES = Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 14, 15, 16);
+
+    @ParameterizedTest
+    @ValueSource(strings = {WALLET, COINBASE, MERGED, ARCHIVE})
+    void theBooksAreEqualToTheUnit(String name) throws IOException {
+        Path data = unpack(name);
+        CommandRun verify = ledger("verify", data);
+
+        assertThat(verify.exitCode()).as(verify.err()).isZero();
+        assertThat(verify.out())
+                .hasSize(name.equals(MERGED) || name.equals(ARCHIVE) ? 2 : 1)
+                .first()
+                .asString()
+                .startsWith(expected(name).get(0));
+        assertThat(balances(data))
+                .hasSizeGreaterThan(4)
+                .isEqualTo(balances(expected(name).get(1)));
+    }
+
+    @Test
+    void everyKindOfRecordOfThenIsThere() throws IOException {
+        Set<RecordType> found = EnumSet.noneOf(RecordType.class);
+        for (String name : List.of(WALLET, COINBASE, MERGED, ARCHIVE)) {
+            try (JournalReader journal = JournalReader.open(DataDirectory.journal(unpack(name)));
+                    JournalCursor cursor = journal.readFrom(1)) {
+                while (cursor.next()) {
+                    found.add(cursor.record().type());
+                }
+            }
+        }
+        assertThat(found).extracting(RecordType::code).containsExactlyInAnyOrderElementsOf(TYPES);
+    }
+
+    /** A file that nobody reads any more would be lost knowledge; one that the manual forgot, a puzzle. */
+    @ParameterizedTest
+    @ValueSource(strings = {WALLET, COINBASE, MERGED, FEDERATION + "/pool-1", ARCHIVE, GROUP + "/a"})
+    void theManualSaysWhatEachFileIs(String name) throws IOException {
+        Path data = unpack(name.replaceFirst("/.*", "")).resolveSibling(name);
+        Path manual = SourceTree.ofRepository().root().resolve("docs");
+        String known = Files.readString(manual.resolve("backup.md")) + Files.readString(manual.resolve("storage.md"));
+        try (Stream<Path> files = Files.list(data)) {
+            assertThat(files.map(file -> file.getFileName() + (Files.isDirectory(file) ? "/" : ""))
+                            .map(file -> file.replaceFirst("(-wal|-shm|\\.lock)$", "")
+                                    .replaceFirst("^store-.*\\.db$", "store-CHAIN.db")
+                                    .replaceFirst("^wallet-.*\\.locks$", "wallet-CHAIN.locks")))
+                    .allSatisfy(file -> assertThat(known).containsPattern("[`/]" + Pattern.quote(file) + "[`\"]"));
+        }
+    }
+
+    @Test
+    void whatIsRememberedOfWorkersAndBansIsRead() throws IOException {
+        Path data = unpack(WALLET);
+        try (FileSessionStore sessions = FileSessionStore.open(data.resolve("sessions.dat"))) {
+            assertThat(sessions.damagedFile()).isEmpty();
+            assertThat(sessions.load("alice.rig"))
+                    .isEqualTo(new WorkerState(Difficulty.of("0.5"), 1_790_000_000_000L, 1_000, 10));
+        }
+        assertThat(CommandRun.of("guard", "list", "--data", data.toString()).out())
+                .anyMatch(line -> line.startsWith("203.0.113.7 ") && line.contains("garbage"));
+    }
+
+    /** What was closed becomes an archive that has every byte, since an earlier version began the journal. */
+    private static void archive(Path data) throws IOException {
+        Path directory = DataDirectory.journal(data);
+        List<String> before = records(directory);
+        try (FileJournal journal = FileJournal.open(
+                directory, JournalConfig.defaults().withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES))) {
+            ByteBuffer bytes = ByteBuffer.allocate(TargetRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+            journal.append(new TargetRecord().encode(bytes, 1_790_000_000_000L, 0x207fffff)); // begins another segment
+            journal.flush();
+            journal.archiveBefore(journal.durableSequence());
+            await().atMost(WAIT)
+                    .until(() -> Files.exists(directory.resolve("00000000000000000001.archive"))
+                            && Files.notExists(directory.resolve("00000000000000000001.seg")));
+        }
+        assertThat(records(directory)).startsWith(before.toArray(String[]::new)).hasSize(before.size() + 1);
+    }
+
+    private static List<String> records(Path directory) {
+        List<String> all = new ArrayList<>();
+        try (JournalReader journal = JournalReader.open(directory);
+                JournalCursor cursor = journal.readFrom(1)) {
+            while (cursor.next()) {
+                RecordView record = cursor.record();
+                ByteBuffer copy = ByteBuffer.allocate(record.length()).order(ByteOrder.LITTLE_ENDIAN);
+                record.copyTo(copy, 0, record.sequence());
+                all.add(HexFormat.of().formatHex(copy.array()));
+            }
+        }
+        return all;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {WALLET, COINBASE, MERGED})
+    void anArchiveGivesTheSameBooks(String name) throws IOException {
+        Path data = unpack(name);
+        archive(data);
+        CommandRun verify = ledger("verify", data);
+
+        assertThat(verify.exitCode()).as(verify.err()).isZero();
+        assertThat(balances(data)).isEqualTo(balances(expected(name).get(1)));
+    }
+
+    /** As backup and restore make it of a directory; the files that have no place there are made again. */
+    private Path backedUp(Path data) {
+        String backup = directory.resolve("backups").toString();
+        Path restored = directory.resolve("restored");
+        CommandRun copied = CommandRun.of("backup", backup, "--data", data.toString());
+        assertThat(copied.exitCode()).as(copied.err()).isZero();
+        assertThat(CommandRun.of("restore", backup, "--data", restored.toString())
+                        .exitCode())
+                .isZero();
+        return restored;
+    }
+
+    /** The backup before an upgrade has nothing that an older version would refuse. */
+    @ParameterizedTest
+    @ValueSource(strings = {WALLET, COINBASE, MERGED})
+    void theWayBackIsTheBackup(String name) throws IOException {
+        Path data = unpack(name);
+        Path restored = backedUp(data);
+        try (Stream<Path> files = Files.walk(restored)) {
+            assertThat(files.filter(Files::isRegularFile)).hasSizeGreaterThan(3).allSatisfy(file -> {
+                byte[] copy = Files.readAllBytes(file);
+                byte[] old = Files.readAllBytes(data.resolve(restored.relativize(file)));
+                assertThat(old).startsWith(copy);
+            });
+        }
+        assertThat(balances(restored)).isEqualTo(balances(expected(name).get(1)));
+    }
+
+    @Test
+    void aDemoGoesOnFromThere() throws IOException {
+        Path data = unpack(WALLET);
+        CommandRun demo = CommandRun.of(
+                "demo",
+                "--listen",
+                "127.0.0.1:0",
+                "--http",
+                "off",
+                "--blocks",
+                "1",
+                "--payout",
+                DEMO_TERMS,
+                "--data",
+                data.toString());
+
+        assertThat(demo.exitCode()).as(demo.err()).isZero();
+        assertThat(demo.out().get(1)).endsWith(" authority=" + expected(WALLET).get(2));
+        assertThatTheBooksGoOn(WALLET, data);
+    }
+
+    /** From the backup of an archive. */
+    @Test
+    void theBooksOfAMergedCoinAreEqualAndGoOn() throws IOException {
+        Path old = unpack(MERGED);
+        archive(old);
+        Path data = backedUp(old);
+        Map<String, List<Long>> before = balances(expected(MERGED).get(2));
+        assertThat(balances(data, "--coin", "NMC")).hasSizeGreaterThan(4).isEqualTo(before);
+
+        CommandRun demo = CommandRun.of(
+                "demo",
+                "--merged",
+                "--listen",
+                "127.0.0.1:0",
+                "--http",
+                "off",
+                "--blocks",
+                "1",
+                "--payout",
+                "pplns:window=2,fee=50",
+                "--data",
+                data.toString());
+
+        assertThat(demo.exitCode()).as(demo.err()).isZero();
+        assertThatTheBooksGoOn(MERGED, data);
+        CommandRun verify = ledger("verify", data, "--coin", "NMC");
+        assertThat(verify.exitCode()).as(verify.err()).isZero();
+        assertThatNobodyLost(before, balances(data, "--coin", "NMC"));
+    }
+
+    @Test
+    void poolsOfAFederationStayTheSame() throws IOException {
+        Path data = unpack(FEDERATION);
+        CommandRun key = CommandRun.of(
+                "federation", "key", "--data", data.resolve("pool-1").toString());
+        assertThat(key.out()).isEqualTo(expected(FEDERATION));
+
+        CommandRun demo = CommandRun.of(
+                "demo",
+                "--pools",
+                "2",
+                "--listen",
+                "127.0.0.1:0",
+                "--http",
+                "off",
+                "--blocks",
+                "1",
+                "--data",
+                data.toString());
+        assertThat(demo.exitCode()).as(demo.err()).isZero();
+        assertThat(ledger("verify", data.resolve("pool-1")).exitCode()).isZero();
+    }
+
+    @Test
+    void coinbasesGoOnPayingFromThere() throws Exception {
+        Path data = unpack(COINBASE);
+        StopSignal stop = new StopSignal();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (RegtestChain chain = RegtestChain.builder()
+                        .directory(DataDirectory.chain(data))
+                        .build();
+                RegtestServer node = RegtestServer.start(chain)) {
+            CompletableFuture<Integer> run = CompletableFuture.supplyAsync(() -> run(data, node.url(), out, stop));
+            try {
+                await().atMost(WAIT).until(() -> run.isDone() || lines(out).size() == 2);
+                assertThat(lines(out)).hasSize(2);
+                goOn(data, port(lines(out).get(0)), port(lines(out).get(1)));
+            } finally {
+                stop.request();
+            }
+            assertThat(run.get(WAIT.toSeconds(), TimeUnit.SECONDS)).isZero();
+        }
+        assertThatTheBooksGoOn(COINBASE, data);
+    }
+
+    private static int run(Path data, String node, ByteArrayOutputStream out, StopSignal stop) {
+        PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
+        CommandOutput output = new CommandOutput(print, new PrintStream(OutputStream.nullOutputStream()), false);
+        String command = "run --listen 127.0.0.1:0 --http 127.0.0.1:0 --address " + BOB
+                + " --payout solo:fee=4000 --node " + node + " --data";
+        return new PoolMain(output, stop)
+                .execute(Stream.concat(Stream.of(command.split(" ")), Stream.of(data.toString()))
+                        .toArray(String[]::new));
+    }
+
+    /** The operator's key of then still opens, and a block reaches the books. */
+    private static void goOn(Path data, int stratum, int http) throws Exception {
+        assertThat(asOperator(http, "GET", "bans", "").statusCode()).isEqualTo(200);
+        String correction = "{\"from\":\"pool:fee\",\"to\":\"" + ALICE + "\",\"reason\":\"a present\"}";
+        assertThat(asOperator(http, "POST", "ledger/correct", correction).body())
+                .contains("pool:fee has 0 base units that can be moved; 10400030252 more can be when");
+        Map<String, List<Long>> before = balances(data);
+        try (StepMiner miner = new StepMiner(stratum, new Sha256dProofOfWork(), ALICE + ".rig", "NiceHash/1.0")) {
+            miner.mine(1);
+        }
+        await().atMost(WAIT)
+                .pollInterval(Duration.ofMillis(300))
+                .until(() -> !balances(data).equals(before));
+    }
+
+    private static List<String> lines(ByteArrayOutputStream out) {
+        return out.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    private static int port(String line) {
+        return Integer.parseInt(line.substring(line.lastIndexOf(':') + 1));
+    }
+
+    private static HttpResponse<String> asOperator(int port, String method, String path, String body) throws Exception {
+        return ask(port, expected(COINBASE).get(2), method, path, body);
+    }
+}

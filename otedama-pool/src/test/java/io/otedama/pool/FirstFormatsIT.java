@@ -1,0 +1,172 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
+import io.otedama.pool.testkit.FreePort;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.TargetRecord;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.otedama.testkit.HttpReceiver;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Archives, backups and the files of a group, as a released version has written them; and no way back to it. */
+@Timeout(300)
+class FirstFormatsIT extends ReleasedDirectories {
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "encrypted"})
+    void aBackupOfThenIsRestored(String kind) throws IOException {
+        Path backups = unpack(BACKUPS);
+        Path data = directory.resolve("restored");
+        List<String> command =
+                new ArrayList<>(List.of("restore", backups.resolve(kind).toString(), "--data", data.toString()));
+        if (kind.equals("encrypted")) {
+            command.addAll(List.of("--key", backups.resolve("backup.key").toString()));
+        }
+        CommandRun restore = CommandRun.of(command.toArray(String[]::new));
+
+        assertThat(restore.exitCode()).as(restore.err()).isZero();
+        assertThat(ledger("verify", data).out().get(0))
+                .isEqualTo(expected(ARCHIVE).get(0).replaceFirst(" store=.*", ""));
+        assertThat(balances(data, "--coin", "NMC"))
+                .isEqualTo(balances(expected(ARCHIVE).get(2)));
+    }
+
+    /** Each released version reads the header of every segment first, and refuses a format above 2. */
+    @ParameterizedTest
+    @ValueSource(strings = {WALLET, MERGED, ARCHIVE})
+    void theFirstNewRecordIsInASegmentThatOlderVersionsRefuse(String name) throws IOException {
+        Path journal = DataDirectory.journal(unpack(name));
+        try (FileJournal writer = FileJournal.open(journal, JournalConfig.defaults())) {
+            ByteBuffer bytes = ByteBuffer.allocate(TargetRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+            long first = writer.append(new TargetRecord().encode(bytes, 1_790_000_000_000L, 0x207fffff));
+            writer.flush();
+
+            Path segment = journal.resolve("%020d.seg".formatted(first)); // as a kill would leave it
+            assertThat(ByteBuffer.wrap(Files.readAllBytes(segment))
+                            .order(ByteOrder.LITTLE_ENDIAN)
+                            .getInt(8))
+                    .isGreaterThan(2);
+        }
+    }
+
+    @Test
+    void anArchiveGoesOnWithBothCoinsAndItsKeys() throws Exception {
+        Path data = unpack(ARCHIVE);
+        Map<String, List<Long>> before = balances(expected(ARCHIVE).get(2));
+        assertThat(balances(data, "--coin", "NMC")).hasSizeGreaterThan(4).isEqualTo(before);
+        int http = FreePort.find();
+        String command =
+                "demo --merged --miners 0 --listen 127.0.0.1:0 --payout pplns:window=2,fee=50 --http 127.0.0.1:" + http
+                        + " --data";
+        try (CommandThread demo =
+                CommandThread.start(Stream.concat(Stream.of(command.split(" ")), Stream.of(data.toString()))
+                        .toArray(String[]::new))) {
+            assertThat(demo.awaitPort()).isPositive();
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(ask(http, expected(ARCHIVE).get(3), "GET", "keys", "")
+                                    .body())
+                            .contains("first admin key"));
+        }
+        CommandRun verify = ledger("verify", data);
+        assertThat(verify.exitCode()).as(verify.err()).isZero();
+        assertThat(verify.out())
+                .hasSize(2)
+                .doesNotContain(expected(ARCHIVE).get(0))
+                .allMatch(line -> line.contains(" store="));
+        assertThatNobodyLost(balances(expected(ARCHIVE).get(1)), balances(data));
+        assertThatNobodyLost(before, balances(data, "--coin", "NMC"));
+    }
+
+    /** As that version would have told it to a leader with other terms. */
+    @Test
+    void aBlockThatWasSharedByTheWrongMomentIsNamed() throws IOException {
+        Path data = unpack(GROUP).resolve("b");
+        Hash256 late = Hash256.ofDisplay("000054e772b530de8ab7e45fa8d881c30b9aab3eda72978203643e9e72a49290");
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+            ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
+            journal.append(new BootRecord()
+                    .encode(bytes, 1, Long.MAX_VALUE, Network.BITCOIN_REGTEST.id(), "Otedama")
+                    .withRules(3));
+            journal.append(new ConfigRecord().encodeKeeping(bytes, 1, "prop", "", 5_000, 0, ""));
+            journal.append(new BlockRecord().encode(bytes, 1, Status.FOUND, 3, late, 33_308, 1, 0, 5_000_014_000L, 0));
+            journal.flush();
+        }
+        CommandRun verify = ledger("verify", data);
+
+        assertThat(verify.exitCode()).as(verify.err()).isZero();
+        assertThat(verify.out()).hasSize(2).endsWith("late: block=" + late + " height=3 record=23 fault=wrong-moment");
+        assertThat(JSON.readTree(ledger("verify", data, "--json").out().get(0))
+                        .at("/late/0/block")
+                        .asText())
+                .isEqualTo(late.toString());
+    }
+
+    /** The machine that is left goes on alone, as the manual says. The round of its last block: six shares of Alice, two of Bob. */
+    @Test
+    void theBlockAndTheNewsThatALeaderHasLeftAreTakenUp() throws Exception {
+        Path group = unpack(GROUP);
+        Path data = group.resolve("a");
+        assertThat(ledger("verify", data).out()).containsExactly(expected(GROUP).get(0));
+        assertThat(balances(group.resolve("b")))
+                .isEqualTo(balances(expected(GROUP).get(1)));
+        DataDirectory.delete(DataDirectory.replica(data));
+        try (RegtestChain chain = RegtestChain.builder()
+                        .bits(0x1e7fffff)
+                        .seed(7)
+                        .directory(group.resolve("chain"))
+                        .build();
+                RegtestServer node = RegtestServer.start(chain);
+                HttpReceiver hook = new HttpReceiver()) {
+            readdress(DataDirectory.news(data), hook.url());
+            Path settings =
+                    Files.writeString(group.resolve("pool.yaml"), """
+                    nodes: %s
+                    address: %s
+                    payout: prop:fee=5000
+                    data: %s
+                    listen: 127.0.0.1:0
+                    http: off
+                    notify: [{ to: "%s" }]
+                    """.formatted(node.url(), ALICE, data, hook.url()));
+            try (CommandThread pool = CommandThread.start("run", "--config", settings.toString())) {
+                assertThat(pool.awaitPort()).isPositive();
+                await().pollInterval(Duration.ofMillis(300))
+                        .until(() -> sum(balances(data).get(BOB)) > 0);
+                await().until(() ->
+                        hook.posts().stream().anyMatch(post -> post.body().contains("block 2, worth")));
+            }
+        }
+        assertThat(sum(balances(data).get(BOB))).isEqualTo(5_000_014_000L / 4);
+        assertThat(ledger("verify", data).out()).singleElement().asString().startsWith("ledger: equal");
+    }
+
+    /** The news know their receiver by the hash of its address, which has a free port now. */
+    private static void readdress(Path news, String url) throws IOException {
+        Files.writeString(news, Files.readString(news).replace("9e3fb04c", Integer.toHexString(url.hashCode())));
+    }
+}

@@ -1,0 +1,44 @@
+package io.otedama.pool;
+
+import io.otedama.Pool;
+import io.otedama.chain.Hash256;
+import io.otedama.node.CoreNode;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.spi.ShareJournal;
+import io.otedama.spi.Wallet;
+import io.otedama.stratum.StratumServer;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a snippet of the manual may use without saying where it comes from; see {@link SnippetsTest}. A snippet that declares a
+ * variable of the same name has its own.
+ */
+public abstract class Given {
+    protected final Logger log = LoggerFactory.getLogger("pool");
+
+    /** A pool that runs. */
+    protected Pool pool;
+
+    protected CoreNode node;
+    protected StratumServer stratum;
+    protected ShareJournal journal;
+    protected Wallet wallet;
+    protected RegtestChain chain;
+
+    /** Where the host application keeps its files. */
+    protected Path directory;
+
+    /** PEM files. */
+    protected Path certificates;
+
+    protected Path key;
+
+    /** A found block. */
+    protected byte[] rawBlock;
+
+    protected Hash256 blockHash;
+
+    protected Given() {}
+}

@@ -1,0 +1,229 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.storage.growth.SteadyPool;
+import io.otedama.storage.jdbc.SqliteStore;
+import io.otedama.storage.journal.JournalReader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What a pool of 1,000 machines needs after a day, a month and a year: room, and time for a start and for each command, every one in a process
+ * of its own. Prints the rows of a table. Not part of the build: {@code ./mvnw -B -Pgrowth-test verify -pl examples -am}; {@code
+ * -Dgrowth.days=1,30} for other ages, {@code -Dgrowth.directory=DIR} for the disk, which needs 50 GB for a year.
+ */
+class GrowthMeasurement {
+    private static final int MACHINES = Integer.getInteger("growth.machines", 1_000);
+    private static final int[] DAYS = Arrays.stream(
+                    System.getProperty("growth.days", "1,30,365").split(","))
+            .mapToInt(Integer::parseInt)
+            .toArray();
+
+    /** {@code ledger verify} reads everything: longer ones are left out. */
+    private static final int MOST_VERIFIED = Integer.getInteger("growth.verified", 30);
+
+    private static final long LOOK_MS = 10;
+    private static final double MIB = 1 << 20;
+
+    private final Path directory = Path.of(System.getProperty("growth.directory", "target"), "growth");
+    private final Path pool = directory.resolve("pool");
+    private final Path data = directory.resolve("data");
+    private final Path backups = directory.resolve("backups");
+
+    @Test
+    void aDayAMonthAndAYear() throws Exception {
+        delete(directory);
+        try {
+            Files.createDirectories(pool);
+            Instant begin = Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(DAYS[DAYS.length - 1]));
+            SteadyPool written = new SteadyPool(pool, MACHINES, begin.toEpochMilli());
+            report("== a new pool, days", 0);
+            measure(0);
+            for (int days : DAYS) {
+                report("== days", days);
+                long since = System.nanoTime();
+                written.growTo(days);
+                report("written, s", (System.nanoTime() - since) / 1e9);
+                link(pool, data);
+                link(pool, backups.resolve("backup-1"));
+                measure(days);
+            }
+        } finally {
+            delete(directory);
+        }
+    }
+
+    private void measure(int days) throws Exception {
+        report("journal, MiB", size(DataDirectory.journal(data)) / MIB);
+        report("store, MiB", size(DataDirectory.store(data)) / MIB);
+        start();
+        command("ledger", "show");
+        if (days > 0) {
+            command("ledger", "explain", Integer.toString(SteadyPool.blockOf(days - 1)));
+        }
+        command("journal", "tail");
+        command("backup", backups.toString());
+        if (days <= MOST_VERIFIED) {
+            command("ledger", "verify");
+        }
+        delete(data);
+        delete(backups);
+    }
+
+    private void start() throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            Path config = Files.writeString(
+                    directory.resolve("pool.yaml"), """
+                    nodes: %s
+                    address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
+                    payout: %s
+                    listen: 127.0.0.1:0
+                    http: 127.0.0.1:0
+                    data: %s
+                    """.formatted(node.url(), SteadyPool.TERMS, data));
+            Run run = new Run("run", "--config", config.toString());
+            run.await("start until listening", () -> run.output().contains("stratum: listening on"));
+            try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
+                long last = journal.lastSequence();
+                run.await("start until the store is current", () -> position() >= last);
+            }
+            run.process.toHandle().destroy();
+            run.end("start");
+        }
+    }
+
+    private long position() {
+        try (SqliteStore store = SqliteStore.openSnapshot(DataDirectory.store(data))) {
+            return store.position().sequence();
+        }
+    }
+
+    private void command(String... words) throws Exception {
+        Run run = new Run(Stream.concat(Stream.of(words), Stream.of("--data", data.toString()))
+                .toArray(String[]::new));
+        String name = String.join(" ", Arrays.asList(words).subList(0, words[0].equals("backup") ? 1 : 2));
+        run.await(name, () -> !run.process.isAlive());
+        run.end(name);
+    }
+
+    /** The pool's program in a process of its own. */
+    private static final class Run {
+        private final long begin = System.nanoTime();
+        private final Path output = Files.createTempFile("growth", ".out");
+        private final Process process;
+        private long kibibytes;
+        private Duration processor = Duration.ZERO;
+
+        Run(String... words) throws IOException {
+            List<String> line = new ArrayList<>(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-cp",
+                    Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                            .filter(part -> !part.endsWith("test-classes")) // the pool logs as its users see it
+                            .collect(Collectors.joining(File.pathSeparator)),
+                    PoolMain.class.getName()));
+            line.addAll(Arrays.asList(words));
+            process = new ProcessBuilder(line)
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
+        }
+
+        String output() throws IOException {
+            return Files.readString(output);
+        }
+
+        void await(String what, Callable<Boolean> isDone) throws Exception {
+            while (!isDone.call()) {
+                look();
+                assertThat(process.isAlive() || isDone.call()).as(output()).isTrue();
+                process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS);
+            }
+            report(what + ", s", (System.nanoTime() - begin) / 1e9);
+            report(what + ", s of a processor", processor.toMillis() / 1e3);
+        }
+
+        /** What it has used so far, where the system tells. */
+        private void look() {
+            processor = process.info().totalCpuDuration().orElse(processor);
+            try {
+                for (String line : Files.readAllLines(Path.of("/proc/" + process.pid() + "/status"))) {
+                    if (line.startsWith("VmHWM:")) {
+                        kibibytes = Long.parseLong(line.replaceAll("\\D", ""));
+                    }
+                }
+            } catch (IOException e) {
+                return; // it has ended, or this system does not tell
+            }
+        }
+
+        void end(String what) throws Exception {
+            look();
+            int code = process.waitFor();
+            report(what + ", MiB resident", kibibytes / 1024.0);
+            String said = output();
+            Files.delete(output);
+            assertThat(code).as(said).isZero();
+        }
+    }
+
+    private static void report(String what, double value) {
+        System.out.println(String.format(Locale.ROOT, "%-55s %10.1f", what, value));
+    }
+
+    private static long size(Path tree) throws IOException {
+        if (!Files.exists(tree)) {
+            return 0;
+        }
+        try (Stream<Path> files = Files.walk(tree)) {
+            return files.filter(Files::isRegularFile)
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+        }
+    }
+
+    /** Archives never change: a second name is enough. */
+    private static void link(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Path copy = to.resolve(from.relativize(file).toString());
+                if (file.toString().endsWith(".archive")) {
+                    Files.createLink(copy, file);
+                } else if (Files.isDirectory(file)) {
+                    Files.createDirectories(copy);
+                } else {
+                    Files.copy(file, copy);
+                }
+            }
+        }
+    }
+
+    private static void delete(Path tree) throws IOException {
+        if (Files.exists(tree)) {
+            try (Stream<Path> files = Files.walk(tree)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+}

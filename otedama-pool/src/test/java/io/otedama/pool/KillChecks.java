@@ -1,0 +1,137 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.OfflineLedger;
+import io.otedama.chain.Hash256;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.node.regtest.RegtestTransaction;
+import io.otedama.node.wallet.CoreWallet;
+import io.otedama.pool.drill.PaymentAudit;
+import io.otedama.pool.drill.ShareAudit;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.PaymentIntentRecord;
+import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.PaymentStatusRecord.Status;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.WalletSend;
+import io.otedama.storage.journal.JournalReader;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What must hold after every kill. */
+final class KillChecks {
+    private KillChecks() {}
+
+    /** Every acknowledged header is credited, none twice, and the books add up. */
+    static OfflineLedger journal(Path data, Set<Hash256> acknowledged) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
+            ShareAudit shares = ShareAudit.of(journal, acknowledged);
+            assertThat(shares.again()).as("records that credit a header again").isEmpty();
+            assertThat(shares.lost()).as("acknowledged and not credited").isEmpty();
+            return OfflineLedger.replay(journal, sequence -> {});
+        }
+    }
+
+    /** The last record of a pool that does not run. */
+    static long lastRecord(Path data) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
+            return journal.lastSequence();
+        }
+    }
+
+    /** Transactions that the wallet has sent to others, and that the journal does not have. */
+    static Set<Hash256> forgotten(RegtestServer node, Path data) {
+        try (CoreWallet wallet = KillPoolProcess.wallet(node);
+                JournalReader journal = JournalReader.open(DataDirectory.journal(data));
+                JournalCursor cursor = journal.readFrom(1)) {
+            Set<Hash256> sent =
+                    wallet.sentSince(0).stream().map(WalletSend::txid).collect(Collectors.toSet());
+            while (cursor.next()) {
+                if (cursor.record().type() == RecordType.PAYMENT_INTENT) {
+                    sent.remove(((PaymentIntentRecord) new PaymentIntentRecord().wrap(cursor.record())).txid());
+                }
+            }
+            return sent;
+        }
+    }
+
+    /** Those that are in the chain. */
+    static Set<Hash256> mined(RegtestChain chain, Set<Hash256> transactions) {
+        return IntStream.rangeClosed(1, chain.height())
+                .mapToObj(height -> chain.blockAt(height).orElseThrow())
+                .flatMap(block -> block.transactions().stream())
+                .map(RegtestTransaction::txid)
+                .filter(transactions::contains)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Nobody is paid anew before the books know what a restored directory had forgotten.
+     *
+     * @param sequence last record of that directory
+     */
+    static void bookedFirst(Path data, long sequence, Set<Hash256> forgotten) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data));
+                JournalCursor cursor = journal.readFrom(1)) {
+            Set<Hash256> missing = new HashSet<>(forgotten);
+            Set<Long> known = new HashSet<>();
+            while (cursor.next()) {
+                if (cursor.record().type() != RecordType.PAYMENT_INTENT) {
+                    continue;
+                }
+                var intent = (PaymentIntentRecord) new PaymentIntentRecord().wrap(cursor.record());
+                boolean isNew = known.add(intent.paymentId()) && intent.sequence() > sequence;
+                boolean isForgotten = missing.remove(intent.txid()) || forgotten.contains(intent.txid());
+                if (isNew && !isForgotten) {
+                    assertThat(missing)
+                            .as("payments that were forgotten when %s was made", intent.txid())
+                            .isEmpty();
+                }
+            }
+        }
+    }
+
+    /** What confirmed payments have cost the pool, base units: it left the books for the chain. */
+    static long paymentFees(Path data) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data));
+                JournalCursor cursor = journal.readFrom(1)) {
+            Map<Hash256, Long> fees = new HashMap<>();
+            Set<Long> over = new HashSet<>();
+            long paid = 0;
+            while (cursor.next()) {
+                if (cursor.record().type() == RecordType.PAYMENT_INTENT) {
+                    var intent = (PaymentIntentRecord) new PaymentIntentRecord().wrap(cursor.record());
+                    fees.put(intent.txid(), intent.fee());
+                } else if (cursor.record().type() == RecordType.PAYMENT_STATUS) {
+                    var status = (PaymentStatusRecord) new PaymentStatusRecord().wrap(cursor.record());
+                    boolean isPaid = status.status() == Status.CONFIRMED && over.add(status.paymentId());
+                    paid += isPaid ? fees.get(status.txid()) : 0;
+                }
+            }
+            return paid;
+        }
+    }
+
+    /** All that anybody has of blocks in the chain. */
+    static long sum(OfflineLedger books) {
+        return books.balances().stream()
+                .filter(b -> !b.account().equals("chain"))
+                .mapToLong(b -> b.immature() + b.payable() + b.paying() + b.paid())
+                .sum();
+    }
+
+    /** What the chain has paid is marked paid or under way; what is marked paid, the chain has paid. */
+    static void paidOnce(OfflineLedger books, RegtestChain chain, String account) {
+        assertThat(PaymentAudit.unbooked(books, chain, account))
+                .as("on chain beyond %s", books.balance(account))
+                .isZero();
+    }
+}

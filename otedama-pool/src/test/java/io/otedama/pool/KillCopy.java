@@ -1,0 +1,83 @@
+package io.otedama.pool;
+
+import io.otedama.chain.Hash256;
+import io.otedama.pool.settings.DataDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A copy of a pool's directory, with the chain, which is the daemon's, or without it. The pool must not run. */
+final class KillCopy {
+    private final Path data;
+    private final Path copy;
+    private final boolean withChain;
+    private Set<Hash256> acknowledged = Set.of();
+    private int restored;
+
+    KillCopy(Path data, Path copy, boolean withChain) {
+        this.data = data;
+        this.copy = copy;
+        this.withChain = withChain;
+    }
+
+    boolean isThere() {
+        return Files.exists(copy);
+    }
+
+    int restored() {
+        return restored;
+    }
+
+    /**
+     * @param shares acknowledged so far
+     */
+    void take(Set<Hash256> shares) throws IOException {
+        acknowledged = Set.copyOf(shares);
+        clear(copy);
+        copy(data, copy);
+    }
+
+    /**
+     * Puts the copy in place of the directory.
+     *
+     * @param shares what the copy does not know is taken out
+     */
+    void restore(Set<Hash256> shares) throws IOException {
+        shares.retainAll(acknowledged);
+        clear(data);
+        copy(copy, data);
+        restored++;
+    }
+
+    private boolean isLeftOut(Path file) {
+        return !withChain && file.startsWith(DataDirectory.chain(data));
+    }
+
+    private void clear(Path directory) throws IOException {
+        List<Path> files = files(directory);
+        for (int i = files.size() - 1; i >= 0; i--) {
+            Files.delete(files.get(i));
+        }
+    }
+
+    private void copy(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        for (Path file : files(from)) {
+            Files.copy(file, to.resolve(from.relativize(file).toString()));
+        }
+    }
+
+    /** What is below it, directories first. */
+    private List<Path> files(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> !file.equals(directory) && !isLeftOut(file))
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.otedama.pool;
+
+import io.otedama.chain.Amount;
+import io.otedama.error.PoolException;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestTransaction;
+import io.otedama.payment.PayoutPlan;
+import io.otedama.payment.PayoutRun;
+import io.otedama.payment.PayoutStatus;
+import io.otedama.payment.PayoutStatus.State;
+import io.otedama.spi.FeeRate;
+import io.otedama.spi.PaymentOutput;
+import io.otedama.spi.PreparedTransaction;
+import io.otedama.spi.TransactionPlan;
+import io.otedama.spi.TransactionPlan.FeePayer;
+import io.otedama.spi.Wallet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What happens at random moments while the pool pays. Somebody raises fees, through the pool and behind its back, pays by hand and takes
+ * payments back; blocks below payments are orphaned. What the pool's messages ask for is done. One thread.
+ */
+final class KillOperator {
+    /** Said once the books know every payment again. */
+    static final String EXPLAINED = "explained";
+
+    /** Said when the pool has paid while its daemon lacked blocks. */
+    static final String TOO_EARLY = "paid too early";
+
+    /** Said before a payment is made by hand. */
+    static final String BY_HAND = "by hand";
+
+    private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long MAX_FEE = 1_000_000;
+    private static final long TAKE_BACK_FEE = 20_000;
+    private static final Pattern HOPELESS =
+            Pattern.compile("payout cancel (\\d+)|payment (\\d+), .* then cancel the payment");
+
+    private final PayoutRun payouts;
+    private final KillTrap trap;
+    private final Wallet tool;
+    private final LitecoinRpc rpc;
+    private final RegtestChain chain;
+    private final boolean mayPayByHand;
+    private final Random random = new Random();
+    private boolean isExplained;
+    private PayoutPlan known = new PayoutPlan(List.of(), List.of());
+
+    /**
+     * @param tool the same daemon's wallet, for what the pool does not know of
+     * @param rpc of that daemon
+     * @param mayPayByHand whether the pool's wallet sees what is sent
+     */
+    KillOperator(
+            PayoutRun payouts, KillTrap trap, Wallet tool, LitecoinRpc rpc, RegtestChain chain, boolean mayPayByHand) {
+        this.payouts = payouts;
+        this.trap = trap;
+        this.tool = tool;
+        this.rpc = rpc;
+        this.chain = chain;
+        this.mayPayByHand = mayPayByHand;
+    }
+
+    /**
+     * @param download done when the daemon has every block
+     */
+    void workUntilKilled(CompletableFuture<Void> download) {
+        while (true) {
+            LockSupport.parkNanos((long) (random.nextDouble() * MAX_PAUSE_NS));
+            boolean isBooked = decide(payouts);
+            boolean isPaying =
+                    !payouts.lastMade().equals(known) && payouts.lastMade().payees() > 0;
+            if (isPaying && !download.isDone()) {
+                System.out.println(TOO_EARLY);
+            }
+            if (!isExplained && (isBooked || isPaying)) {
+                isExplained = true;
+                System.out.println(EXPLAINED);
+            }
+            act(random.nextInt(18));
+        }
+    }
+
+    private void act(int what) {
+        try {
+            switch (what) {
+                case 0, 1, 2, 3, 4 -> attempt(payouts.raise(trap.newestPayment()));
+                case 5, 6, 7, 8 -> bump(trap.newest());
+                case 9 -> takeBack(trap.newest());
+                case 10 -> payByHand();
+                case 11 -> reorganise(1 + random.nextInt(KillPoolProcess.MATURITY));
+                default -> {
+                    // nothing happens most of the time
+                }
+            }
+        } catch (PoolException | LitecoinRpc.RpcFailure e) {
+            // it is in a block already, or was raised before
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void reorganise(int depth) {
+        if (chain.height() >= depth) {
+            chain.reorg(depth);
+        }
+    }
+
+    /**
+     * Does what the pool's message asks for, as far as that is possible yet.
+     *
+     * @return whether payments were booked, all that the books did not know
+     */
+    static boolean decide(PayoutRun payouts) {
+        String reason = payouts.status().reason();
+        Matcher hopeless = HOPELESS.matcher(reason);
+        if (hopeless.find()) {
+            String id = hopeless.group(1) == null ? hopeless.group(2) : hopeless.group(1);
+            attempt(payouts.cancel(Long.parseLong(id)));
+        }
+        return reason.contains("book") && book(payouts);
+    }
+
+    /** False while one cannot be booked yet that the books do not know; why is said, for whoever looks for a fault. */
+    static boolean book(PayoutRun payouts) {
+        return payouts.bookSends(List.of())
+                .handle((status, refused) -> {
+                    if (refused != null) {
+                        System.out.println("not booked: " + refused.getMessage());
+                    }
+                    return refused == null;
+                })
+                .join();
+    }
+
+    /** What cannot be done at this moment is refused with the reason; that is as good. */
+    private static boolean attempt(CompletableFuture<PayoutStatus> order) {
+        return order.handle((status, refused) -> refused == null).join();
+    }
+
+    /** As {@code bumpfee} of the daemon. */
+    private void bump(PreparedTransaction payment) {
+        if (payment == null) {
+            return;
+        }
+        PreparedTransaction dearer = tool.raise(plan(payment.outputs()), payment.raw(), payment.fee());
+        var unused = tool.broadcast(dearer.raw(), dearer.txid());
+    }
+
+    private static TransactionPlan plan(List<PaymentOutput> outputs) {
+        return new TransactionPlan(outputs, FeeRate.fixed(1_000), FeePayer.WALLET, MAX_FEE);
+    }
+
+    /** Spends the coins of a payment that waits for a block on himself. */
+    private void takeBack(PreparedTransaction payment) throws IOException {
+        if (payment == null) {
+            return;
+        }
+        long all = RegtestTransaction.parse(payment.raw()).outputValue();
+        List<Map<String, Object>> inputs = payment.inputs().stream()
+                .map(coin -> Map.<String, Object>of("txid", coin.txid().toString(), "vout", coin.index()))
+                .toList();
+        String own = rpc.call("getnewaddress").asText();
+        String raw = rpc.call("createrawtransaction", inputs, Map.of(own, Amount.toCoins(all - TAKE_BACK_FEE)))
+                .asText();
+        String signed =
+                rpc.call("signrawtransactionwithwallet", raw).path("hex").asText();
+        rpc.call("sendrawtransaction", signed);
+    }
+
+    /** Pays one of those whom the pool would pay next. */
+    private void payByHand() {
+        if (!mayPayByHand || !isExplained || payouts.status().state() != State.IDLE) {
+            return; // he would pay twice himself
+        }
+        payouts.hold("paid by hand");
+        try {
+            attempt(payouts.refresh());
+            List<PaymentOutput> owed = payouts.plan().batches().stream()
+                    .flatMap(batch -> batch.payees().stream())
+                    .map(PayoutPlan.Payee::output)
+                    .toList();
+            if (!owed.isEmpty()) {
+                PreparedTransaction payment = tool.prepare(plan(List.of(owed.get(random.nextInt(owed.size())))));
+                known = payouts.lastMade();
+                isExplained = false;
+                System.out.println(BY_HAND);
+                var unused = tool.broadcast(payment.raw(), payment.txid());
+            }
+        } finally {
+            payouts.release();
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.Pool;
+import io.otedama.node.CoreNode;
+import io.otedama.node.CoreNodeBuilder;
+import io.otedama.p2p.Federation;
+import io.otedama.pool.testkit.StepMiner;
+import io.otedama.pow.ScryptProofOfWork;
+import io.otedama.stratum.StratumConfig;
+import io.otedama.stratum.StratumServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Two pairs of Litecoin Core daemons that are cut off from each other: the federation of their pools carries a long gap and new
+ * blocks, the first one with an extension block included.
+ */
+@Timeout(600)
+class LitecoinFederationIT {
+    private static final Duration GENEROUS = Duration.ofSeconds(120);
+    private static final String WALLET = "w";
+
+    /** Blocks that both have: the rest of the way is enough to show how a gap is closed. */
+    private static final int COMMON = 300;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void blocksGoFromPairToPair() throws Exception {
+        try (LitecoinRegtest left = LitecoinRegtest.start(directory.resolve("left"), 2);
+                LitecoinRegtest right = LitecoinRegtest.start(directory.resolve("right"), 2)) {
+            left.fundedWallet(0, WALLET);
+            left.mine(0, WALLET, LitecoinRegtest.MWEB_HEIGHT - 1 - left.node(0).height());
+            copy(left, right, COMMON);
+            left.pegIn(0, WALLET); // without it there is no work on the block before the extension block begins
+
+            String address = left.newAddress(0, WALLET);
+            StratumServer leftPort = port();
+            StratumServer rightPort = port();
+            Federation first = listening();
+            try (Pool one = pool(left, address, leftPort, first)) {
+                one.start();
+                try (Pool other = pool(right, address, rightPort, dialling(first))) {
+                    other.start();
+                    awaitEqual(left, right, LitecoinRegtest.MWEB_HEIGHT - 1);
+                    mine(one, left, leftPort);
+                    awaitEqual(left, right, LitecoinRegtest.MWEB_HEIGHT);
+                    mine(other, right, rightPort);
+                    awaitEqual(left, right, LitecoinRegtest.MWEB_HEIGHT + 1);
+                }
+            }
+        }
+    }
+
+    /** Whatever a daemon lacks comes from the other pair, and nothing is tried in vain. */
+    @Test
+    void aDaemonGetsTheBlocksThatItLacks() throws Exception {
+        try (LitecoinRegtest left = LitecoinRegtest.start(directory.resolve("left"), 2);
+                LitecoinRegtest right = LitecoinRegtest.start(directory.resolve("right"), 2, "-debug=rpc")) {
+            left.fundedWallet(0, WALLET);
+            copy(left, right, left.node(0).height());
+            String address = left.newAddress(0, WALLET);
+            Federation first = listening();
+            try (Pool one = pool(left, address, port(), first)) {
+                one.start();
+                onlyHeaders(left, right, 12);
+                try (Pool other = pool(right, address, port(), dialling(first))) {
+                    other.start();
+                    awaitEqual(left, right, left.node(0).height());
+                    afterAKill(left, right);
+                    afterAnInvalidation(left, right);
+                }
+            }
+        }
+    }
+
+    /** The other pair has heard of new blocks, and has none of them. */
+    private static void onlyHeaders(LitecoinRegtest left, LitecoinRegtest right, int blocks) {
+        for (String hash : left.mine(0, WALLET, blocks)) {
+            String header = left.node(0).call("getblockheader", hash, false).asText();
+            right.nodes().forEach(node -> node.call("submitheader", header));
+        }
+        left.awaitSameTip();
+        assertThat(right.node(0).height()).isEqualTo(left.node(0).height() - blocks);
+    }
+
+    /** Both daemons come back without the blocks that they had not written down yet; nobody finds a new one. */
+    private static void afterAKill(LitecoinRegtest left, LitecoinRegtest right) {
+        int height = right.node(0).height();
+        right.nodes().forEach(LitecoinNode::kill);
+        right.restart(0);
+        right.restart(1);
+        awaitEqual(left, right, height);
+    }
+
+    /** An operator refuses a block and changes his mind; the other pair mines on, and stands still then. */
+    private static void afterAnInvalidation(LitecoinRegtest left, LitecoinRegtest right) {
+        String refused = left.mine(0, WALLET, 1).get(0);
+        awaitEqual(left, right, left.node(0).height());
+        right.nodes().forEach(node -> node.call("invalidateblock", refused));
+        for (int i = 0; i < 4; i++) {
+            left.mine(0, WALLET, 1);
+            left.awaitSameTip();
+        }
+        assertThat(right.node(0).height()).isEqualTo(left.node(0).height() - 5);
+        right.nodes().forEach(node -> node.call("reconsiderblock", refused));
+        awaitEqual(left, right, left.node(0).height());
+    }
+
+    private static void copy(LitecoinRegtest left, LitecoinRegtest right, int blocks) {
+        for (int height = 1; height <= blocks; height++) {
+            String hash = left.node(0).call("getblockhash", height).asText();
+            right.node(0)
+                    .call("submitblock", left.node(0).call("getblock", hash, 0).asText());
+        }
+        left.awaitSameTip();
+        right.awaitSameTip();
+    }
+
+    private Federation listening() throws IOException {
+        return Federation.builder()
+                .keyFile(directory.resolve("left.key"))
+                .listen(new InetSocketAddress("127.0.0.1", 0))
+                .member(Federation.keyOf(directory.resolve("right.key")))
+                .build();
+    }
+
+    private Federation dialling(Federation first) throws IOException {
+        return Federation.builder()
+                .keyFile(directory.resolve("right.key"))
+                .member(first.key() + "@127.0.0.1:"
+                        + first.address().orElseThrow().getPort())
+                .build();
+    }
+
+    private static StratumServer port() {
+        return new StratumServer(StratumConfig.builder()
+                .listen(new InetSocketAddress("127.0.0.1", 0))
+                .build());
+    }
+
+    private static Pool pool(LitecoinRegtest chain, String address, StratumServer port, Federation federation) {
+        CoreNodeBuilder nodes = CoreNode.builder();
+        chain.nodes()
+                .forEach(node -> nodes.endpoint("http://" + LitecoinNode.USER + ":" + LitecoinNode.PASSWORD + "@"
+                        + node.rpcUrl().getAuthority()));
+        return Pool.builder()
+                .node(nodes.build())
+                .payoutAddress(address)
+                .frontEnd(port)
+                .relay(federation)
+                .build();
+    }
+
+    /** A daemon may need a moment until it gives work on a new block. */
+    private static void mine(Pool pool, LitecoinRegtest chain, StratumServer port) throws Exception {
+        String tip = chain.node(0).tip();
+        await().atMost(GENEROUS)
+                .until(() -> Objects.requireNonNull(pool.snapshot().job())
+                        .previousBlock()
+                        .toString()
+                        .equals(tip));
+        try (StepMiner miner = new StepMiner(port.localAddress().getPort(), new ScryptProofOfWork())) {
+            miner.mine(1);
+        }
+    }
+
+    /** All four have the same blocks, to the last byte of the newest. */
+    private static void awaitEqual(LitecoinRegtest left, LitecoinRegtest right, int height) {
+        await().atMost(GENEROUS)
+                .until(() -> left.node(0).height() == height
+                        && right.node(0).height() == height
+                        && left.node(0).tip().equals(right.node(0).tip()));
+        left.awaitSameTip();
+        right.awaitSameTip();
+        String tip = left.node(1).tip();
+        assertThat(right.node(1).call("getblock", tip, 0))
+                .isEqualTo(left.node(1).call("getblock", tip, 0));
+    }
+}

@@ -1,0 +1,229 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Hash256;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.testkit.CommandRun;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What keeps a pool from paying twice out of a wallet of Litecoin Core: others who pay, an operator who helps, clocks that are wrong. */
+@Timeout(300)
+class LitecoinGuardsIT {
+    /** After that the memory pool forgets what waits. */
+    private static final Duration EXPIRY = Duration.ofDays(15);
+
+    private static final int DEEP = 11;
+
+    @TempDir
+    private static Path nodes;
+
+    private static LitecoinRegtest chain;
+    private static int wallets;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeAll
+    static void startDaemon() {
+        chain = LitecoinWallet.startWithBank(nodes, "-mempoolreplacement=1");
+    }
+
+    @AfterAll
+    static void stopDaemon() {
+        if (chain != null) {
+            chain.close();
+        }
+    }
+
+    private static LitecoinWallet wallet() {
+        wallets++;
+        return new LitecoinWallet(chain, "g" + wallets, 2_000 + wallets);
+    }
+
+    private static String miner() {
+        return chain.newAddress(0, LitecoinWallet.BANK);
+    }
+
+    private PayingDirectory directory(LitecoinWallet wallet) {
+        return new PayingDirectory(directory.resolve("data"), wallet);
+    }
+
+    /** Running pools meet at the full hour. */
+    @Test
+    void aDirectoryAndItsCopyPayOnceAtTheSameMoment() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            String miner = miner();
+            PayingDirectory pool = directory(wallet);
+            pool.owe(miner);
+            PayingDirectory copy = pool.copy(directory.resolve("copy"));
+            CompletableFuture<CommandRun> other = CompletableFuture.supplyAsync(() -> copy.payout("run"));
+            CommandRun run = pool.payout("run");
+            assertThat(List.of(run.exitCode(), other.join().exitCode()))
+                    .as(run.err() + other.join().err())
+                    .containsExactlyInAnyOrder(ExitCode.OK, ExitCode.FAILURE);
+            assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
+        }
+    }
+
+    @Test
+    void aPaymentThatTheOperatorAbandonedWaitsForHisDecision() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            String miner = miner();
+            PayingDirectory pool = directory(wallet);
+            pool.owe(miner);
+            assertThat(pool.payout("run").exitCode()).isZero();
+            abandonPayment(pool);
+            CommandRun held = pool.payout("run");
+            assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
+            assertThat(held.err()).contains("abandoned", "payout book", "payout cancel 1");
+            String byHand = chain.node(0)
+                    .callWallet(wallet.name(), "sendtoaddress", miner, "0.02")
+                    .asText();
+            assertThat(pool.payout("run").exitCode()).isEqualTo(ExitCode.FAILURE);
+            assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
+
+            CommandRun booked = pool.payout("book", byHand);
+            assertThat(booked.exitCode()).as(booked.err()).isZero();
+            wallet.mine(DEEP);
+            CommandRun after = pool.payout("run");
+            assertThat(after.exitCode()).as(after.err()).isZero();
+            assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
+            assertThat(pool.status().path("open")).isEmpty();
+        }
+    }
+
+    @Test
+    void anAbandonedPaymentIsOwedAgainOrSentAnew() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            String miner = miner();
+            PayingDirectory pool = directory(wallet);
+            pool.owe(miner);
+            assertThat(pool.payout("run").exitCode()).isZero();
+            abandonPayment(pool);
+            CommandRun cancelled = pool.payout("cancel", "1");
+            assertThat(cancelled.exitCode()).as(cancelled.err()).isZero();
+            assertThat(pool.payout("run").exitCode()).isZero();
+            abandonPayment(pool);
+            assertThat(pool.payout("run").err()).contains("abandoned", "payout raise 2");
+            CommandRun raised = pool.payout("raise", "2");
+            assertThat(raised.exitCode()).as(raised.err()).isZero();
+
+            wallet.mine(DEEP);
+            CommandRun after = pool.payout("run");
+            assertThat(after.exitCode()).as(after.err()).isZero();
+            assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
+            assertThat(pool.status().path("open")).isEmpty();
+        }
+    }
+
+    private static void abandonPayment(PayingDirectory pool) throws Exception {
+        String payment = pool.openTransaction();
+        forgetWhatWaits();
+        await().ignoreExceptionsInstanceOf(LitecoinRpc.RpcFailure.class) // the wallet hears of it a moment later
+                .untilAsserted(() -> chain.node(0).callWallet(pool.wallet().name(), "abandontransaction", payment));
+    }
+
+    private static void forgetWhatWaits() {
+        long now = System.currentTimeMillis() / 1_000;
+        chain.node(0).call("setmocktime", now + EXPIRY.toSeconds());
+        chain.node(0).callWallet(LitecoinWallet.BANK, "sendtoaddress", miner(), 1);
+        chain.node(0).call("setmocktime", 0);
+    }
+
+    @Test
+    void aClockThatWasAheadOnceHidesNoPayment() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            String miner = miner();
+            PayingDirectory pool = directory(wallet);
+            pool.owe(System.currentTimeMillis() + Duration.ofHours(2).toMillis(), miner);
+            PayingDirectory copy = pool.copy(directory.resolve("copy"));
+            assertThat(pool.payout("run").exitCode()).isZero();
+            wallet.mine(DEEP);
+            CommandRun held = copy.payout("run");
+            assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
+            assertThat(held.err()).contains("older copy");
+            assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
+        }
+    }
+
+    /** Its coin is the change of a payment of which another version is mined in the end. */
+    @Test
+    void aPaymentWhoseCoinIsGoneCanBeCancelled() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            LitecoinNode node = chain.node(0);
+            joinCoins(wallet);
+            String miner = miner();
+            PayingDirectory pool = directory(wallet);
+            pool.owe(miner);
+            assertThat(pool.payout("run").exitCode()).isZero();
+            String first = node.callWallet(wallet.name(), "gettransaction", pool.openTransaction())
+                    .path("hex")
+                    .asText();
+            assertThat(pool.payout("raise", "1").exitCode()).isZero();
+            String dearer = node.callWallet(wallet.name(), "gettransaction", pool.openTransaction())
+                    .path("hex")
+                    .asText();
+            String block = wallet.mineOnly(first);
+
+            String other = miner();
+            pool.owe(other);
+            CommandRun second = pool.payout("run");
+            assertThat(second.exitCode()).as(second.err()).isZero();
+
+            node.call("invalidateblock", block);
+            wallet.mineOnly(dearer);
+            CommandRun held = pool.payout("run");
+            assertThat(held.err()).contains("no longer exists", "payout cancel 2");
+            assertThat(pool.payout("cancel", "2").exitCode()).isEqualTo(ExitCode.FAILURE);
+            wallet.mine(DEEP);
+            CommandRun cancelled = pool.payout("cancel", "2");
+            assertThat(cancelled.exitCode()).as(cancelled.err()).isZero();
+            CommandRun again = pool.payout("run");
+            assertThat(again.exitCode()).as(again.err()).isZero();
+            assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
+            assertThat(pool.received(other)).isEqualTo(PayingDirectory.OWED);
+        }
+    }
+
+    @Test
+    void aMatureBlockThatIsGoneHoldsPaymentsUntilTheOperatorDecides() throws Exception {
+        try (LitecoinWallet wallet = wallet()) {
+            LitecoinNode node = chain.node(0);
+            String miner = miner();
+            PayingDirectory pool = directory(wallet);
+            pool.owe(miner);
+            String block = chain.mine(0, LitecoinWallet.BANK, 1).get(0);
+            pool.mature(Hash256.ofDisplay(block), node.height());
+            node.call("invalidateblock", block);
+            wallet.mine(2);
+            CommandRun held = pool.payout("run");
+            assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
+            assertThat(held.err()).contains(block, "payout ignore");
+            assertThat(pool.payout("ignore", block, "--reason", "ours").exitCode())
+                    .isZero();
+            CommandRun run = pool.payout("run");
+            assertThat(run.exitCode()).as(run.err()).isZero();
+            assertThat(pool.received(miner)).isEqualTo(PayingDirectory.OWED);
+        }
+    }
+
+    /** So the next payment spends what the last one gave back. */
+    private static void joinCoins(LitecoinWallet wallet) {
+        LitecoinNode node = chain.node(0);
+        String own = chain.newAddress(0, wallet.name());
+        JsonNode all = node.callWallet(wallet.name(), "getbalance");
+        node.callWallet(wallet.name(), "sendtoaddress", own, all.asText(), "", "", true);
+        wallet.mine(1);
+    }
+}

@@ -1,0 +1,222 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.pool.testkit.CommandThread;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The manual beside a pool that runs: every block that is marked {@code sh} works line by line, and metrics and health are those
+ * that are explained. Blocks without a mark are commands, too, but need a node, a build or a decision.
+ */
+class ManualCommandsIT {
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
+    private static final Pattern LINK = Pattern.compile("\\((docs/[\\w-]+\\.md)\\)");
+    private static final Pattern KEY = Pattern.compile("admin key, shown this once: (otk_\\S+)");
+    private static final Pattern METRIC = Pattern.compile("`((?:otedama|jvm|process|system)_\\w+)(?:\\{([\\w,]+)})?`");
+    private static final Pattern TYPE = Pattern.compile("(?m)^# TYPE (\\w+) (\\w+)$");
+    private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
+    private static final Set<String> TIMES = Set.of("histogram", "summary");
+
+    /** They come with a certificate, with the first collection, or with other collectors. */
+    private static final Set<String> NOT_ALWAYS = Set.of(
+            "otedama_merged_blocks_found_total",
+            "otedama_merged_blocks_refused_total",
+            "otedama_stratum_tls_handshakes_total",
+            "otedama_stratum_tls_failed_total",
+            "jvm_gc_pause_seconds",
+            "jvm_gc_concurrent_phase_time_seconds");
+
+    @TempDir
+    static Path directory;
+
+    private static CommandThread demo;
+    private static String base;
+
+    @BeforeAll
+    static void startAPool() throws InterruptedException {
+        demo = CommandThread.start(
+                "demo",
+                "--listen",
+                "127.0.0.1:0",
+                "--http",
+                "127.0.0.1:0",
+                "--miners",
+                "0",
+                "--payout",
+                "pplns",
+                "--data",
+                directory.resolve("listens").toString());
+        base = demo.awaitLine(line -> line.startsWith("http: ")).replace("http: listening on ", "http://");
+    }
+
+    @AfterAll
+    static void stopIt() {
+        demo.close();
+    }
+
+    @Test
+    void everyMarkedCommandWorks() throws Exception {
+        ManualShell shell = new ManualShell(directory, base, key());
+        int commands = 0;
+        for (Path page : pages()) {
+            for (String line : marked(SourceTree.read(page))) {
+                shell.run(line);
+                commands++;
+            }
+        }
+        assertThat(commands).isGreaterThan(20);
+    }
+
+    private static String key() throws InterruptedException {
+        demo.awaitErr("admin key, shown this once: ");
+        Matcher key = KEY.matcher(demo.err());
+        assertThat(key.find()).isTrue();
+        return key.group(1);
+    }
+
+    /** As a reader meets them: the README, then what it links, from top to bottom. */
+    private static List<Path> pages() {
+        Path root = SourceTree.ofRepository().root();
+        Path readme = root.resolve("README.md");
+        Stream<Path> manual = LINK.matcher(SourceTree.read(readme))
+                .results()
+                .map(link -> root.resolve(link.group(1)))
+                .distinct()
+                .filter(Files::exists);
+        Path first = root.resolve("docs/backup.md"); // it makes the directory that others read
+        return Stream.concat(Stream.of(readme, first), manual).distinct().toList();
+    }
+
+    private static List<String> marked(String page) {
+        return BLOCK.matcher(page)
+                .results()
+                .flatMap(block -> block.group(1).replaceAll("\\\\\\n\\s*", "").lines())
+                .toList();
+    }
+
+    @Test
+    void everyMetricIsExplained() throws Exception {
+        Map<String, String> explained = new TreeMap<>();
+        new ManualTables("metrics.md").rows().forEach(row -> {
+            Matcher metric = METRIC.matcher(row.get(0));
+            if (metric.matches()) {
+                String labels = metric.group(2) == null ? "" : metric.group(2);
+                String name = metric.group(1);
+                assertThat(explained.put(name, type(name) + " " + new TreeSet<>(List.of(labels.split(",")))))
+                        .as(name)
+                        .isNull();
+            }
+        });
+        Map<String, String> always = new TreeMap<>(explained);
+        always.keySet().removeAll(NOT_ALWAYS);
+        // some come with the first answers of the node
+        Awaitility.await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
+            Map<String, String> scraped = scraped();
+            assertThat(explained).containsAllEntriesOf(scraped);
+            assertThat(scraped).containsAllEntriesOf(always);
+        });
+    }
+
+    /** As the head of the page says. */
+    private static String type(String metric) {
+        if (metric.endsWith("_total")) {
+            return "counter";
+        }
+        if (metric.endsWith("_latency_seconds")) {
+            return "histogram";
+        }
+        return metric.matches("jvm_gc_\\w+_seconds") ? "summary" : "gauge";
+    }
+
+    /** Type and labels by name. The greatest value of a time is a series of its own, and explained once for all. */
+    private static Map<String, String> scraped() throws Exception {
+        String text = get("/metrics");
+        Map<String, String> types =
+                TYPE.matcher(text).results().collect(Collectors.toMap(type -> type.group(1), type -> type.group(2)));
+        Map<String, String> found = new TreeMap<>();
+        types.forEach((name, type) -> {
+            boolean greatest =
+                    name.endsWith("_max") && TIMES.contains(types.getOrDefault(name.replaceFirst("_max$", ""), ""));
+            if (!greatest) {
+                found.put(name, type + " " + labels(text, TIMES.contains(type) ? name + "_count" : name));
+            }
+        });
+        return found;
+    }
+
+    private static Set<String> labels(String text, String series) {
+        String first = text.lines()
+                .filter(line -> line.startsWith(series + "{") || line.startsWith(series + " "))
+                .findFirst()
+                .orElseThrow();
+        Set<String> labels = LABEL.matcher(first)
+                .results()
+                .map((MatchResult label) -> label.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+        return labels.isEmpty() ? Set.of("") : labels;
+    }
+
+    private static String get(String path) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(base + path))
+                .timeout(Duration.ofSeconds(60))
+                .header("Authorization", "Bearer " + key())
+                .build();
+        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
+    }
+
+    @Test
+    void everyPartOfTheHealthIsExplained() throws Exception {
+        Set<String> explained = new HashSet<>();
+        new ManualTables("health.md")
+                .rowsBelow("Components")
+                .forEach(row -> row.forEach(cell -> explained.addAll(ManualTables.code(cell))));
+        Set<String> told = new TreeSet<>();
+        Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> {
+            JsonNode health = new ObjectMapper().readTree(get("/health/ready"));
+            health.get("components").forEach(component -> tell(told, "", component));
+            return told.contains("tipAgeSeconds");
+        });
+
+        assertThat(explained).containsAll(told);
+        explained.remove("node/HOST:PORT");
+        explained.remove("federation/pool KEY");
+        explained.remove("merged/CHAIN");
+        String code =
+                SourceTree.ofRepository().main().stream().map(JavaSource::text).collect(Collectors.joining());
+        assertThat(explained)
+                .allSatisfy(name -> assertThat(code).contains("\"" + name.replaceFirst("^\\w+/", "") + "\""));
+    }
+
+    private static void tell(Set<String> told, String parent, JsonNode component) {
+        String name = component.get("component").asText().replaceFirst("^[\\d.]+:\\d+$", "HOST:PORT");
+        told.add(parent + name);
+        component.get("facts").fieldNames().forEachRemaining(told::add);
+        component.get("parts").forEach(part -> tell(told, parent + name + "/", part));
+    }
+}

@@ -1,0 +1,141 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Packages, tests and files that a page names between backticks exist. */
+class ManualNamesTest {
+    private static final SourceTree TREE = SourceTree.ofRepository();
+
+    /** {@code io.otedama.spi}, {@code io.otedama.Pool}. */
+    private static final Pattern QUALIFIED = Pattern.compile("io\\.otedama(\\.\\w+)*");
+
+    /** {@code MinerSessionTest}, {@code MinerSessionTest#rule18_*}. */
+    private static final Pattern TEST = Pattern.compile("(\\w+(?:Test|IT|Contract))(?:#(\\w+)(\\*?))?");
+
+    /** {@code benchmarks/results}, {@code examples/pool.yaml}; not what a build makes. */
+    private static final Pattern FILE = Pattern.compile("([\\w.-]+)/(?!target/)[\\w./-]*");
+
+    /** {@code rule18_…}, {@code Rule21BansTest}. */
+    private static final Pattern RULE = Pattern.compile("^[rR]ule(\\d+)");
+
+    private static final Pattern DRAWING = Pattern.compile("(?s)<pre>.*?</pre>|```.*?```");
+
+    /** {@code BlockTracker}: words that begin inside tell a name of the code from a word. */
+    private static final Pattern NAME = Pattern.compile("\\b[A-Z][a-z0-9]+(?:[A-Z][a-z0-9]*)+\\b");
+
+    /** What a drawing names that is not in the sources of a module: others' words, and what is compiled apart. */
+    private static final Set<String> NOT_OF_THE_MODULES = Set.of(
+            "AuxPoW",
+            "BouncyCastle",
+            "ChaCha20",
+            "ClientHello",
+            "DigiByte",
+            "EncryptAndHash",
+            "MixHash",
+            "MixKey",
+            "SubmitShares",
+            "VectorScryptMix");
+
+    private static final Map<String, JavaSource> TESTS =
+            TREE.tests().stream().collect(Collectors.toMap(JavaSource::name, Function.identity(), (one, other) -> one));
+
+    @Test
+    void everythingThatIsNamedExists() {
+        List<String> unknown = new ArrayList<>();
+        for (ManualPage page : TREE.pages()) {
+            page.code().stream()
+                    .filter(name -> !exists(name))
+                    .forEach(name -> unknown.add(page.path() + " names " + name));
+        }
+        assertThat(unknown).isEmpty();
+    }
+
+    @Test
+    void everyRuleThatATestIsNamedAfterIsExplained() {
+        String page = page("docs/rules.md").text();
+        TreeSet<Integer> named = TREE.tests().stream()
+                .flatMap(file -> Stream.concat(
+                        Stream.of(file.name()), file.methods().stream().map(JavaSource.Method::name)))
+                .map(RULE::matcher)
+                .filter(Matcher::find)
+                .map(found -> Integer.valueOf(found.group(1)))
+                .collect(Collectors.toCollection(TreeSet::new));
+        assertThat(named).hasSizeGreaterThan(25).allMatch(rule -> page.contains("\n| " + rule + " | **"));
+    }
+
+    /** Beside a package, and on the page about the architecture. A rename is told by what no longer has the name. */
+    @Test
+    void whatADrawingNamesExists() {
+        Set<String> known = Stream.concat(TREE.main().stream(), TREE.tests().stream())
+                .flatMap(file -> NAME.matcher(file.code()).results())
+                .map(MatchResult::group)
+                .collect(Collectors.toCollection(() -> new HashSet<>(NOT_OF_THE_MODULES)));
+        List<String> unknown = new ArrayList<>();
+        Stream.concat(
+                        TREE.main().stream()
+                                .filter(file -> file.name().equals("package-info"))
+                                .map(JavaSource::text),
+                        Stream.of(page("docs/architecture.md").text()))
+                .flatMap(text -> DRAWING.matcher(text).results())
+                .flatMap(drawing -> NAME.matcher(drawing.group()).results())
+                .map(MatchResult::group)
+                .filter(name -> !known.contains(name) && !known.contains(name.replaceFirst("s$", "")))
+                .forEach(unknown::add);
+        assertThat(unknown).isEmpty();
+    }
+
+    private static ManualPage page(String path) {
+        return TREE.pages().stream()
+                .filter(page -> page.path().equals(Path.of(path)))
+                .findAny()
+                .orElseThrow();
+    }
+
+    private static boolean exists(String name) {
+        Matcher test = TEST.matcher(name);
+        if (test.matches()) {
+            return hasTest(test.group(1), test.group(2), test.group(3));
+        }
+        if (QUALIFIED.matcher(name).matches()) {
+            return isQualifiedName(name);
+        }
+        Matcher file = FILE.matcher(name);
+        return !file.matches()
+                || !Files.isDirectory(TREE.root().resolve(file.group(1)))
+                || Files.exists(TREE.root().resolve(name));
+    }
+
+    private static boolean hasTest(String type, String method, String more) {
+        JavaSource source = TESTS.get(type);
+        return source != null
+                && (method == null
+                        || source.methods().stream()
+                                .map(JavaSource.Method::name)
+                                .anyMatch(found -> more.isEmpty() ? found.equals(method) : found.startsWith(method)));
+    }
+
+    /** Of a package, a class, or an event of a flight recording. */
+    private static boolean isQualifiedName(String name) {
+        Path path = Path.of(name.replace('.', '/'));
+        return Stream.concat(TREE.main().stream(), TREE.tests().stream())
+                .anyMatch(file -> file.path().getParent().endsWith(path)
+                        || file.path().endsWith(path + ".java")
+                        || file.text().contains("@Name(\"" + name + "\")"));
+    }
+}

@@ -1,0 +1,83 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What the manual lists is what there is: no call, alert or event is missing, and none is invented. */
+class ManualTablesTest {
+    private static final Pattern EVENT = Pattern.compile("@Name\\(\"(io\\.otedama\\.\\w+)\"\\)");
+    private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
+    private static final Pattern NAME = Pattern.compile("[`\"]([a-z]+)[`\"]");
+    private static final SourceTree TREE = SourceTree.ofRepository();
+
+    /** An operator copies the list into {@code rpcwhitelist}. */
+    @Test
+    void everyCallToADaemonIsListed() {
+        Set<String> listed = Stream.concat(
+                        new ManualTables("nodes.md")
+                                .rowsBelow("What the pool needs of it")
+                                .map(row -> row.get(1)),
+                        SourceTree.read(TREE.root().resolve(Path.of("docs", "merged-mining.md")))
+                                .lines())
+                .flatMap(text -> NAME.matcher(text).results())
+                .map(name -> name.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+
+        assertThat(listed).containsAll(called());
+    }
+
+    /** Names of methods that a daemon has, in the sources of what talks to daemons. */
+    private static Set<String> called() {
+        RegtestChain chain = RegtestChain.builder().mergedChainId(1).build();
+        try (RegtestServer daemon = RegtestServer.start(chain);
+                JsonRpcClient client = new JsonRpcClient(NodeEndpoint.parse(daemon.url()), RpcLimits.DEFAULT)) {
+            Set<String> methods = client.call("help").asText().lines().collect(Collectors.toSet());
+            assertThat(methods).contains("submitblock", "createauxblock");
+            return TREE.main().stream()
+                    .filter(file -> file.path().startsWith("otedama-node"))
+                    .flatMap(file -> NAME.matcher(file.text()).results())
+                    .map(name -> name.group(1))
+                    .filter(methods::contains)
+                    .collect(Collectors.toCollection(TreeSet::new));
+        }
+    }
+
+    @Test
+    void everyAlertHasItsRemedy() {
+        String rules = SourceTree.read(TREE.root().resolve(Path.of("examples", "monitoring", "alerts.yaml")));
+
+        assertThat(firstCells("health.md", "Alerts").filter(name -> !name.equals("alert")))
+                .containsExactlyElementsOf(ALERT.matcher(rules)
+                        .results()
+                        .map(rule -> rule.group(1))
+                        .toList());
+    }
+
+    @Test
+    void everyEventOfARecordingIsListed() {
+        assertThat(firstCells("metrics.md", "Flight recordings").filter(name -> name.startsWith("io.")))
+                .containsExactlyInAnyOrderElementsOf(TREE.main().stream()
+                        .flatMap(file -> EVENT.matcher(file.text()).results())
+                        .map(event -> event.group(1))
+                        .toList());
+    }
+
+    private static Stream<String> firstCells(String page, String heading) {
+        return new ManualTables(page)
+                .rowsBelow(heading)
+                .map(row -> row.get(0).replace("`", ""))
+                .filter(cell -> !cell.startsWith("---"));
+    }
+}

@@ -1,0 +1,151 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.MergedCoinStatus;
+import io.otedama.OfflineCoin;
+import io.otedama.OfflineLedger;
+import io.otedama.OfflineLedger.Balance;
+import io.otedama.Pool;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pool.drill.PaymentAudit;
+import io.otedama.pool.testkit.RegtestPool;
+import io.otedama.pool.testkit.TestMiner;
+import io.otedama.pow.ScryptProofOfWork;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.MergedRecord;
+import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareRecord;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.journal.JournalReader;
+import io.otedama.stratum.StratumConfig;
+import io.otedama.stratum.StratumServer;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Miners are paid the coins that they mine along, where they have named an address, and once, over a restart of the pool. */
+@Timeout(600)
+class MergedPayoutIT {
+    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final String MINER = "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r";
+    private static final String THERE = "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn";
+
+    @TempDir
+    Path data;
+
+    private final RegtestChain parent = RegtestChain.builder()
+            .network(Network.LITECOIN_REGTEST)
+            .proofOfWork(new ScryptProofOfWork())
+            .build();
+
+    private Pool start(RegtestServer node, MergedChildren children, StratumServer stratum) throws Exception {
+        Pool pool = children.addTo(
+                        RegtestPool.builder(node.url(), MINER, stratum)
+                                .payout(PayoutTerms.of("prop"))
+                                .journal(FileJournal.open(data, JournalConfig.defaults())),
+                        true)
+                .build();
+        pool.start();
+        return pool;
+    }
+
+    private static StratumServer stratum() {
+        return new StratumServer(StratumConfig.builder()
+                .listen(new InetSocketAddress("127.0.0.1", 0))
+                .build());
+    }
+
+    @Test
+    void whoNamesAnAddressGetsTheOtherCoin() throws Exception {
+        try (RegtestServer node = RegtestServer.start(parent);
+                MergedChildren children = new MergedChildren()) {
+            for (int life = 1; life <= 2; life++) {
+                long before = PaymentAudit.received(children.chain(98), THERE);
+                StratumServer stratum = stratum();
+                try (Pool pool = start(node, children, stratum);
+                        TestMiner miner = new TestMiner(
+                                stratum.localAddress().getPort(),
+                                new ScryptProofOfWork(),
+                                MINER + ".rig",
+                                "d=0.001, doge=" + THERE)) {
+                    miner.start();
+                    await().atMost(SOON)
+                            .untilAsserted(() -> assertThat(PaymentAudit.received(children.chain(98), THERE))
+                                    .as("to %s", pool.snapshot().workers())
+                                    .isGreaterThan(before));
+                    MergedCoinStatus first = pool.merged().get(0);
+                    assertThat(first.ticker()).isEqualTo("DOGE");
+                    assertThat(first.paid() + first.payable() + first.immature())
+                            .isPositive();
+                    assertThat(pool.merged().get(1).payable())
+                            .as("nobody has named an address there")
+                            .isZero();
+                }
+            }
+            check(children);
+        }
+    }
+
+    /** So the block is shared among the shares up to the one that solved it, however late its daemon tells. */
+    private static void checkThatBlocksStandBehindTheirShares(JournalReader journal) {
+        Set<Hash256> found = new HashSet<>();
+        long jobOfLastShare = 0;
+        RecordType before = RecordType.BOOT;
+        try (JournalCursor cursor = journal.readFrom(1)) {
+            while (cursor.next()) {
+                RecordView record = cursor.record();
+                if (record.type() == RecordType.SHARE) {
+                    jobOfLastShare = ((ShareRecord) new ShareRecord().wrap(record)).jobNumber();
+                }
+                RecordView merged = record.type() == RecordType.MERGED
+                        ? ((MergedRecord) new MergedRecord().wrap(record)).record()
+                        : record;
+                if (record.type() == RecordType.BLOCK) {
+                    continue; // the same share may solve the parent's block as well
+                }
+                if (merged.type() != RecordType.BLOCK) {
+                    before = record.type();
+                    continue;
+                }
+                BlockRecord block = (BlockRecord) new BlockRecord().wrap(merged);
+                if (found.add(block.hash())) {
+                    assertThat(before).as("before record %d", record.sequence()).isEqualTo(RecordType.SHARE);
+                    assertThat(block.jobNumber()).isEqualTo(jobOfLastShare);
+                }
+            }
+        }
+        assertThat(found).isNotEmpty();
+    }
+
+    /** Anybody who has the journal recomputes what the chain shows. */
+    private void check(MergedChildren children) {
+        try (JournalReader journal = JournalReader.open(data)) {
+            checkThatBlocksStandBehindTheirShares(journal);
+            OfflineLedger other = OfflineLedger.replay(
+                    OfflineCoin.of(MergedChildren.network(98)).journal(journal), at -> {});
+            Balance miner = other.balance(THERE).orElseThrow();
+            assertThat(PaymentAudit.received(children.chain(98), THERE))
+                    .isBetween(miner.paid(), miner.paid() + miner.paying());
+            assertThat(other.blocks())
+                    .allMatch(block -> children.chain(98).block(block.hash()).isPresent());
+            OfflineLedger own = OfflineLedger.replay(journal, at -> {});
+            assertThat(own.balance(THERE))
+                    .as("in the books of the pool's own coin")
+                    .isEmpty();
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package io.otedama.pool;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.otedama.testkit.HouseRules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which module may see which. Inside the core, its own architecture test rules. */
+class ModuleArchitectureTest {
+    private static final String ROOT = "io.otedama";
+    private static final String CORE = "core";
+    private static final String POOL = "pool";
+
+    /** A module of its own, though its package lies below that of the node. */
+    private static final String REGTEST = "node.regtest";
+
+    /** Modules beside the core, by the package that each owns. */
+    private static final List<String> ADAPTERS = List.of("gateway", "node", "p2p", REGTEST, "storage", "stratum");
+
+    /** Every package outside the core. A new one enters here first. */
+    private static final Set<String> PACKAGES = Set.of(
+            "io.otedama.gateway",
+            "io.otedama.gateway.auth",
+            "io.otedama.gateway.http",
+            "io.otedama.gateway.metrics",
+            "io.otedama.gateway.notify",
+            "io.otedama.gateway.remote",
+            "io.otedama.gateway.route",
+            "io.otedama.gateway.view",
+            "io.otedama.gateway.ws",
+            "io.otedama.node",
+            "io.otedama.node.notify",
+            "io.otedama.node.regtest",
+            "io.otedama.node.rpc",
+            "io.otedama.node.wallet",
+            "io.otedama.p2p",
+            "io.otedama.p2p.dht",
+            "io.otedama.p2p.gossip",
+            "io.otedama.p2p.link",
+            "io.otedama.p2p.service",
+            "io.otedama.p2p.wire",
+            "io.otedama.storage.backup",
+            "io.otedama.storage.chronicle",
+            "io.otedama.storage.guard",
+            "io.otedama.storage.jdbc",
+            "io.otedama.storage.journal",
+            "io.otedama.storage.replica",
+            "io.otedama.storage.session",
+            "io.otedama.storage.snapshot",
+            "io.otedama.stratum",
+            "io.otedama.stratum.client",
+            "io.otedama.stratum.client.sv2",
+            "io.otedama.stratum.loop",
+            "io.otedama.stratum.proxy",
+            "io.otedama.stratum.template",
+            "io.otedama.stratum.transport",
+            "io.otedama.stratum.v1",
+            "io.otedama.stratum.v2",
+            "io.otedama.stratum.v2.frame",
+            "io.otedama.stratum.client.link",
+            "io.otedama.stratum.v2.message",
+            "io.otedama.stratum.v2.noise",
+            "io.otedama.pool",
+            "io.otedama.pool.check",
+            "io.otedama.pool.console",
+            "io.otedama.pool.data",
+            "io.otedama.pool.data.text",
+            "io.otedama.pool.demo",
+            "io.otedama.pool.drill",
+            "io.otedama.pool.input",
+            "io.otedama.pool.payout",
+            "io.otedama.pool.run",
+            "io.otedama.pool.replica",
+            "io.otedama.pool.settings",
+            "io.otedama.pool.store");
+
+    /** Classes that make a queue without a capacity, each with the reason why it stays short. */
+    private static final Map<String, String> UNBOUNDED_ALLOWED =
+            Map.of("io.otedama.stratum.transport.EventLoops", "one entry per event-loop thread, all made at start");
+
+    static {
+        // names are enough to judge the use of a library: its classes need not be read
+        ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
+    }
+
+    private static final JavaClasses CLASSES = HouseRules.mainClasses();
+    private static final JavaClasses OUTSIDE_CORE =
+            CLASSES.that(DescribedPredicate.describe("outside the core", type -> !isOf(CORE, type)));
+
+    @Test
+    void everyPackageIsNamedAndHasClasses() {
+        Set<String> found = new TreeSet<>();
+        OUTSIDE_CORE.forEach(type -> found.add(type.getPackageName()));
+        assertThat(found).isEqualTo(new TreeSet<>(PACKAGES));
+        assertThat(CLASSES.stream().filter(type -> isOf(CORE, type)))
+                .as("classes of the core")
+                .isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {CORE, "gateway", "node", "p2p", REGTEST, "storage", "stratum"})
+    void aModuleSeesItselfAndTheCore(String module) {
+        noClasses()
+                .that(DescribedPredicate.describe("are of " + module, type -> isOf(module, type)))
+                .should()
+                .dependOnClassesThat(DescribedPredicate.describe(
+                        "are of another module", type -> isOurs(type) && !isOf(module, type) && !isOf(CORE, type)))
+                .check(CLASSES);
+    }
+
+    /** People copy from it. The samples are modules of their own, so their sources are read. */
+    @Test
+    void samplesSeeNoInternals() throws IOException {
+        for (String sample : List.of("", "custom-payout", "wasm-algorithm")) {
+            try (Stream<Path> files = Files.walk(Path.of("..", "examples", sample, "src", "main"))) {
+                assertThat(files.filter(file -> file.toString().endsWith(".java")))
+                        .isNotEmpty()
+                        .allSatisfy(file -> assertThat(file).content().doesNotContain("io.otedama.internal"));
+            }
+        }
+    }
+
+    @Test
+    void onlyTheCoreSeesItsAccounting() {
+        noClasses()
+                .that(DescribedPredicate.describe("are outside the core", type -> !isOf(CORE, type)))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.otedama.accounting..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void noPackageCyclesAnywhere() {
+        slices().assignedFrom(new ByPackage()).should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void namesSayTheRole() {
+        assertThat(HouseRules.badlyNamed(CLASSES)).isEmpty();
+    }
+
+    @Test
+    void queuesHaveALimit() {
+        assertThat(HouseRules.offenders(OUTSIDE_CORE, HouseRules.makesUnboundedQueue()))
+                .as("classes with an unbounded queue; an entry that is no longer needed leaves the list")
+                .isEqualTo(new TreeSet<>(UNBOUNDED_ALLOWED.keySet()));
+    }
+
+    @Test
+    void nothingButThePoolSleepsOrPrints() {
+        JavaClasses modules = CLASSES.that(DescribedPredicate.describe("of a module", type -> !isOf(POOL, type)));
+        assertThat(HouseRules.offenders(modules, HouseRules.sleepsOrPrints())).isEmpty();
+    }
+
+    private static boolean isOf(String module, JavaClass type) {
+        if (!isOurs(type)) {
+            return false;
+        }
+        Set<String> named = new HashSet<>(ADAPTERS);
+        named.add(POOL);
+        String name = packageName(type);
+        String first =
+                name.equals(ROOT) ? "" : name.substring(ROOT.length() + 1).replaceFirst("\\..*", "");
+        if (name.equals(ROOT + "." + REGTEST)) {
+            first = REGTEST;
+        }
+        return module.equals(CORE) ? !named.contains(first) : module.equals(first);
+    }
+
+    private static boolean isOurs(JavaClass type) {
+        String name = packageName(type);
+        return name.equals(ROOT) || name.startsWith(ROOT + ".");
+    }
+
+    private static String packageName(JavaClass type) {
+        return type.getBaseComponentType().getPackageName();
+    }
+
+    /** Every package is a slice of its own, front doors included. */
+    private static final class ByPackage implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            return isOurs(type) ? SliceIdentifier.of(packageName(type)) : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "packages of Otedama";
+        }
+    }
+}

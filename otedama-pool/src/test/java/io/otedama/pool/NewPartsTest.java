@@ -1,0 +1,101 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Network;
+import io.otedama.event.PoolEvent;
+import io.otedama.gateway.view.EventRing;
+import io.otedama.gateway.view.EventView;
+import io.otedama.payout.PayoutSchemes;
+import io.otedama.pool.testkit.SampleEvents;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.spi.RecordType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A new chain, algorithm, scheme, event or journal record is in each place that "Where something new goes" names for it. */
+class NewPartsTest {
+    private static final Path ROOT = SourceTree.ofRepository().root();
+
+    @Test
+    void everyChainsFileIsBuiltInAndHasItsRow() throws IOException {
+        List<String> coins;
+        try (Stream<Path> files = Files.list(ROOT.resolve("otedama-core/src/main/resources/io/otedama/chain"))) {
+            coins = files.map(file -> file.getFileName().toString().replace(".txt", ""))
+                    .toList();
+        }
+
+        assertThat(Network.known()).extracting(Network::name).containsAll(coins);
+        assertThat(new ManualTables("chains.md")
+                        .tables().get(0).rows().stream()
+                                .flatMap(row -> Stream.of(row.get(0).split(", ")))
+                                .map(coin -> coin.toLowerCase(Locale.ROOT).replace(' ', '-')))
+                .containsAll(coins);
+    }
+
+    @Test
+    void everyAlgorithmIsNamedInItsSetting() {
+        assertThat(new ManualTables("settings.md")
+                        .rows()
+                        .filter(row -> row.get(0).startsWith("`algorithm`")))
+                .singleElement()
+                .satisfies(row -> assertThat(ManualTables.code(row.get(1)))
+                        .containsExactlyInAnyOrderElementsOf(ProofOfWorks.load().names()));
+    }
+
+    @Test
+    void everySchemeHasItsRow() {
+        assertThat(ReferenceTablesTest.names("payouts.md", "scheme"))
+                .containsExactlyInAnyOrderElementsOf(PayoutSchemes.builtIn());
+    }
+
+    @Test
+    void everyEventHasItsRow() {
+        assertThat(ReferenceTablesTest.names("embedding.md", "event"))
+                .containsExactlyInAnyOrderElementsOf(Stream.of(PoolEvent.class.getPermittedSubclasses())
+                        .map(Class::getSimpleName)
+                        .toList());
+    }
+
+    @Test
+    void theGatewayShowsEveryEventUnderATypeOfItsOwnOrWithholdsIt() throws ReflectiveOperationException {
+        List<PoolEvent> events = SampleEvents.with("text");
+        List<EventView> shown = new ArrayList<>();
+        EventRing ring = new EventRing(0);
+        ring.attach(shown::add);
+
+        events.forEach(ring::onEvent);
+
+        assertThat(shown)
+                .hasSameSizeAs(events.stream().filter(EventView::isForEverybody).toList())
+                .extracting(EventView::type)
+                .doesNotHaveDuplicates();
+    }
+
+    /** A switch that lacks a kind would pass over its records in silence. */
+    @Test
+    void everyJournalRecordIsFoundByItsCodeBookedAndShown() {
+        String books =
+                SourceTree.read(ROOT.resolve("otedama-core/src/main/java/io/otedama/accounting/Accounting.java"));
+        String fields =
+                SourceTree.read(ROOT.resolve("otedama-pool/src/main/java/io/otedama/pool/data/text/RecordFields.java"));
+        for (RecordType type : RecordType.values()) {
+            Pattern handled = Pattern.compile("case (\\w+, )*" + type + "\\b");
+
+            assertThat(RecordType.of(type.code())).isEqualTo(type);
+            assertThat(handled.matcher(books).find())
+                    .as("Accounting books %s", type)
+                    .isTrue();
+            assertThat(handled.matcher(fields).find())
+                    .as("RecordFields shows %s", type)
+                    .isTrue();
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.pool.testkit.SettingsProbe;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the files for operators say of the pool is true. */
+class PackagingTest {
+    private static final Path FILES = SourceTree.ofRepository().root().resolve("examples/packaging");
+    private static final Pattern ARGUMENTS = Pattern.compile("args: \\[(.*)]");
+    private static final Pattern VARIABLE = Pattern.compile("OTEDAMA_([A-Z0-9_]+?)(_FILE)?\\b");
+
+    @Test
+    void theServiceStartsACommandThatExistsAndKnowsItsExitCodes() throws IOException {
+        List<String> unit = Files.readAllLines(FILES.resolve("otedama.service"));
+
+        String[] command = value(unit, "ExecStart")
+                .replaceFirst("^.*otedama-pool.jar ", "")
+                .split(" ");
+        assertThat(new PoolMain(CommandOutput.ofProcess(), new StopSignal())
+                        .commandLine()
+                        .parseArgs(command)
+                        .errors())
+                .isEmpty();
+        assertThat(value(unit, "RestartPreventExitStatus")).isEqualTo(String.valueOf(ExitCode.CONFIGURATION));
+    }
+
+    /** Scripts read what a command answers there, as JSON for example. */
+    @Test
+    void aWarningOfJavaIsNotOnStandardOutput(@TempDir Path directory) throws Exception {
+        Path script = directory.resolve("otedama-pool");
+        Files.writeString(
+                script,
+                Files.readString(FILES.resolve("debian/otedama-pool"))
+                        .replace("/opt/otedama", directory.toString())
+                        .replace("exec java", "exec " + PoolProcess.JAVA));
+        new JarOutputStream(Files.newOutputStream(directory.resolve("otedama-pool.jar")), new Manifest()).close();
+        ProcessBuilder command = new ProcessBuilder("sh", script.toString())
+                .redirectError(directory.resolve("errors").toFile());
+        command.environment().put("JAVA_OPTS", "-XX:+UseLargePages -version"); // few machines have such pages
+
+        Process java = command.start();
+        assertThat(java.getInputStream().readAllBytes()).asString().isEmpty();
+        assertThat(java.waitFor()).isZero();
+    }
+
+    /** As systemd reads them: nothing in them is run or replaced. */
+    @Test
+    void commandsGetTheSecretsOfTheService(@TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("secrets"), """
+                # A=no
+                A=p$x `id` #=\\\\ \r
+                  B = 'single \\ "q"'
+                C="double \\" \\$ \\n"
+                D=of the file
+                no variable
+                E=last""");
+        String script = Files.readString(FILES.resolve("debian/otedama-pool"))
+                .replace("/etc/otedama", directory.toString())
+                .replaceFirst("exec java.*", "printenv A B C D E");
+        ProcessBuilder command = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true);
+        command.environment().put("D", "given");
+
+        assertThat(command.start().inputReader(StandardCharsets.UTF_8).lines())
+                .containsExactly("p$x `id` #=\\", "single \\ \"q\"", "double \" $ \\n", "given", "last");
+    }
+
+    @Test
+    void composeAsksForASafeDaemonThatLetsEveryNetworkOfDockerIn() throws IOException {
+        Path chain = FILES.resolve("../../otedama-core/src/main/resources/io/otedama/chain/litecoin.txt");
+        String oldestSafe = Files.readString(chain).replaceFirst("(?s).*\ndaemon: LitecoinCore:([0-9.]+).*", "$1");
+
+        assertThat(FILES.resolve("compose.yaml"))
+                .content()
+                .contains(
+                        "litecoind " + oldestSafe + " or newer",
+                        "-rpcallowip=172.16.0.0/12",
+                        "-rpcallowip=192.168.0.0/16");
+    }
+
+    /** Stands in for the pool: says its number, and ends the one before it when it is the second. */
+    private static final String POOL = """
+            echo $$ >> pools; trap 'exit 7' TERM
+            if [ $(wc -l < pools) = 2 ]; then kill $(head -1 pools); fi
+            if [ $(wc -l < pools) = 3 ]; then exit 2; fi
+            while :; do sleep 0.05; done
+            """;
+
+    @Test
+    void aReloadedServiceGoesOnWithTheNextPool(@TempDir Path directory) throws Exception {
+        Path pools = directory.resolve("pools");
+        Process service = new ProcessBuilder(
+                        "env", // else a build that ignores this signal, as nohup makes it, hands that on
+                        "--default-signal=HUP",
+                        "sh",
+                        FILES.resolve("serve").toString(),
+                        "sh",
+                        "-c",
+                        POOL)
+                .directory(directory.toFile())
+                .inheritIO()
+                .start();
+        try {
+            for (int started = 1; started <= 3; started++) {
+                int count = started;
+                await().atMost(Duration.ofMinutes(5))
+                        .until(() ->
+                                Files.exists(pools) && Files.readAllLines(pools).size() == count);
+                List<String> all = Files.readAllLines(pools);
+                await().atMost(Duration.ofMinutes(5)).until(() -> count != 2 || !isAlive(all.get(0)));
+                await().atMost(Duration.ofMinutes(5)).until(() -> count != 3 || !isAlive(all.get(2)));
+                if (count < 3) {
+                    signal(service, "HUP");
+                }
+            }
+            assertThat(isAlive(Files.readAllLines(pools).get(1)))
+                    .as("the third could not start")
+                    .isTrue();
+
+            signal(service, "TERM");
+            assertThat(service.waitFor()).as("exit code of the second").isEqualTo(7);
+        } finally {
+            service.descendants().forEach(ProcessHandle::destroyForcibly);
+            service.destroyForcibly();
+        }
+    }
+
+    private static void signal(Process service, String name) throws Exception {
+        assertThat(new ProcessBuilder("kill", "-" + name, String.valueOf(service.pid()))
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    private static boolean isAlive(String process) {
+        return ProcessHandle.of(Long.parseLong(process)).isPresent();
+    }
+
+    private static String value(List<String> unit, String key) {
+        return unit.stream()
+                .filter(line -> line.startsWith(key + "="))
+                .map(line -> line.substring(key.length() + 1))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "packaging/compose.yaml",
+                "packaging/kubernetes.yaml",
+                "packaging/kubernetes-members.yaml",
+                "pom.xml"
+            })
+    void containersNameSettingsThatExist(String file) throws IOException {
+        Set<String> known = SettingsProbe.keys().keySet().stream()
+                .map(key ->
+                        key.replaceFirst("\\[].*", "").toUpperCase(Locale.ROOT).replace('.', '_'))
+                .collect(Collectors.toSet());
+        Set<String> named = VARIABLE.matcher(Files.readString(FILES.resolveSibling(file)))
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toSet());
+
+        assertThat(named).isNotEmpty().isSubsetOf(known);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kubernetes-group.yaml", "kubernetes-members.yaml"})
+    void containersStartCommandsThatExist(String file) throws IOException {
+        List<String> commands = ARGUMENTS
+                .matcher(Files.readString(FILES.resolve(file)))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+
+        assertThat(commands)
+                .isNotEmpty()
+                .allSatisfy(command -> assertThat(new PoolMain(CommandOutput.ofProcess(), new StopSignal())
+                                .commandLine()
+                                .parseArgs(command.split(", "))
+                                .errors())
+                        .isEmpty());
+    }
+
+    @Test
+    void theBomHasEveryModuleInTheVersionOfTheBuild() throws IOException {
+        SourceTree tree = SourceTree.ofRepository();
+        String bom = Files.readString(tree.root().resolve("otedama-bom/pom.xml"));
+
+        assertThat(tree.modules())
+                .filteredOn(module -> module.startsWith("otedama-"))
+                .allSatisfy(module -> assertThat(bom).contains("<artifactId>" + module + "</artifactId>"));
+        assertThat(version(bom)).isEqualTo(version(Files.readString(tree.root().resolve("pom.xml"))));
+    }
+
+    /** Else a release has no Javadoc. */
+    @Test
+    void noDrawingHasAnArrowThatJavadocTakesForATag() {
+        assertThat(SourceTree.ofRepository().main())
+                .filteredOn(file -> file.name().equals("package-info"))
+                .hasSizeGreaterThan(50)
+                .noneMatch(file -> file.text().matches("(?s).*<[-=].*"));
+    }
+
+    private static String version(String pom) {
+        return pom.replaceFirst("(?s).*?<version>(.*?)</version>.*", "$1");
+    }
+}

@@ -1,0 +1,158 @@
+package io.otedama.pool;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Hash256;
+import io.otedama.error.PaymentRefusedException;
+import io.otedama.spi.BroadcastResult;
+import io.otedama.spi.PreparedTransaction;
+import io.otedama.spi.TransactionPlan;
+import io.otedama.spi.TransactionState;
+import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.Wallet;
+import io.otedama.spi.WalletSend;
+import io.otedama.spi.WalletTransaction;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One of two wallets that a daemon with one wallet seems to have: each has the coins of half of all transactions, and knows
+ * nothing of what the other one sends.
+ */
+final class PartWallet implements Wallet {
+    private final Wallet whole;
+    private final LitecoinRpc rpc;
+    private final int part;
+
+    /**
+     * @param part 0 or 1
+     */
+    PartWallet(Wallet whole, LitecoinRpc rpc, int part) {
+        this.whole = whole;
+        this.rpc = rpc;
+        this.part = part;
+    }
+
+    private boolean isOwn(TxOutPoint coin) {
+        return (coin.txid().toBytes()[0] & 1) == part;
+    }
+
+    /** So that the daemon leaves them alone. */
+    private void lockOthers() {
+        try {
+            List<Map<String, Object>> others = new ArrayList<>();
+            for (JsonNode coin : rpc.call("listunspent", 1)) {
+                Hash256 txid = Hash256.ofDisplay(coin.path("txid").asText());
+                int index = coin.path("vout").asInt();
+                if (!isOwn(new TxOutPoint(txid, index))) {
+                    others.add(Map.of("txid", txid.toString(), "vout", index));
+                }
+            }
+            if (!others.isEmpty()) {
+                rpc.call("lockunspent", false, others);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public long spendable() {
+        lockOthers();
+        return whole.spendable();
+    }
+
+    @Override
+    public void lock(List<TxOutPoint> inputs) {
+        whole.lock(inputs.stream().filter(this::isOwn).toList());
+    }
+
+    @Override
+    public void unlock(List<TxOutPoint> inputs) {
+        whole.unlock(inputs.stream().filter(this::isOwn).toList());
+    }
+
+    @Override
+    public PreparedTransaction prepare(TransactionPlan plan) {
+        lockOthers();
+        return whole.prepare(plan);
+    }
+
+    @Override
+    public BroadcastResult broadcast(byte[] raw, Hash256 txid) {
+        return whole.broadcast(raw, txid);
+    }
+
+    @Override
+    public TransactionState state(Hash256 txid, List<TxOutPoint> inputs) {
+        TransactionState state = whole.state(txid, inputs);
+        boolean knows = inputs.stream().anyMatch(this::isOwn);
+        return knows || state.conflict() == null ? state : TransactionState.conflicted(null);
+    }
+
+    @Override
+    public PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
+        lockOthers();
+        PreparedTransaction dearer = whole.raise(plan, raw, fee);
+        if (!owns(dearer.inputs())) {
+            throw new PaymentRefusedException("no key for a coin of another wallet");
+        }
+        return dearer;
+    }
+
+    @Override
+    public Optional<WalletTransaction> find(Hash256 txid) {
+        return whole.find(txid).filter(t -> t.inputs().stream().anyMatch(this::isOwn));
+    }
+
+    @Override
+    public List<WalletSend> sentSince(long epochMillis) {
+        return whole.sentSince(epochMillis).stream()
+                .filter(send -> find(send.txid()).isPresent())
+                .toList();
+    }
+
+    @Override
+    public List<WalletSend> sentSince(Predicate<Hash256> isKnown) {
+        return whole.sentSince(isKnown).stream()
+                .filter(send -> find(send.txid()).isPresent())
+                .toList();
+    }
+
+    @Override
+    public boolean isAbandoned(Hash256 txid) {
+        return whole.isAbandoned(txid);
+    }
+
+    @Override
+    public Optional<String> lag(@Nullable Hash256 newest, int height) {
+        return whole.lag(newest, height);
+    }
+
+    @Override
+    public boolean isOrphaned(Hash256 block) {
+        return whole.isOrphaned(block);
+    }
+
+    @Override
+    public Set<TxOutPoint> lockedByOthers() {
+        return whole.lockedByOthers().stream().filter(this::isOwn).collect(Collectors.toSet());
+    }
+
+    @Override
+    public Optional<Hash256> settledBlock() {
+        return whole.settledBlock();
+    }
+
+    @Override
+    public boolean owns(List<TxOutPoint> coins) {
+        return coins.stream().allMatch(this::isOwn);
+    }
+}

@@ -1,0 +1,86 @@
+package io.otedama.pool;
+
+import io.otedama.spi.BlockSubmitter;
+import io.otedama.spi.CoinNode;
+import io.otedama.spi.SubmitResult;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * A node that takes a block when the pool has kept it. A pool sends a block after some milliseconds, kept or not: on a busy machine that
+ * is too soon for a test of what a kill leaves.
+ */
+final class PatientNode {
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long LOOK_NS = 1_000_000;
+
+    private PatientNode() {}
+
+    /**
+     * @param blocks where the pool keeps blocks
+     */
+    static CoinNode of(CoinNode node, Path blocks) {
+        return (CoinNode) Proxy.newProxyInstance(
+                PatientNode.class.getClassLoader(), new Class<?>[] {CoinNode.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("submitters")) {
+                        return node.submitters().stream()
+                                .map(submitter -> patient(submitter, blocks))
+                                .toList();
+                    }
+                    return call(() -> method.invoke(node, arguments));
+                });
+    }
+
+    private static BlockSubmitter patient(BlockSubmitter submitter, Path blocks) {
+        return (BlockSubmitter) Proxy.newProxyInstance(
+                PatientNode.class.getClassLoader(),
+                new Class<?>[] {BlockSubmitter.class},
+                (proxy, method, arguments) -> {
+                    if (method.getReturnType().equals(SubmitResult.class)) {
+                        awaitFile(blocks, String.valueOf(arguments[1]));
+                    }
+                    return call(() -> method.invoke(submitter, arguments));
+                });
+    }
+
+    private static void awaitFile(Path blocks, String hash) {
+        long end = System.nanoTime() + PATIENCE_NS;
+        while (!isKept(blocks, hash) && System.nanoTime() - end < 0) {
+            LockSupport.parkNanos(LOOK_NS);
+        }
+    }
+
+    private static boolean isKept(Path blocks, String hash) {
+        if (!Files.isDirectory(blocks)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(blocks)) {
+            return files.map(file -> file.getFileName().toString())
+                    .anyMatch(name -> List.of(hash + ".block", hash + ".block.done").stream()
+                            .anyMatch(name::endsWith));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private interface Call {
+        Object make() throws Exception;
+    }
+
+    /** With the exception that the method has thrown. */
+    private static Object call(Call call) throws Throwable {
+        try {
+            return call.make();
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.otedama.pool;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.chain.Address;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.spi.BlockRecord;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The data directory of a stopped pool that owes miners, and the commands that pay them out of a wallet of a real daemon, as an operator
+ * types them.
+ */
+record PayingDirectory(Path data, LitecoinWallet wallet) {
+    static final long OWED = 2_000_000;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Network NETWORK = Network.LITECOIN_REGTEST;
+
+    /** From now on the books owe {@link #OWED} more to each. */
+    void owe(String... miners) {
+        owe(System.currentTimeMillis(), miners);
+    }
+
+    /**
+     * @param now what time the pool's clock shows
+     */
+    void owe(long now, String... miners) {
+        ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+            if (journal.durableSequence() == 0) {
+                journal.append(new BootRecord()
+                        .encode(bytes, now, 1, NETWORK.genesis(), "test")
+                        .withNewestRules());
+            }
+            for (String miner : miners) {
+                journal.append(new CorrectionRecord().encode(bytes, now, OWED, "pool:fee", miner, "test"));
+            }
+            journal.flush();
+        }
+    }
+
+    /** The pool has found this block, and has seen it mature. */
+    void mature(Hash256 block, int height) {
+        ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+            journal.append(new BlockRecord()
+                    .encode(bytes, System.currentTimeMillis(), Status.MATURE, height, block, 1, 1, 0, OWED, 0));
+            journal.flush();
+        }
+    }
+
+    /** What was paid by hand. */
+    CommandRun paid(String txid, String payee) {
+        return CommandRun.of("payout", "paid", txid, payee, "--data", data.toString());
+    }
+
+    long balance(String miner, String bucket) throws IOException {
+        CommandRun show = CommandRun.of("ledger", "show", miner, "--json", "--data", data.toString());
+        return JSON.readTree(show.out().get(0)).required(bucket).asLong();
+    }
+
+    CommandRun payout(String... words) {
+        List<String> all = new ArrayList<>(List.of("payout"));
+        all.addAll(Arrays.asList(words));
+        all.addAll(List.of("--data", data.toString(), "--wallet", wallet.url()));
+        return CommandRun.of(all.toArray(String[]::new));
+    }
+
+    JsonNode status() throws IOException {
+        return JSON.readTree(CommandRun.of("payout", "status", "--json", "--data", data.toString())
+                .out()
+                .get(0));
+    }
+
+    /** Id of the payment that is open, as its newest transaction has it. */
+    String openTransaction() throws IOException {
+        return status().path("open").get(0).path("txid").asText();
+    }
+
+    long received(String miner) {
+        return wallet.received(Address.parse(miner, NETWORK).script());
+    }
+
+    /** A copy of the whole directory for the same wallet. */
+    PayingDirectory copy(Path to) throws IOException {
+        copy(data, to);
+        return new PayingDirectory(to, wallet);
+    }
+
+    static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file).toString()));
+            }
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.tdk.signaturetest.Setup;
+import com.sun.tdk.signaturetest.SignatureTest;
+import com.sun.tdk.signaturetest.core.ClassDescriptionLoader;
+import com.sun.tdk.signaturetest.loaders.BinaryClassDescrLoader;
+import io.otedama.Pool;
+import io.otedama.gateway.Gateway;
+import io.otedama.node.CoreNode;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.p2p.Federation;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.stratum.StratumServer;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.module.ModuleDescriptor;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What is public in the packages that embedders use stays as it was promised. New types and members are free. */
+class PromisedApiTest {
+    /** Signatures are compared with those of this JDK, whichever runs the test. */
+    private static final String JDK = "17";
+
+    /** A type or member that is gone or differs, and a constant with another value. */
+    private static final Pattern BROKEN = Pattern.compile("(?m)^ *(\"E|warn: \"W4\\.2).*");
+
+    /** Names of what is private are of no use to the comparison, and it misses this interface of the JDK in the lists that it writes. */
+    private static final Pattern HIDDEN = Pattern.compile("(hfds|hcls) .*|intf java\\.lang\\.Cloneable");
+
+    private static final Pattern PROMISED_TYPE = Pattern.compile("CLSS .*?(io\\.otedama\\.[a-z.]*)[A-Z].*");
+
+    /** Kept here, else its level is forgotten; it tells the arguments of each run. */
+    private static final Logger CHATTER = Logger.getLogger(SignatureTest.class.getName());
+
+    /** A module, one of its classes, and the packages and types of it that embedders use. The core's are what it exports. */
+    enum Module {
+        CORE(Pool.class),
+        NODE(
+                CoreNode.class,
+                "io.otedama.node",
+                "io.otedama.node.regtest",
+                "io.otedama.node.rpc",
+                "io.otedama.node.wallet"),
+        STORAGE(
+                FileJournal.class,
+                "io.otedama.storage.backup",
+                "io.otedama.storage.chronicle",
+                "io.otedama.storage.guard",
+                "io.otedama.storage.jdbc",
+                "io.otedama.storage.journal",
+                "io.otedama.storage.session",
+                "io.otedama.storage.snapshot"),
+        STRATUM(
+                StratumServer.class,
+                "io.otedama.stratum",
+                "io.otedama.stratum.client",
+                "io.otedama.stratum.client.sv2",
+                "io.otedama.stratum.proxy",
+                "io.otedama.stratum.template",
+                "io.otedama.stratum.transport.StratumLimits",
+                "io.otedama.stratum.transport.StratumLimitsBuilder",
+                "io.otedama.stratum.v2.Sv2Settings",
+                "io.otedama.stratum.v2.noise.AuthorityKey",
+                "io.otedama.stratum.v2.noise.AuthorityKeyFile",
+                "io.otedama.stratum.v2.noise.AuthorityKeyPair"),
+        GATEWAY(
+                Gateway.class,
+                "io.otedama.gateway",
+                "io.otedama.gateway.metrics",
+                "io.otedama.gateway.http.HttpLimits",
+                "io.otedama.gateway.http.PublicAccess",
+                "io.otedama.gateway.http.RequestLimit",
+                "io.otedama.gateway.notify.Notifier",
+                "io.otedama.gateway.notify.NotifyTarget",
+                "io.otedama.gateway.view.PoolCard",
+                "io.otedama.gateway.view.PoolSource"),
+        P2P(Federation.class, "io.otedama.p2p");
+
+        private final Class<?> member;
+        private final List<String> used;
+
+        Module(Class<?> member, String... used) {
+            this.member = member;
+            this.used = List.of(used);
+        }
+
+        /** Directories or jars of its classes. The regtest chain is promised with the node, which brings it along. */
+        private Stream<Path> classes() {
+            return (this == NODE ? Stream.of(member, RegtestChain.class) : Stream.of(member)).map(Module::location);
+        }
+
+        private static Path location(Class<?> type) {
+            try {
+                return Path.of(
+                        type.getProtectionDomain().getCodeSource().getLocation().toURI());
+            } catch (URISyntaxException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        private Path signatures() {
+            return PromisedList.file("api-" + name().toLowerCase(Locale.ROOT) + ".txt");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatEmbeddersCallIsThere(Module module) throws IOException {
+        CHATTER.setLevel(Level.OFF);
+        boolean first = !Files.exists(module.signatures()) && PromisedList.isRenewed();
+        if (!first) {
+            assertThat(broken(module))
+                    .as("Embedders compile against this. Keep the old member, deprecated, beside the new one, and"
+                            + " give a new method of an interface a default; docs/compatibility.md says how"
+                            + " something is retired")
+                    .isEmpty();
+        }
+        if (PromisedList.isRenewed()) {
+            renew(module);
+        }
+    }
+
+    @Test
+    void packagesThatWereExportedStillAre() throws IOException {
+        Set<String> promised = Files.readAllLines(Module.CORE.signatures()).stream()
+                .map(PROMISED_TYPE::matcher)
+                .filter(type -> type.matches())
+                .map(type -> type.group(1).substring(0, type.group(1).length() - 1))
+                .collect(Collectors.toCollection(TreeSet::new));
+        assertThat(exports()).containsAll(promised);
+    }
+
+    private static String broken(Module module) throws IOException {
+        StringWriter report = new StringWriter();
+        SignatureTest test = new SignatureTest() {
+            @Override
+            protected ClassDescriptionLoader getClassDescrLoader() {
+                return withoutAnnotations(super.getClassDescrLoader());
+            }
+        };
+        test.run(arguments(module, "-b"), new PrintWriter(report, true), null);
+        String text = report.toString();
+        boolean done = test.isPassed() || BROKEN.matcher(text).find();
+        assertThat(done).as(text).isTrue();
+        return BROKEN.matcher(text).results().map(line -> line.group().strip()).collect(Collectors.joining("\n"));
+    }
+
+    private static void renew(Module module) throws IOException {
+        StringWriter report = new StringWriter();
+        Setup setup = new Setup() {
+            @Override
+            protected ClassDescriptionLoader getClassDescrLoader() {
+                return withoutAnnotations(super.getClassDescrLoader());
+            }
+        };
+        setup.run(arguments(module), new PrintWriter(report, true), null);
+        assertThat(setup.isPassed()).as(report.toString()).isTrue();
+        Files.write(
+                module.signatures(),
+                Files.readAllLines(module.signatures()).stream()
+                        .filter(line -> !HIDDEN.matcher(line).matches())
+                        .toList());
+    }
+
+    /** It cannot read {@code @Nullable} as an annotation of a type. */
+    private static ClassDescriptionLoader withoutAnnotations(ClassDescriptionLoader loader) {
+        ((BinaryClassDescrLoader) loader).setIgnoreAnnotations(true);
+        return loader;
+    }
+
+    private static String[] arguments(Module module, String... more) throws IOException {
+        List<String> all = new ArrayList<>(List.of(more));
+        String classes = Stream.concat(Stream.of(module), Stream.of(Module.values()))
+                .flatMap(Module::classes)
+                .distinct()
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+        all.addAll(List.of("-static", "-BootCP", JDK, "-Classpath", classes));
+        all.addAll(List.of("-FileName", module.signatures().toAbsolutePath().toString()));
+        for (String name : module == Module.CORE ? exports() : module.used) {
+            boolean isType = Character.isUpperCase(name.charAt(name.lastIndexOf('.') + 1));
+            all.addAll(List.of(isType ? "-Package" : "-PackageWithoutSubpackages", name));
+        }
+        return all.toArray(String[]::new);
+    }
+
+    private static List<String> exports() throws IOException {
+        for (URL page : Collections.list(Pool.class.getClassLoader().getResources("module-info.class"))) {
+            try (InputStream in = page.openStream()) {
+                ModuleDescriptor module = ModuleDescriptor.read(in);
+                if (module.name().equals("io.otedama.core")) {
+                    return module.exports().stream()
+                            .filter(one -> !one.isQualified()) // else for our own modules alone
+                            .map(ModuleDescriptor.Exports::source)
+                            .sorted()
+                            .toList();
+                }
+            }
+        }
+        throw new IllegalStateException("the core has no module-info");
+    }
+}

@@ -1,0 +1,81 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * What users may rely on, one fact a line, as the product itself told it. A fact that is gone fails the test; a new one is free, and is
+ * promised from the next release on: {@code -Dpromise.renew=true} adds it to the list.
+ */
+final class PromisedList {
+    private static final Path DIRECTORY = Path.of("src/test/resources/promise");
+    private static final String REMEDY = "Users rely on this. Let the old form go on working beside the new one;"
+            + " docs/compatibility.md says how something is retired. Gone or changed:";
+
+    private final Path file;
+    private final String title;
+
+    /**
+     * @param title first line of the file
+     */
+    PromisedList(String name, String title) {
+        this.file = file(name);
+        this.title = "# " + title;
+    }
+
+    static Path file(String name) {
+        return DIRECTORY.resolve(name);
+    }
+
+    /** True when what is new shall be promised too. */
+    static boolean isRenewed() {
+        return Boolean.getBoolean("promise.renew");
+    }
+
+    /** True when nothing is missing. */
+    boolean holds(SortedSet<String> today) {
+        return today.containsAll(facts());
+    }
+
+    /** Fails with every fact that held and does not hold any more. */
+    void check(SortedSet<String> today) {
+        SortedSet<String> gone = new TreeSet<>(facts());
+        gone.removeAll(today);
+        assertThat(gone).as(REMEDY).isEmpty();
+        if (isRenewed()) {
+            write(today);
+        }
+    }
+
+    private List<String> facts() {
+        try {
+            if (isRenewed() && !Files.exists(file)) {
+                return List.of();
+            }
+            return Files.readAllLines(file).stream()
+                    .filter(line -> !line.startsWith("#"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void write(SortedSet<String> today) {
+        List<String> lines = new ArrayList<>(List.of(title));
+        lines.addAll(today);
+        try {
+            Files.createDirectories(DIRECTORY);
+            Files.write(file, lines);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.otedama.pool;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.gateway.route.MetaRoutes;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.testkit.SettingsProbe;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/** What scripts, settings files and HTTP clients of today say goes on to be understood. */
+class PromisedListsTest {
+    /** Texts that only some keys take. */
+    private static final String WORDS =
+            "off true miners pool none required allowed batch interval:100ms os sha256d scrypt automatic held blocking"
+                    + " sleeping yielding busy-spin solo prop pplns tides pps pplns:window=2,fee=100";
+
+    /** How a command line shows that there is none. */
+    private static final Set<String> NO_DEFAULT = Set.of("null", "", "false", "[]");
+
+    @Test
+    void everyOptionIsUnderstood() {
+        SortedSet<String> facts = new TreeSet<>();
+        PoolMain main = new PoolMain(CommandOutput.ofProcess(), new StopSignal());
+        describe("", main.commandLine(), facts);
+        new PromisedList("options.txt", "Commands, their options and arguments").check(facts);
+    }
+
+    private static void describe(String path, CommandLine command, SortedSet<String> facts) {
+        String name = path.isEmpty() ? "(every command)" : path;
+        facts.add(name);
+        command.getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .filter(option -> path.isEmpty() || !(option.inherited() || option.usageHelp() || option.versionHelp()))
+                .forEach(option -> describe(name, option, facts));
+        for (PositionalParamSpec argument : command.getCommandSpec().positionalParameters()) {
+            facts.add(name + " takes argument " + argument.index() + (argument.required() ? "" : ", or does without"));
+        }
+        facts.add(name + " needs "
+                + command.getCommandSpec().args().stream()
+                        .filter(ArgSpec::required)
+                        .map(arg -> arg instanceof OptionSpec option ? option.longestName() : arg.paramLabel())
+                        .sorted()
+                        .toList());
+        command.getSubcommands().forEach((sub, line) -> describe(path.isEmpty() ? sub : path + " " + sub, line, facts));
+    }
+
+    private static void describe(String command, OptionSpec option, SortedSet<String> facts) {
+        for (String name : option.names()) {
+            String fact = command + " " + name;
+            facts.add(fact + (option.arity().max() == 0 ? " is a switch" : " takes a value"));
+            if (option.isMultiValue()) {
+                facts.add(fact + " may be repeated");
+            }
+            String unset = option.defaultValueString();
+            if (!NO_DEFAULT.contains(unset) && !unset.startsWith("$")) {
+                facts.add(fact + " defaults to " + unset.toLowerCase(Locale.ROOT));
+            }
+            if (option.completionCandidates() != null) {
+                option.completionCandidates()
+                        .forEach(word -> facts.add(fact + " accepts " + word.toLowerCase(Locale.ROOT)));
+            }
+        }
+    }
+
+    @Test
+    void everyKeyOfTheSettingsIsUnderstood() {
+        SortedSet<String> facts = new TreeSet<>();
+        SettingsProbe.keys().forEach((key, leaf) -> {
+            facts.add(key + " takes " + leaf.kind());
+            if (!leaf.unset().isEmpty() && !key.startsWith("pipeline.")) { // those depend on the machine
+                facts.add(key + " defaults to " + leaf.unset());
+            }
+            if (leaf.kind().equals("a text") && !SettingsProbe.accepts(key, "qqqq")) {
+                Stream.of(WORDS.split(" "))
+                        .filter(word -> SettingsProbe.accepts(key, word))
+                        .forEach(word -> facts.add(key + " accepts " + word));
+            }
+        });
+        new PromisedList("settings.txt", "Keys of pool.yaml; [] is an element of a list").check(facts);
+    }
+
+    @Test
+    void everyRouteIsServed() throws IOException {
+        JsonNode api = new ObjectMapper().readTree(MetaRoutes.description());
+        SortedSet<String> facts = new TreeSet<>();
+        for (Map.Entry<String, JsonNode> path : api.get("paths").properties()) {
+            for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
+                String route = method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey();
+                facts.add(route);
+                method.getValue().path("parameters").forEach(parameter -> facts.add(parameter(route, parameter)));
+                JsonNode body = method.getValue().at("/requestBody/content/application~1json/schema");
+                fields(api, body, route + " takes ", List.of(), facts);
+                method.getValue().path("responses").properties().stream()
+                        .filter(answer -> answer.getKey().startsWith("2"))
+                        .map(answer -> answer.getValue().at("/content/application~1json/schema"))
+                        .forEach(schema -> fields(api, schema, route + " answers ", List.of(), facts));
+            }
+        }
+        new PromisedList("routes.txt", "HTTP routes, their parameters, and the fields of what they take and answer")
+                .check(facts);
+    }
+
+    private static String parameter(String route, JsonNode parameter) {
+        String unset = parameter.at("/schema/default").asText();
+        return route + " takes " + parameter.get("name").textValue() + " in the "
+                + parameter.get("in").textValue() + (parameter.path("required").asBoolean() ? ", always" : "")
+                + (unset.isEmpty() ? "" : ", default " + unset);
+    }
+
+    /**
+     * @param of the route and what it does with the fields, then the field that holds them
+     * @param open schemas that this one lies in: a part may have parts
+     */
+    private static void fields(JsonNode api, JsonNode schema, String of, List<String> open, SortedSet<String> facts) {
+        String name = schema.path("$ref").asText();
+        if (!name.isEmpty()) {
+            if (!open.contains(name)) {
+                List<String> deeper =
+                        Stream.concat(open.stream(), Stream.of(name)).toList();
+                fields(api, api.at(name.substring(1)), of, deeper, facts);
+            }
+            return;
+        }
+        for (String choice : List.of("anyOf", "oneOf", "allOf")) {
+            schema.path(choice).forEach(one -> fields(api, one, of, open, facts));
+        }
+        if (schema.has("items")) {
+            fields(api, schema.get("items"), of + "[]", open, facts);
+        }
+        for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
+            String fact = of + (of.endsWith(" ") ? "" : ".") + field.getKey();
+            JsonNode type = field.getValue().path("type");
+            facts.add(fact + (type.isMissingNode() ? "" : ": " + type.toString().replace("\"", "")));
+            fields(api, field.getValue(), fact, open, facts);
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.demo.DemoWaiting;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
+import io.otedama.pool.testkit.QuickDemo;
+import io.otedama.spi.GuardRecord;
+import io.otedama.spi.PoolControl.Ban;
+import io.otedama.storage.guard.FileGuardStore;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a running pool tells scripts and monitoring systems goes on to be told. */
+class PromisedRunTest {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String NETWORK = "203.0.113.0/24";
+    private static final PromisedList METRICS = new PromisedList(
+            "metrics.txt", "Metrics of a pool, their types, and their labels with the values fixed in code");
+    private static final Pattern TYPE = Pattern.compile("# TYPE (otedama_\\w+) (\\w+)");
+    private static final Pattern SERIES = Pattern.compile("(otedama_\\w+\\{.+}) \\S+");
+    private static final Pattern SOCKET = Pattern.compile("127\\.0\\.0\\.1:\\d+");
+
+    private static final SortedSet<String> LINES = new TreeSet<>();
+    private static SortedSet<String> metrics = new TreeSet<>();
+
+    /** A demo that pays its miner, a proxy before it, then what commands say of its data directory. */
+    @BeforeAll
+    static void runAll(@TempDir Path data) throws Exception {
+        String options = "--http 127.0.0.1:0 --miners 1 --maturity 2 --payout pplns:fee=100";
+        try (CommandThread demo = CommandThread.start(
+                QuickDemo.words(data, options.split(" ", -1)).toArray(String[]::new))) {
+            String http = demo.awaitLine("http: listening on ");
+            String[] sv2 = demo.awaitLine("sv2: listening on ").split(" authority=", -1);
+            try (CommandThread proxy =
+                    CommandThread.start("proxy", "--listen", "127.0.0.1:0", "--upstream", sv2[0] + "/" + sv2[1])) {
+                proxy.awaitLine("proxy: listening on ");
+                proxy.end().forEach(PromisedRunTest::line);
+            }
+            // some come with the first answers of the node, and money with a mature block; what does not come is told
+            // by the test
+            var unused = DemoWaiting.await(Duration.ofMinutes(2), () -> {
+                metrics = scrape(http);
+                return METRICS.holds(metrics)
+                        && !blocks(data, "IN_CHAIN").isEmpty()
+                        && !blocks(data, "MATURE").isEmpty();
+            });
+            demo.end().forEach(PromisedRunTest::line);
+        }
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            run("check", "--node", node.url(), "--address", ADDRESS).out().forEach(PromisedRunTest::line);
+            run("check", "--node", node.url()).out().forEach(PromisedRunTest::line);
+        }
+        runOn(data);
+    }
+
+    private static void runOn(Path data) {
+        try (FileGuardStore store = FileGuardStore.open(data.resolve("guard"))) {
+            long now = System.currentTimeMillis();
+            store.replace(List.of(new GuardRecord(
+                    NETWORK, 0, 0, "NONE", now, List.of(), new Ban(NETWORK, now, now + 3_600_000, 1, "test"))));
+        }
+        oweSomething(data);
+        for (String command : List.of(
+                "payout plan --threshold 1",
+                "payout run --threshold 1",
+                "payout status",
+                "ledger show",
+                "ledger show " + ADDRESS,
+                "ledger verify",
+                "store rebuild",
+                "journal inspect",
+                "journal tail --from 1",
+                "ledger explain " + blocks(data, "IN_CHAIN").get(0),
+                "guard list",
+                "guard why " + NETWORK)) {
+            List<String> args = new ArrayList<>(List.of(command.split(" ")));
+            args.addAll(List.of("--data", data.toString()));
+            String name = command.replaceFirst("( --.*| \\d+)$", "");
+            if (name.matches("ledger verify|store rebuild|payout run")) {
+                run(args.toArray(String[]::new)).out().forEach(PromisedRunTest::line);
+            }
+            args.add("--json");
+            run(args.toArray(String[]::new)).out().forEach(json -> json(name, json));
+        }
+        run("guard", "unban", NETWORK, "--data", data.toString()).out().forEach(PromisedRunTest::line);
+    }
+
+    /** The demo may have paid all that it owed. */
+    private static void oweSomething(Path data) {
+        String correction = "ledger correct --from pool:fee --amount 1000000 --reason test --to " + ADDRESS;
+        List<String> args = new ArrayList<>(List.of(correction.split(" ")));
+        args.addAll(List.of("--data", data.toString()));
+        run(args.toArray(String[]::new));
+    }
+
+    /** Heights of the blocks that have come to that status, the first one first. */
+    private static List<String> blocks(Path data, String status) {
+        Pattern block = Pattern.compile("\"type\":\"BLOCK\".*\"status\":\"" + status + "\".*\"height\":(\\d+)");
+        return CommandRun.of("journal", "tail", "--from", "1", "--json", "--data", data.toString()).out().stream()
+                .map(block::matcher)
+                .filter(Matcher::find)
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    private static CommandRun run(String... args) {
+        CommandRun run = CommandRun.of(args);
+        assertThat(run.out()).as(String.join(" ", args) + ": " + run.err()).isNotEmpty();
+        return run;
+    }
+
+    /** Its words, and the name of each value. */
+    private static void line(String line) {
+        String words = SOCKET.matcher(line).replaceAll("HOST:PORT").replace(NETWORK, "NETWORK");
+        int values = words.indexOf('=') < 0 ? words.length() : words.lastIndexOf(' ', words.indexOf('='));
+        LINES.add(words.substring(0, values));
+        for (String value : words.substring(values).strip().split(" ", -1)) {
+            if (value.indexOf('=') > 0) {
+                LINES.add(words.substring(0, values) + " " + value.substring(0, value.indexOf('=') + 1));
+            }
+        }
+    }
+
+    private static void json(String command, String line) {
+        try {
+            JsonNode answer = new ObjectMapper().readTree(line);
+            String record = command.equals("journal tail") ? answer.get("type").textValue() + "." : "";
+            fields(command.replace(ADDRESS, "ADDRESS").replace(NETWORK, "NETWORK") + " --json: " + record, answer);
+        } catch (IOException e) {
+            throw new AssertionError(command + " says " + line, e);
+        }
+    }
+
+    private static void fields(String of, JsonNode value) {
+        value.properties().forEach(field -> {
+            LINES.add(of + field.getKey());
+            fields(of + field.getKey() + ".", field.getValue());
+        });
+        if (value.isArray()) {
+            value.forEach(element -> fields(of.substring(0, of.length() - 1) + "[].", element));
+        }
+    }
+
+    private static SortedSet<String> scrape(String http) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + http + "/metrics"))
+                .build();
+        String text = HttpClient.newHttpClient()
+                .sendAsync(request, BodyHandlers.ofString())
+                .join()
+                .body();
+        SortedSet<String> facts = new TreeSet<>();
+        text.lines()
+                .map(TYPE::matcher)
+                .filter(Matcher::matches)
+                .forEach(type -> facts.add(type.group(1) + " " + type.group(2)));
+        text.lines()
+                .map(SERIES::matcher)
+                .filter(series -> series.matches() && !series.group(1).contains("le=\""))
+                .map(series -> SOCKET.matcher(series.group(1)).replaceAll("HOST:PORT"))
+                .map(series -> series.replaceFirst("version=\"[^\"]*\"", "version=\"VERSION\""))
+                .forEach(facts::add);
+        return facts;
+    }
+
+    @Test
+    void everyMetricIsTold() {
+        METRICS.check(metrics);
+    }
+
+    @Test
+    void everyLineForScriptsIsPrinted() {
+        new PromisedList("output.txt", "Lines on standard output, the values they name, and the fields of --json")
+                .check(LINES);
+    }
+}

@@ -1,0 +1,119 @@
+package io.otedama.pool;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the coin daemons that tests run against. */
+final class RealNode {
+    /** Names a litecoind that is not on the {@code PATH}. */
+    static final String VARIABLE = "OTEDAMA_LITECOIND";
+
+    /** Names a folder that has a folder {@code COIN-VERSION} for each daemon. */
+    static final String FOLDER = "OTEDAMA_DAEMONS";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RealNode.class);
+    private static final Pattern VERSION = Pattern.compile("version v?\\d");
+
+    private static final String ABSENT =
+            "no litecoind found: install litecoind (Debian: apt-get install litecoind) or set " + VARIABLE
+                    + " to its path";
+
+    private RealNode() {}
+
+    /**
+     * The daemon's executable. Without one the calling test is skipped, or fails when the environment says {@code
+     * CI=true}: a check that nobody notices missing is none.
+     */
+    static Path requireOrSkip() {
+        return requireOrSkip(System.getenv());
+    }
+
+    static Path requireOrSkip(Map<String, String> environment) {
+        Optional<Path> found = locate(environment);
+        if (found.isEmpty() && "true".equals(environment.get("CI"))) {
+            Assertions.fail(ABSENT);
+        }
+        Assumptions.assumeTrue(found.isPresent(), ABSENT);
+        return found.orElseThrow();
+    }
+
+    /**
+     * The daemon of any coin. When there is none that runs on this machine it says so, and never fails: few machines have them all.
+     *
+     * @param home where a daemon may write
+     */
+    static Optional<Path> find(String coin, Map<String, String> environment, Path home) {
+        Optional<Path> found = Stream.concat(
+                        Stream.of(environment.getOrDefault(FOLDER, ""))
+                                .filter(folder -> !folder.isBlank())
+                                .flatMap(folder -> list(new File(folder)))
+                                .filter(folder -> folder.getName().startsWith(coin + "-"))
+                                .flatMap(RealNode::list)
+                                .filter(file -> file.getName().endsWith("d"))
+                                .map(File::toPath),
+                        coin.equals("litecoin") ? locate(environment).stream() : Stream.empty())
+                .filter(daemon -> runs(daemon, home))
+                .findFirst();
+        if (found.isEmpty()) {
+            LOG.warn(
+                    "skipped what needs {}: no folder {}-VERSION in {} has a daemon that runs here",
+                    coin,
+                    coin,
+                    FOLDER);
+        }
+        return found;
+    }
+
+    /** Skips the calling test; never returns. */
+    static <T> T skipWithout(String coin) {
+        return Assumptions.abort(FOLDER + " has no daemon of " + coin + " that runs here");
+    }
+
+    private static Stream<File> list(File folder) {
+        return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of).sorted();
+    }
+
+    /** By its words: old daemons end with 1 when they have told their version, as does one that lacks a newer glibc. */
+    private static boolean runs(Path daemon, Path home) {
+        ProcessBuilder ask =
+                new ProcessBuilder(daemon.toString(), "-version", "-datadir=" + home).redirectErrorStream(true);
+        ask.environment().put("HOME", home.toString());
+        String said;
+        try {
+            said = new String(ask.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            said = e.toString();
+        }
+        boolean runs = VERSION.matcher(said).find();
+        if (!runs) {
+            LOG.warn("{} does not run: {}", daemon, said.strip());
+        }
+        return runs;
+    }
+
+    /** A named daemon that cannot be run is a mistake of whoever named it, not a reason to skip. */
+    private static Optional<Path> locate(Map<String, String> environment) {
+        String named = environment.get(VARIABLE);
+        if (named != null && !named.isBlank()) {
+            Path path = Path.of(named);
+            Assertions.assertTrue(Files.isExecutable(path), () -> VARIABLE + " names no executable: " + path);
+            return Optional.of(path);
+        }
+        return Stream.of(environment.getOrDefault("PATH", "").split(Pattern.quote(File.pathSeparator)))
+                .filter(directory -> !directory.isEmpty())
+                .map(directory -> Path.of(directory, "litecoind"))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+}

@@ -1,0 +1,159 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.PoolBuilder;
+import io.otedama.chain.Chains;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.security.detect.AlarmKind;
+import io.otedama.share.ShareVerdict;
+import io.otedama.spi.ClientClass;
+import io.otedama.stratum.StratumConfig;
+import io.otedama.stratum.template.TemplateProviderConfig;
+import io.otedama.stratum.v2.Sv2Settings;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** Reference tables of the manual name everything that the code has, each thing once, and nothing else. */
+class ReferenceTablesTest {
+    @Test
+    void everyCommandIsThere() {
+        List<String> known = new ArrayList<>();
+        collect("", new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine(), known);
+
+        assertThat(names("commands.md", "command").stream().map(name -> name.replaceAll(" [A-Z\\[].*", "")))
+                .containsExactlyInAnyOrderElementsOf(known);
+    }
+
+    private static void collect(String path, CommandLine command, List<String> known) {
+        if (command.getSubcommands().isEmpty()) {
+            known.add(path.strip());
+        }
+        command.getSubcommands().forEach((name, sub) -> collect(path + " " + name, sub, known));
+    }
+
+    /** Of those for scripts, with all that it names. */
+    @Test
+    void everyLineOfTheOutputIsThere() throws IOException {
+        List<String> listed = names("commands.md", "line");
+
+        assertThat(Files.readAllLines(PromisedList.file("output.txt")).stream()
+                        .filter(fact -> !fact.startsWith("#") && !fact.contains("--json")))
+                .hasSizeGreaterThan(30)
+                .allSatisfy(fact ->
+                        assertThat(listed).anySatisfy(line -> assertThat(line).contains(fact.split(" "))));
+    }
+
+    @Test
+    void everyVerdictIsThere() {
+        assertThat(names("metrics.md", "verdict"))
+                .containsExactlyInAnyOrderElementsOf(lowerCase(ShareVerdict.values()));
+    }
+
+    @Test
+    void everyAlarmIsThere() {
+        assertThat(names("guard.md", "kind"))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(AlarmKind.values()).map(Enum::name).toList());
+    }
+
+    @Test
+    void everyClassOfFirmwareIsThereWithItsSize() {
+        Map<String, String> listed = new TreeMap<>();
+        rows("plug-ins.md", "class")
+                .forEach(row -> ManualTables.code(row.get(0))
+                        .forEach(name ->
+                                assertThat(listed.put(name, digits(row.get(1)))).isNull()));
+        Map<String, String> known = new TreeMap<>();
+        ClientClass.all().forEach(one -> known.put(one.name(), String.valueOf(one.maxCoinbaseBytes())));
+
+        assertThat(listed).isEqualTo(known);
+    }
+
+    /** The file's reader names the keys that it knows. */
+    @Test
+    void everyKeyOfAChainIsThere() {
+        String listed = String.join(", ", names("chains.md", "key"));
+
+        assertThatThrownBy(() -> Chains.add("mycoin.txt", "nothing: 1")).hasMessageContaining("Write one of " + listed);
+    }
+
+    @Test
+    void everySettingOfTheBuildersIsThere() {
+        assertThat(names("embedding.md", "setting"))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(setters(PoolBuilder.class), setters(StratumConfig.Builder.class))
+                                .toList());
+    }
+
+    private static Stream<String> setters(Class<?> builder) {
+        return Arrays.stream(builder.getMethods())
+                .filter(setter -> setter.getReturnType() == builder)
+                .map(Method::getName)
+                .distinct();
+    }
+
+    @Test
+    void numbersOfTheStratumServerAreThoseOfTheCode() throws ReflectiveOperationException {
+        defaultsAreTold("embedding.md", "setting", StratumConfig.builder().build());
+        defaultsAreTold("stratum.md", "setting (`Sv2Settings`)", Sv2Settings.defaults());
+        defaultsAreTold(
+                "stratum.md", "setting (`TemplateProviderConfig`)", TemplateProviderConfig.parse("127.0.0.1:8442"));
+    }
+
+    /** Of every number that has a row; what several names share stands there in their order. */
+    private static void defaultsAreTold(String page, String title, Record defaults)
+            throws ReflectiveOperationException {
+        int told = 0;
+        for (RecordComponent part : defaults.getClass().getRecordComponents()) {
+            for (List<String> row : rows(page, title).toList()) {
+                int place = ManualTables.code(row.get(0)).indexOf(part.getName());
+                if (place >= 0 && part.getType() == int.class && !row.get(1).startsWith("one per")) {
+                    assertThat(digits(row.get(1).split("; ")[place]))
+                            .as(part.getName())
+                            .isEqualTo(String.valueOf(part.getAccessor().invoke(defaults)));
+                    told++;
+                }
+            }
+        }
+        assertThat(told).as(title).isPositive();
+    }
+
+    private static List<String> lowerCase(Enum<?>[] values) {
+        return Stream.of(values)
+                .map(value -> value.name().toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    private static String digits(String cell) {
+        return cell.replaceAll("\\D", "");
+    }
+
+    /** What stands between backticks in the first cells. */
+    static List<String> names(String page, String title) {
+        return rows(page, title)
+                .flatMap(row -> ManualTables.code(row.get(0)).stream())
+                .toList();
+    }
+
+    /** Of every table whose first column has that title. */
+    private static Stream<List<String>> rows(String page, String title) {
+        return new ManualTables(page)
+                .tables().stream()
+                        .filter(table -> table.head().get(0).equals(title))
+                        .flatMap(table -> table.rows().stream());
+    }
+}

@@ -1,0 +1,134 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.pool.testkit.CommandRun;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Data directories that released versions have written, and what they said of them. */
+abstract class ReleasedDirectories {
+    static final ObjectMapper JSON = new ObjectMapper();
+    static final Duration WAIT = Duration.ofSeconds(120);
+
+    /** What is in them, and which version wrote them: first-data/README.md. */
+    static final String WALLET = "wallet";
+
+    static final String COINBASE = "coinbase";
+    static final String MERGED = "merged";
+    static final String FEDERATION = "federation";
+    static final String ARCHIVE = "archive";
+    static final String BACKUPS = "backups";
+    static final String GROUP = "group";
+
+    static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
+    static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    static final String DEMO_TERMS = "pps:fee=200,donation=50,donation-to=" + ALICE;
+
+    @TempDir
+    Path directory;
+
+    Path unpack(String name) throws IOException {
+        Path data = directory.resolve(name);
+        try (ZipInputStream zip = new ZipInputStream(resource(name + ".zip"))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Path file = data.resolve(entry.getName());
+                Files.createDirectories(file.getParent());
+                Files.copy(zip, file);
+                assertThat(file.toFile().setReadable(false, false)
+                                && file.toFile().setReadable(true, true))
+                        .as("%s is for its owner only, as a key must be", file)
+                        .isTrue();
+            }
+        }
+        return data;
+    }
+
+    static InputStream resource(String name) {
+        return Objects.requireNonNull(ReleasedDirectories.class.getResourceAsStream("/first-data/" + name), name);
+    }
+
+    /** What the commit itself said: the line of {@code ledger verify}, the object of {@code ledger show --json}. */
+    static List<String> expected(String name) throws IOException {
+        try (InputStream in = resource(name + ".expected")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        }
+    }
+
+    static CommandRun ledger(String command, Path data, String... options) {
+        return CommandRun.of(Stream.concat(Stream.of("ledger", command, "--data", data.toString()), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    /** Base units by account: immature, payable, paid. */
+    static Map<String, List<Long>> balances(String json) throws IOException {
+        Map<String, List<Long>> balances = new LinkedHashMap<>();
+        for (JsonNode account : JSON.readTree(json).path("accounts")) {
+            balances.put(
+                    account.path("account").asText(),
+                    List.of(
+                            account.path("immature").asLong(),
+                            account.path("payable").asLong(),
+                            account.path("paid").asLong()));
+        }
+        return balances;
+    }
+
+    static Map<String, List<Long>> balances(Path data, String... options) throws IOException {
+        String[] all = Stream.concat(Stream.of("--json"), Stream.of(options)).toArray(String[]::new);
+        return balances(ledger("show", data, all).out().get(0));
+    }
+
+    static HttpResponse<String> ask(int port, String key, String method, String path, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/admin/" + path))
+                .header("Authorization", "Bearer " + key)
+                .header("Content-Type", "application/json")
+                .method(method, BodyPublishers.ofString(body))
+                .build();
+        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+    }
+
+    /** Equal with old and new records, the store is filled again or still good, and nobody has lost anything. */
+    static void assertThatTheBooksGoOn(String name, Path data) throws IOException {
+        CommandRun verify = ledger("verify", data);
+        assertThat(verify.exitCode()).as(verify.err()).isZero();
+        assertThat(verify.out().get(0)).startsWith("ledger: equal sequence=").contains(" store=");
+        Map<String, List<Long>> before = balances(expected(name).get(1));
+        Map<String, List<Long>> after = balances(data);
+        assertThat(after).isNotEqualTo(before);
+        assertThatNobodyLost(before, after);
+    }
+
+    static void assertThatNobodyLost(Map<String, List<Long>> before, Map<String, List<Long>> after) {
+        assertThat(after).containsKeys(before.keySet().toArray(String[]::new));
+        before.keySet().stream()
+                .filter(account -> !account.startsWith("pool:") && !account.equals("chain"))
+                .forEach(account -> assertThat(sum(after.get(account)))
+                        .as(account)
+                        .isGreaterThanOrEqualTo(sum(before.get(account))));
+    }
+
+    static long sum(List<Long> amounts) {
+        return amounts.stream().mapToLong(Long::longValue).sum();
+    }
+}

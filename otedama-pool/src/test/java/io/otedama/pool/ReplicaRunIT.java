@@ -1,0 +1,114 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
+import io.otedama.pool.testkit.FreePort;
+import io.otedama.pool.testkit.TestMiner;
+import io.otedama.pow.Sha256dProofOfWork;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The machine that begins a group. What several do is in {@link ReplicaPoolIT}. */
+class ReplicaRunIT {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void theFirstMachineRunsThePoolAndNobodyElseWritesItsJournal() throws Exception {
+        RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
+        String data = directory.resolve("data").toString();
+        try (RegtestServer node = RegtestServer.start(chain)) {
+            String alone = """
+                    nodes: %s
+                    address: %s
+                    data: %s
+                    listen: 127.0.0.1:0
+                    http: off
+                    """.formatted(node.url(), ADDRESS, data);
+            Path own = Files.writeString(directory.resolve("alone.yaml"), alone);
+            String member = "a@127.0.0.1:" + FreePort.find();
+            Path shared = Files.writeString(
+                    directory.resolve("shared.yaml"),
+                    alone + "replica: { name: a, members: [" + member + "], votes: false }\n");
+            CommandRun early = CommandRun.of("run", "--config", shared.toString());
+            assertThat(early.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(early.err()).contains("finds no group key in " + data);
+
+            List<String> join =
+                    CommandRun.of("replica", "found", "--data", data).out();
+            assertThat(join).singleElement().asString().matches("otedama-pool replica join --data \\S+ [0-9a-f]{64}");
+            try (CommandThread run = CommandThread.start("run", "--config", shared.toString());
+                    TestMiner miner = new TestMiner(run.awaitPort(), new Sha256dProofOfWork())) {
+                assertThat(run.out()).startsWith("replica: a follows", "replica: a leads");
+                miner.start();
+                assertThat(chain.awaitHeight(1, Duration.ofMinutes(5))).isTrue();
+                followWithAWrongAddress(node, member, join.get(0).replaceFirst(".* ", ""));
+                run.terminate();
+                assertThat(run.awaitExit()).as(run.err()).isZero();
+            }
+            requireAlone(own, data);
+        }
+    }
+
+    /** It says so while another machine leads. */
+    private void followWithAWrongAddress(RegtestServer node, String leader, String key) throws Exception {
+        String data = directory.resolve("b").toString();
+        int http = FreePort.find();
+        Path settings = Files.writeString(
+                directory.resolve("b.yaml"), """
+                nodes: %s
+                address: ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9
+                data: %s
+                http: 127.0.0.1:%d
+                replica: { name: b, members: [%s, b@127.0.0.1:%d], votes: false }
+                """.formatted(node.url(), data, http, leader, FreePort.find()));
+        assertThat(CommandRun.of("replica", "join", "--data", data, key).exitCode())
+                .isZero();
+        try (CommandThread follower = CommandThread.start("run", "--config", settings.toString())) {
+            follower.awaitLine(line -> line.startsWith("http: listening on "));
+            URL health = URI.create("http://127.0.0.1:" + http + "/health/live").toURL();
+            await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
+                try (InputStream answer = health.openStream()) {
+                    assertThat(answer)
+                            .asString(StandardCharsets.UTF_8)
+                            .contains("a member of the group could not run the pool");
+                }
+            });
+        }
+    }
+
+    private static void requireAlone(Path settings, String data) {
+        CommandRun alongside = CommandRun.of("run", "--config", settings.toString());
+        assertThat(alongside.exitCode()).isEqualTo(ExitCode.FAILURE);
+        assertThat(alongside.err()).contains("is shared with other machines");
+        assertThat(CommandRun.of(
+                                "ledger",
+                                "correct",
+                                "--data",
+                                data,
+                                "--from",
+                                "pool:fee",
+                                "--to",
+                                ADDRESS,
+                                "--reason",
+                                "test")
+                        .err())
+                .contains("is shared with other machines");
+    }
+}

@@ -1,0 +1,186 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
+import io.otedama.pool.testkit.FreePort;
+import io.otedama.pool.testkit.PoolProcess;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the operator of several machines is told when one of them is not as it should be. */
+class ReplicaTroubleIT {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String OTHER_SETTINGS = "members of the group differ in settings that decide about money";
+
+    @TempDir
+    private Path directory;
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final Map<String, Integer> pages = Map.of("a", FreePort.find(), "b", FreePort.find());
+    private String line;
+    private String key;
+
+    @BeforeEach
+    void found() {
+        line = CommandRun.of("replica", "found", "--data", data("a")).out().get(0);
+        key = line.replaceFirst(".* ", "");
+    }
+
+    @Test
+    void aMemberWithOtherTermsOneThatIsAwayAndOneThatWasRemoved() throws Exception {
+        String members =
+                "'a@" + loopback() + ":" + FreePort.find() + "', 'b@" + loopback() + ":" + FreePort.find() + "'";
+        assertThat(CommandRun.of("replica", "join", "--data", data("b"), key).exitCode())
+                .isZero();
+        try (RegtestServer node = RegtestServer.start(
+                        RegtestChain.builder().bits(0x1f00ffff).build());
+                CommandThread a = run(settings("a", node.url(), "pplns:fee=100", members))) {
+            assertThat(a.awaitPort()).isPositive();
+            try (CommandThread b = run(settings("b", node.url(), "prop:fee=300", members))) {
+                b.awaitErr("payout is PROP, fee 3 % on b and PPLNS, window 2, fee 1 % on a. Make these settings");
+                awaitPage("a", "/health/live", OTHER_SETTINGS);
+                awaitPage("b", "/health/live", OTHER_SETTINGS);
+                assertThat(page("a", "/metrics"))
+                        .contains("otedama_component_status{component=\"replica/b\"} 0.5")
+                        .contains("otedama_component_fact{component=\"replica/b\",fact=\"lagEntries\"}");
+                assertThat(page("b", "/api/v1/pool")).contains("another machine runs the pool: ");
+            }
+            a.awaitErr("member a no longer leads: b does not answer");
+            awaitPage("a", "/api/v1/pool", "nobody runs the pool: no member leads");
+            assertThat(page("a", "/health/live")).containsPattern("\"sinceAt\":\\d");
+            assertThat(a.err()).doesNotContain("ERROR", "no snapshot", "without a mark");
+            removeB(settings("b", node.url(), "pplns:fee=100,window=2.0", members));
+        }
+    }
+
+    /** It comes back with the same terms in other words. */
+    private void removeB(String settings) throws Exception {
+        try (CommandThread b = run(settings)) {
+            await().until(() -> pages.keySet().stream()
+                    .anyMatch(name -> page(name, "/metrics").contains("fact=\"membersUp\"} 2")));
+            assertThat(CommandRun.of("replica", "remove", "--config", settings, "b")
+                            .exitCode())
+                    .isZero();
+            assertThat(b.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+        }
+        CommandRun again = CommandRun.of("run", "--config", settings);
+        assertThat(again.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(again.err()).contains("was removed from its group", "replica join");
+        assertThat(CommandRun.of("replica", "join", "--data", data("b"), key).exitCode())
+                .isZero();
+        try (CommandThread b = run(settings)) {
+            assertThat(b.awaitLine("replica: b follows")).isEmpty();
+            b.terminate(); // while its page opens
+            assertThat(b.awaitExit()).as(b.err()).isZero();
+        }
+    }
+
+    @Test
+    void theKeyNeedNotStandOnACommandLine() throws Exception {
+        List<byte[]> inputs = List.of(
+                (line + "\n").getBytes(StandardCharsets.UTF_8),
+                ("\ufeff\r\n\"" + key.toUpperCase(Locale.ROOT) + "\" \r\n").getBytes(StandardCharsets.UTF_8),
+                ("\ufeff" + key + "\r\n").getBytes(StandardCharsets.UTF_16LE));
+        for (int i = 0; i < inputs.size(); i++) {
+            assertThat(join("m" + i, inputs.get(i)).exitCode()).isZero();
+            assertThat(DataDirectory.groupKey(Path.of(data("m" + i)))).hasContent(key);
+        }
+        assertThat(join("x", ("0" + key).getBytes(StandardCharsets.UTF_8)).err())
+                .contains("is no key of a group");
+        assertThat(CommandRun.of("replica", "join", "--data", data("x"), "${NO_SUCH_KEY}")
+                        .err())
+                .contains("${NO_SUCH_KEY} is not set");
+    }
+
+    @Test
+    void aSignalEndsACommandThatWaitsForMembersThatHang() throws Exception {
+        try (ServerSocket hangs = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String settings = settings("a", "http://u:p@127.0.0.1:1", "prop", "a@127.0.0.1:" + hangs.getLocalPort());
+            try (PoolProcess status = PoolProcess.start(PoolMain.class, "replica", "status", "--config", settings);
+                    Socket asked = hangs.accept()) {
+                assertThat(asked.isConnected()).isTrue();
+                status.terminate();
+                assertThat(status.awaitExit()).as(status.err()).isEqualTo(143);
+            }
+        }
+    }
+
+    private CommandRun join(String name, byte[] input) {
+        InputStream before = System.in;
+        System.setIn(new ByteArrayInputStream(input));
+        try {
+            return CommandRun.of("replica", "join", "--data", data(name), "-");
+        } finally {
+            System.setIn(before);
+        }
+    }
+
+    /** That of IPv6, where the machine has it. */
+    private static String loopback() {
+        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getByName("::1"))) {
+            return probe.isBound() ? "[::1]" : "127.0.0.1";
+        } catch (IOException e) {
+            return "127.0.0.1";
+        }
+    }
+
+    private String data(String name) {
+        return directory.resolve(name).toString();
+    }
+
+    private String settings(String name, Object node, String payout, String members) throws IOException {
+        return Files.writeString(directory.resolve(name + ".yaml"), """
+                nodes: %s
+                address: %s
+                payout: %s
+                data: %s
+                listen: 127.0.0.1:0
+                http: 127.0.0.1:%d
+                replica: { name: %s, members: [%s] }
+                """.formatted(
+                                node, ADDRESS, payout, data(name), pages.get(name), name, members))
+                .toString();
+    }
+
+    private static CommandThread run(String settings) {
+        return CommandThread.start("run", "--config", settings);
+    }
+
+    private void awaitPage(String name, String path, String text) {
+        await().untilAsserted(() -> assertThat(page(name, path)).contains(text));
+    }
+
+    /** Empty while the port is closed, as between two roles. */
+    private String page(String name, String path) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + pages.get(name) + path))
+                .build();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .thenApply(HttpResponse::body)
+                .exceptionally(closed -> "")
+                .join();
+    }
+}

@@ -1,0 +1,130 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.testkit.SettingsProbe;
+import io.otedama.pool.testkit.SettingsProbe.Leaf;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The pages on settings and commands name every key and every option once, and say what the code says. */
+class SettingsPageTest {
+    private static final Path MANUAL = SourceTree.ofRepository().root().resolve("docs");
+    private static final String EVERYWHERE = "every command";
+
+    /** By key. */
+    private static final SortedMap<String, Row> KEYS = new TreeMap<>();
+
+    /** By command and option. */
+    private static final SortedMap<String, Row> OPTIONS = new TreeMap<>();
+
+    /** By command and longest name of the option. */
+    private static final SortedMap<String, OptionSpec> KNOWN_OPTIONS = new TreeMap<>();
+
+    /**
+     * What a row says of a key or an option.
+     *
+     * @param example the default where the table has no examples: it shows the form as well
+     */
+    private record Row(String unset, String example) {}
+
+    @BeforeAll
+    static void readTables() {
+        collect("", new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine());
+        Stream.of("settings.md", "commands.md")
+                .map(ManualTables::new)
+                .forEach(page ->
+                        page.tables().forEach(table -> table.rows().forEach(cells -> read(table.head(), cells))));
+    }
+
+    private static void read(List<String> head, List<String> cells) {
+        if (!head.contains("default")) {
+            return;
+        }
+        String unset = cells.get(head.indexOf("default")).replace("`", "");
+        int example = head.indexOf("example");
+        Row row = new Row(unset, example < 0 ? unset : cells.get(example).replace("`", ""));
+        for (String name : ManualTables.code(cells.get(0))) {
+            if (name.startsWith("--")) {
+                commands(head.get(0)).forEach(command -> putOnce(OPTIONS, command + " " + name, row));
+            } else {
+                putOnce(KEYS, name, row);
+            }
+        }
+    }
+
+    /** Those that the head of a table names; a group stands for all its commands. */
+    private static List<String> commands(String title) {
+        return title.endsWith(EVERYWHERE)
+                ? List.of(EVERYWHERE)
+                : ManualTables.code(title).stream()
+                        .flatMap(named -> KNOWN_OPTIONS.keySet().stream()
+                                .map(option -> option.substring(0, option.indexOf(" --")))
+                                .filter(command -> (command + " ").startsWith(named + " "))
+                                .distinct())
+                        .toList();
+    }
+
+    private static void putOnce(Map<String, Row> rows, String name, Row row) {
+        assertThat(rows.put(name, row)).as(name).isNull();
+    }
+
+    @Test
+    void everyKeyIsThereWithItsDefault() {
+        SortedMap<String, Leaf> known = SettingsProbe.keys();
+        assertThat(KEYS.keySet()).containsExactlyInAnyOrderElementsOf(known.keySet());
+        known.forEach((key, leaf) -> {
+            if (!leaf.unset().isEmpty() && !key.startsWith("pipeline.")) { // those depend on the machine
+                assertThat(KEYS.get(key).unset()).as(key).isEqualTo(leaf.unset());
+            }
+        });
+    }
+
+    @Test
+    void everyExampleIsAccepted() {
+        KEYS.forEach((key, row) -> assertThat(SettingsProbe.accepts(key, new Yaml().load(row.example())))
+                .as("%s: %s", key, row.example())
+                .isTrue());
+    }
+
+    @Test
+    void everyOptionIsThereWithItsDefault() {
+        assertThat(OPTIONS.keySet()).containsExactlyInAnyOrderElementsOf(KNOWN_OPTIONS.keySet());
+        KNOWN_OPTIONS.forEach((name, option) -> {
+            String unset = String.valueOf(option.defaultValue());
+            if (!unset.equals("null") && !unset.startsWith("$")) {
+                assertThat(OPTIONS.get(name).unset()).as(name).isEqualTo(unset.toLowerCase(Locale.ROOT));
+            }
+        });
+    }
+
+    @Test
+    void everyShortFormIsThere() {
+        String pages = SourceTree.read(MANUAL.resolve("settings.md")) + SourceTree.read(MANUAL.resolve("commands.md"));
+        assertThat(KNOWN_OPTIONS.values())
+                .allSatisfy(option -> assertThat(option.names())
+                        .allSatisfy(form -> assertThat(pages).contains("`" + form + "`")));
+    }
+
+    private static void collect(String path, CommandLine command) {
+        for (OptionSpec option : command.getCommandSpec().options()) {
+            boolean everywhere = option.inherited() || option.usageHelp() || option.versionHelp();
+            if (!option.hidden() && (path.isEmpty() || !everywhere)) {
+                KNOWN_OPTIONS.put((path.isEmpty() ? EVERYWHERE : path) + " " + option.longestName(), option);
+            }
+        }
+        command.getSubcommands().forEach((name, sub) -> collect(path.isEmpty() ? name : path + " " + name, sub));
+    }
+}

@@ -1,0 +1,125 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.source.util.JavacTask;
+import io.otedama.pool.ManualPage.Block;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Every block of Java in the manual compiles against the modules as they are, and uses nothing that is deprecated.
+ *
+ * <ul>
+ *   <li>A block with a type at the beginning of a line is a file of its own, with all its imports.
+ *   <li>Any other block is statements. They see every type that the modules export and those of a few packages of the JDK, and
+ *       the variables of {@link Given}. Imports may stand in front.
+ *   <li>{@code …} stands for what is left out, and is left out; so may be the last semicolon.
+ * </ul>
+ */
+class SnippetsTest {
+    private static final SourceTree TREE = SourceTree.ofRepository();
+    private static final Pattern TYPE =
+            Pattern.compile("(?m)^(?:(?:public|final|abstract|sealed) )*(?:class|interface|record|enum) (\\w+)");
+    private static final Pattern IMPORT = Pattern.compile("(?m)^import [^;]+;");
+    private static final Pattern PACKAGE = Pattern.compile("(?m)^package ");
+    private static final Pattern NOT_EXPORTED =
+            Pattern.compile("io\\.otedama\\.(internal|accounting|pool|examples|bench).*");
+    private static final List<String> OF_THE_JDK =
+            List.of("java.math", "java.net", "java.nio.file", "java.security", "java.time", "java.util");
+
+    @Test
+    void everySnippetCompiles() throws IOException {
+        String imports = Stream.concat(exported(), OF_THE_JDK.stream())
+                .map(name -> "import " + name + ".*; ")
+                .collect(Collectors.joining());
+        List<Snippet> snippets = new ArrayList<>();
+        for (ManualPage page : TREE.pages()) {
+            for (Block block : page.blocks()) {
+                if (block.language().equals("java")) {
+                    snippets.add(Snippet.of(page, block, imports));
+                }
+            }
+        }
+        assertThat(snippets).hasSizeGreaterThan(5);
+        assertThat(problems(snippets)).isEmpty();
+    }
+
+    private static Stream<String> exported() {
+        return TREE.main().stream()
+                .filter(file -> file.name().equals("package-info"))
+                .map(file -> file.text().replaceFirst("(?s).*\\Rpackage ([\\w.]+);.*", "$1"))
+                .filter(name -> !NOT_EXPORTED.matcher(name).matches());
+    }
+
+    private static List<String> problems(List<Snippet> snippets) throws IOException {
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
+        List<String> options = List.of(
+                "-proc:none", "-Xlint:deprecation,removal", "-classpath", System.getProperty("java.class.path"));
+        JavacTask task = (JavacTask) compiler.getTask(null, null, found, options, null, snippets);
+        task.analyze();
+        return found.getDiagnostics().stream()
+                .filter(problem -> problem.getSource() instanceof Snippet)
+                .map(SnippetsTest::describe)
+                .toList();
+    }
+
+    private static String describe(Diagnostic<? extends JavaFileObject> problem) {
+        Snippet snippet = (Snippet) problem.getSource();
+        return snippet.page + ":" + (snippet.line + problem.getLineNumber() - 1) + " "
+                + problem.getMessage(Locale.ROOT).replaceAll("\\s+", " ");
+    }
+
+    /** A source file in memory, whose lines are those of its block. */
+    private static final class Snippet extends SimpleJavaFileObject {
+        private final String page;
+        private final int line;
+        private final String source;
+
+        private Snippet(String page, int line, String directory, String type, String source) {
+            super(URI.create("string:///" + directory + "/" + type + ".java"), Kind.SOURCE);
+            this.page = page;
+            this.line = line;
+            this.source = source;
+        }
+
+        static Snippet of(ManualPage page, Block block, String imports) {
+            String name = page.path().toString();
+            String own = "manual." + name.replaceAll("\\W", "_") + "_" + block.line();
+            String text = block.text().replace("…", "");
+            Matcher type = TYPE.matcher(text);
+            if (type.find()) {
+                String home = PACKAGE.matcher(text).find() ? "" : "package " + own + "; ";
+                return new Snippet(name, block.line(), own, type.group(1), home + text);
+            }
+            String itsOwn = IMPORT.matcher(text)
+                    .results()
+                    .map(found -> found.group() + " ")
+                    .collect(Collectors.joining());
+            String source = "package " + own + "; " + imports + itsOwn + "class Snippet extends "
+                    + Given.class.getName() + " { void show() throws Exception { "
+                    + IMPORT.matcher(text).replaceAll("") + "\n; } }";
+            return new Snippet(name, block.line(), own, "Snippet", source);
+        }
+
+        @Override
+        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+            return source;
+        }
+    }
+}

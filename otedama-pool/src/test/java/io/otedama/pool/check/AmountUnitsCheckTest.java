@@ -1,0 +1,83 @@
+package io.otedama.pool.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.pool.StartReport;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.PayingWallet;
+import io.otedama.pool.settings.PayoutText;
+import io.otedama.pool.settings.PoolOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Other pools take coins where this one takes base units. */
+class AmountUnitsCheckTest {
+    private static final String NODE = "http://u:p@127.0.0.1:1";
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+
+    @TempDir
+    private Path directory;
+
+    private String hints(String yaml) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("pool.yaml"),
+                "nodes: " + NODE + "\naddress: " + ADDRESS + "\nwallet: " + NODE + "/wallet/pool\n" + yaml);
+        Problems hints = new Problems(key -> key);
+        AmountUnitsCheck.find(
+                CommandLine.populateCommand(new PoolOptions(), "--config=" + file)
+                        .load(new EnvironmentText(name -> null)),
+                hints);
+        return hints.list().toString();
+    }
+
+    @Test
+    void coinsInThePlaceOfBaseUnitsAreNamed() throws IOException {
+        assertThat(hints("payout: pplns\npayments: { threshold: 1 }"))
+                .contains("payments.threshold: has 0.00000001 coins, ", "100000000 are one coin");
+        assertThat(hints("payout: pplns\npayments: { thresholds: { " + ADDRESS + ": 50 } }"))
+                .contains("payments.thresholds: has 0.00000050 coins");
+        assertThat(hints("payout: pplns\nmerged: { chain: doge, nodes: '" + NODE
+                        + "', address: DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr, wallet: '" + NODE
+                        + "', payments: { threshold: 100 } }"))
+                .contains("merged[0].payments.threshold: has 0.00000100 coins");
+    }
+
+    @Test
+    void aPerCentInThePlaceOfBasisPointsIsNamed() throws IOException {
+        assertThat(hints("payout: pplns:fee=1"))
+                .contains("payout: takes a fee of 0.01 %. If you meant 1 %, write fee=1%");
+        assertThat(hints("payout: prop:fee=100,donation=2,donation-to=" + ADDRESS))
+                .contains("takes a donation of 0.02 %")
+                .doesNotContain("fee of");
+    }
+
+    @Test
+    void aFeeMayBeWrittenInPerCent() {
+        assertThat(PayoutText.parse("PPLNS: fee = 1.5 %, window=2").feeBasisPoints())
+                .isEqualTo(150);
+        assertThat(PayoutText.parse("prop:donation=2%,donation-to=" + ADDRESS).donationBasisPoints())
+                .isEqualTo(200);
+        assertThatThrownBy(() -> PayoutText.parse("prop:fee=0.001%")).hasMessageContaining("fee");
+    }
+
+    @Test
+    void theStartSaysInCoinsWhoIsPaid() {
+        PaymentPolicy policy = PaymentPolicy.defaults().withThreshold(1);
+        assertThat(StartReport.paying(new PayingWallet(NodeEndpoint.parse(NODE), policy)))
+                .isEqualTo("out of the wallet at 127.0.0.1:1, from 0.00000001 coins on, every 3600 s");
+    }
+
+    @Test
+    void whatMayBeMeantIsLeftAlone() throws IOException {
+        assertThat(hints("payout: pplns")).isEqualTo("[]");
+        assertThat(hints("payout: pplns\npayments: { threshold: 5460 }")).isEqualTo("[]");
+    }
+}

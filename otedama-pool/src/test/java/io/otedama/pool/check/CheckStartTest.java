@@ -1,0 +1,219 @@
+package io.otedama.pool.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Network;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pipeline.HashTrial;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.LoggedLines;
+import io.otedama.pow.PowHasher;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWork.CostClass;
+import io.otedama.spi.BootRecord;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code check} refuses what {@code run} would refuse. */
+class CheckStartTest {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+
+    /** Of a segment. */
+    private static final int HEADER = 64;
+
+    private static RegtestServer node;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeAll
+    static void start() {
+        node = RegtestServer.start(RegtestChain.builder().build());
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    /** What it says when it refuses. */
+    private static String refusal(String... more) {
+        List<String> arguments = new ArrayList<>(
+                List.of("check", "--node", node.url(), "--address", ADDRESS, "--listen", "127.0.0.1:0"));
+        arguments.addAll(List.of(more));
+        CommandRun check = CommandRun.of(arguments.toArray(new String[0]));
+        assertThat(check.exitCode()).as(check.err()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(check.out()).last().isEqualTo("check: problems=1");
+        return check.err();
+    }
+
+    private String refusalOf(String yaml) throws IOException {
+        return refusal(
+                "--config",
+                Files.writeString(directory.resolve("pool.yaml"), yaml).toString());
+    }
+
+    /** Returns its only segment. */
+    private Path journal(Network network) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(directory), JournalConfig.defaults())) {
+            journal.append(new BootRecord().encode(bytes, 1, 1, network.genesis(), "pool"));
+            journal.flush();
+        }
+        try (DirectoryStream<Path> segments = Files.newDirectoryStream(DataDirectory.journal(directory), "*.seg")) {
+            return segments.iterator().next();
+        }
+    }
+
+    /** The checksum of a segment's first frame, but for its salt. */
+    private static int checksum(ByteBuffer segment) {
+        CRC32C sum = new CRC32C();
+        int record = (segment.getInt(HEADER + 8) + 7) / 8 * 8;
+        sum.update(segment.array(), HEADER + 4, 4 + record);
+        return (int) sum.getValue();
+    }
+
+    @Test
+    void aJournalOfAnotherChain() throws IOException {
+        journal(Network.LITECOIN_REGTEST);
+        assertThat(refusal("--data", directory.toString()))
+                .contains("--data: has the journal of a pool on litecoin-regtest, the nodes are on bitcoin-regtest");
+    }
+
+    @Test
+    void aJournalOfANewerVersion() throws IOException {
+        Path file = journal(Network.BITCOIN_REGTEST);
+        ByteBuffer segment = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
+        int before = checksum(segment);
+        segment.put(HEADER + 12, (byte) 120); // the record's type
+        segment.putInt(HEADER, segment.getInt(HEADER) ^ before ^ checksum(segment));
+        Files.write(file, segment.array());
+        assertThat(refusal("--data", directory.toString())).contains("--data: ", "or a newer one");
+    }
+
+    @Test
+    void aDamagedJournal() throws IOException {
+        Files.write(journal(Network.BITCOIN_REGTEST), new byte[4096]);
+        assertThat(refusal("--data", directory.toString())).contains("--data: ", "the pool does not start");
+    }
+
+    @Test
+    void aJournalThatCannotBeWritten() throws IOException {
+        Files.createSymbolicLink(directory.resolve("snapshots"), Path.of("/proc"));
+        assertThat(refusal("--data", directory.toString())).contains("/snapshots cannot be written by ");
+    }
+
+    @Test
+    void aDirectoryThatCannotBeMadeIsOneProblem() throws IOException {
+        Path file = Files.createFile(directory.resolve("file"));
+        assertThat(refusal("--data", file.resolve("data").toString())).contains(file + " is no directory");
+    }
+
+    @Test
+    void aPortThatIsTakenStandsInTheLastLine() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            CommandRun check = CommandRun.of(
+                    "check",
+                    "--node",
+                    node.url(),
+                    "--address",
+                    ADDRESS,
+                    "--listen",
+                    "127.0.0.1:" + taken.getLocalPort());
+            assertThat(check.exitCode()).isZero();
+            assertThat(check.out()).last().isEqualTo("check: ok portsTaken=1");
+            assertThat(check.err()).contains("the pool does not start");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("removal")
+    void hashingThatGainsNothingIsNotMentioned() {
+        record NoQuicker(String name, CostClass costClass, long shareMultiplier, Optional<ProofOfWork> wide)
+                implements ProofOfWork {
+            @Override
+            public PowHasher newHasher() {
+                return (header, at, out, outAt) -> {};
+            }
+        }
+        ProofOfWork wide = new NoQuicker("wide", CostClass.EXPENSIVE, 1, Optional.empty());
+        ProofOfWork both = new NoQuicker("both", CostClass.EXPENSIVE, 1, Optional.of(wide));
+        assertThat(LoggedLines.of(() -> HashTrial.quickest(both))).doesNotContain("not enough");
+    }
+
+    @Test
+    void aMembersDirectoryWithoutItsGroup() throws IOException {
+        Files.createDirectories(DataDirectory.replicaMembers(directory));
+        assertThat(refusal("--data", directory.toString())).contains("--data: ", "is shared with other machines");
+    }
+
+    /** As a copy without {@code -a} leaves it. */
+    @Test
+    void aKeyFileOfTheDashboardThatOthersCanRead() throws IOException {
+        Path keys = Files.writeString(directory.resolve("gateway-keys.json"), "{\"format\":1,\"keys\":[]}");
+        Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-r--r--"));
+        assertThat(refusal("--data", directory.toString())).contains("--data: ", "run: chmod 600 " + keys);
+    }
+
+    @Test
+    void anAuthorityKeyWithoutADirectory() {
+        String file = directory.resolve("none/a.key").toString();
+        assertThat(refusal("--sv2", "127.0.0.1:0", "--authority-key", file))
+                .contains("--authority-key: " + directory.resolve("none") + " does not exist");
+    }
+
+    @Test
+    void aHighestDifficultyBelowTheLowest() throws IOException {
+        assertThat(refusalOf("difficulty: { max: 0.5 }"))
+                .contains("difficulty.max: 0.5 is far below", "start with, 1024", "Write difficulty.start too");
+    }
+
+    private static String coin(String name, String genesis, String more) {
+        return "name: " + name + "\ngenesis: " + genesis + "\npubkeyAddress: 111\nscriptAddress: 196\nbech32: bcrt\n"
+                + more;
+    }
+
+    @Test
+    void aChainWhoseAlgorithmIsMissing() throws IOException {
+        String genesis = "5e79".repeat(16);
+        Path chains = Files.writeString(directory.resolve("own.txt"), coin("startcoin", genesis, "algorithm: x16r\n"));
+        try (RegtestServer own = RegtestServer.start(RegtestChain.builder().build())) {
+            own.fakeAnswers("getblockhash", 100, '"' + genesis + '"');
+            Path file = Files.writeString(directory.resolve("pool.yaml"), "chains: " + chains);
+            CommandRun check =
+                    CommandRun.of("check", "--config", file.toString(), "--node", own.url(), "--address", ADDRESS);
+            assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(check.err()).contains("chains: no proof of work is called 'x16r'");
+        }
+    }
+
+    @Test
+    void aMergedCoinWithoutATicker() throws IOException {
+        Path chains = Files.writeString(
+                directory.resolve("own.txt"),
+                coin("besidecoin", "5e7a".repeat(16), "algorithm: sha256d\nchainId: 77\n"));
+        assertThat(refusalOf("chains: " + chains
+                        + "\nmerged: { chain: besidecoin, nodes: 'http://a:b@127.0.0.1:1', address: " + ADDRESS + " }"))
+                .contains("merged[0]: has no ticker", "description of besidecoin");
+    }
+}

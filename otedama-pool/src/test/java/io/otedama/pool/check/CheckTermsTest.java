@@ -1,0 +1,60 @@
+package io.otedama.pool.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Network;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code check} says of the payouts that are in a data directory. */
+class CheckTermsTest {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+
+    @TempDir
+    Path data;
+
+    private List<String> check(RegtestServer node, String... more) throws Exception {
+        List<String> arguments = new ArrayList<>(
+                List.of("check", "--node", node.url(), "--address", ADDRESS, "--data", data.toString()));
+        arguments.addAll(List.of(more));
+        CommandRun check = CommandRun.of(arguments.toArray(new String[0]));
+        assertThat(check.exitCode()).as(check.err()).isZero();
+        return check.out().subList(1, check.out().size());
+    }
+
+    @Test
+    void aStartThatChangesTheTermsIsAnnounced() throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            assertThat(check(node, "--payout", "prop")).containsExactly("check: ok");
+            ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
+            try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+                journal.append(new BootRecord().encode(bytes, 1, 1, Network.BITCOIN_REGTEST.genesis(), "pool"));
+                journal.append(new ConfigRecord().encodeKeeping(bytes, 2, "pplns", "", 100, 0, ""));
+                journal.flush();
+            }
+            assertThat(check(node, "--payout", "pplns:fee=100")).containsExactly("check: ok");
+            assertThat(check(node, "--payout", "pplns:window=2,fee=50"))
+                    .containsExactly(
+                            "check: payout: the new terms hold for the next block; work that is not paid for goes on"
+                                    + " counting",
+                            "check: ok");
+            assertThat(check(node))
+                    .first()
+                    .asString()
+                    .startsWith("check: payout: payouts by pplns end, and the pool keeps every block from now on");
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.otedama.pool.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Address;
+import io.otedama.chain.Chains;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
+import io.otedama.node.FakeNode;
+import io.otedama.pool.testkit.CommandRun;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** {@code check} tries the work that {@code run} would mine, and says no more of it than a proposal shows. */
+class CheckWorkTest {
+    private static final byte[] SCRIPT = Hex.decode("76a914" + "fe".repeat(20) + "88ac");
+
+    private static CommandRun check(FakeNode daemon, Network chain, String... more) {
+        String address = Address.ofScript(SCRIPT, chain).orElseThrow().toString();
+        return CommandRun.of(Stream.concat(
+                        Stream.of("check", "--node", daemon.url(), "--address", address, "--listen", "127.0.0.1:0"),
+                        Stream.of(more))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void itAsksForTheAlgorithmThatIsSet() {
+        Network chain = Network.named("digibyte-regtest").orElseThrow();
+        List<String> asked = new CopyOnWriteArrayList<>();
+        try (FakeNode daemon = new FakeNode(chain)) {
+            daemon.chain().say("pow_algo", "skein");
+            daemon.fault("getblocktemplate", request -> {
+                if (!request.at("/params/0").has("mode")) {
+                    asked.add(request.at("/params/1").asText());
+                }
+                return daemon.answer(request);
+            });
+
+            CommandRun run = check(daemon, chain, "--algorithm", "skein");
+
+            assertThat(run.out().get(0)).contains("algorithm=skein", "block=taken");
+            assertThat(asked).containsOnly("skein");
+        }
+    }
+
+    @Test
+    void aChainsNumberThatThePoolWouldChangeIsNotCalledTaken() {
+        List<Network> own = Chains.add(
+                "own.txt",
+                "name: numbered\ngenesis: " + "2013".repeat(16)
+                        + "\nalgorithm: sha256d\npubkeyAddress: 47\nscriptAddress: 5\nrules: segwit\ntest: yes\n");
+        Network chain = own.get(0);
+        try (FakeNode daemon = new FakeNode(chain)) {
+            daemon.chain().say("version", 0x20130004);
+            assertThat(check(daemon, chain).out().get(0)).endsWith("block=open");
+
+            daemon.chain().say("version", 0x30000000);
+            daemon.chain().say("vbavailable", Map.of("testdummy", 28));
+            assertThat(check(daemon, chain).out().get(0)).as("a vote").endsWith("block=taken");
+        }
+    }
+
+    @Test
+    void aCoinbaseThatIsTooLargeForTheSmallestMachinesIsNoProblem() {
+        Network chain = Network.named("digibyte-regtest").orElseThrow();
+        try (FakeNode daemon = new FakeNode(chain)) {
+            daemon.chain().say("default_oracle_commitment", "6a".repeat(175));
+
+            assertThat(check(daemon, chain).out().get(0)).endsWith("block=taken");
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package io.otedama.pool.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Network;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.PayingWallet;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pow.ScryptProofOfWork;
+import io.otedama.testkit.TestCertificate;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code check} finds what {@code run} would stumble over hours later, and says what to do. */
+class PoolCheckTest {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String TEST_ADDRESS = "tb1qw508d6qejxtdg4y5r3zarvary0c5xw7kxpjzsx";
+
+    @TempDir
+    private Path directory;
+
+    /** With a wallet of the same daemon; what is given replaces that. */
+    private static CommandRun check(RegtestServer node, String... given) {
+        Map<String, String> options = new TreeMap<>(Map.of(
+                "--node",
+                node.url(),
+                "--address",
+                ADDRESS,
+                "--payout",
+                "pplns",
+                "--listen",
+                "127.0.0.1:0",
+                "--wallet",
+                node.url() + "/wallet/poll"));
+        for (int i = 0; i < given.length; i += 2) {
+            options.put(given[i], given[i + 1]);
+        }
+        List<String> arguments = new ArrayList<>(List.of("check"));
+        options.forEach((name, value) -> arguments.addAll(List.of(name, value)));
+        return CommandRun.of(arguments.toArray(new String[0]));
+    }
+
+    @Test
+    void aWalletThatCannotPayIsFound() {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            assertThat(check(node).exitCode()).isZero();
+
+            node.failCalls("getwalletinfo", 1, -18, "Requested wallet does not exist or is not loaded");
+            node.fakeAnswers("listwalletdir", 1, "{\"wallets\":[{\"name\":\"pool\"}]}");
+            CommandRun missing = check(node);
+            assertThat(missing.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(missing.err()).contains("--wallet: there is no wallet 'poll'", "Name one that exists: 'pool'");
+
+            node.failCalls("getwalletinfo", 1, -18, "Requested wallet does not exist or is not loaded");
+            node.fakeAnswers("listwalletdir", 1, "{\"wallets\":[{\"name\":\"poll\"}]}");
+            assertThat(check(node).err()).contains("'poll' is not loaded", "loadwallet \"poll\" true");
+
+            node.failCalls("getwalletinfo", 1, -19, "Wallet file not specified");
+            node.fakeAnswers("listwallets", 1, "[\"a\",\"b\"]");
+            assertThat(check(node).err()).contains("Add /wallet/NAME to the URL; loaded are 'a', 'b'");
+
+            node.fakeAnswers("help", 1, "\"listunspent\\nsignrawtransaction\"");
+            assertThat(check(node).err())
+                    .contains("too old to pay miners, it lacks fundrawtransaction", "leave the wallet out");
+
+            node.fakeAnswers("getaddressinfo", 1, "{\"ismine\":false}");
+            CommandRun foreign = check(node);
+            assertThat(foreign.exitCode()).as("it may be meant").isZero();
+            assertThat(foreign.err()).contains("--address: is not of the wallet that pays miners");
+        }
+    }
+
+    @Test
+    void aWalletWhoseDaemonSyncsOnlyNeedsTime() {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            node.fakeAnswers("getblockhash", 2, '"' + Network.BITCOIN.genesis().toString() + '"');
+            node.failCalls("getblockhash", 1, -8, "Block height out of range");
+            Problems problems = new Problems(key -> key);
+            Problems hints = new Problems(key -> key);
+            PayingWallet wallet = new PayingWallet(NodeEndpoint.parse(node.url()), PaymentPolicy.defaults());
+            new WalletCheck(wallet, problems, hints).check(Network.BITCOIN, ADDRESS);
+            assertThat(problems.list()).isEmpty();
+            assertThat(hints.list()).singleElement().asString().contains("wallet: ", "still downloads the block chain");
+        }
+    }
+
+    @Test
+    void anEncryptedWalletNeedsItsPassphrase() throws Exception {
+        RegtestChain chain =
+                RegtestChain.builder().walletPassphrase("open sesame").build();
+        try (RegtestServer node = RegtestServer.start(chain)) {
+            assertThat(check(node).err()).contains("walletPassphrase: is missing, and the wallet is encrypted");
+            Path file = directory.resolve("pool.yaml");
+            Files.writeString(file, "walletPassphrase: geheim");
+            assertThat(check(node, "--config", file.toString()).err())
+                    .contains("walletPassphrase: does not open the wallet")
+                    .doesNotContain("geheim");
+            Files.writeString(file, "walletPassphrase: open sesame");
+            assertThat(check(node, "--config", file.toString()).exitCode()).isZero();
+        }
+    }
+
+    @Test
+    void theNodeSaysWhichOfTwoTestNetworksItIs() {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            String genesis = '"' + Network.BITCOIN_TESTNET4.genesis().toString() + '"';
+            node.fakeAnswers("getblockhash", 100, genesis);
+            CommandRun check = check(node, "--address", TEST_ADDRESS);
+            assertThat(check.err()).doesNotContain("--wallet", "--address");
+            assertThat(check.out()).first().asString().contains("chain=bitcoin-testnet4");
+            assertThat(check(node, "--address", TEST_ADDRESS, "--payout", "pplns:donation=100,donation-to=" + ADDRESS)
+                            .err())
+                    .contains("--payout donation-to: ", "Give an address of bitcoin-testnet4");
+        }
+    }
+
+    @Test
+    void aReserveThatWillNotLastIsSaid() {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            CommandRun check = check(node, "--payout", "pps:fee=200");
+            assertThat(check.exitCode()).as(check.err()).isZero();
+            String enough = "pps:fee=200,reserve=865000000000"; // 173 blocks
+            assertThat(check.err()).contains("--payout: ", "every share is refused", enough);
+            assertThat(check(node, "--payout", "pps:fee=200,reserve=80000000000")
+                            .err())
+                    .contains("--payout: ", "16.0 blocks", "52.7 %", enough);
+            assertThat(check(node, "--payout", "pps:reserve=865000000000").err())
+                    .contains("--payout: ", "without a fee", enough);
+            assertThat(check(node, "--payout", enough).err()).doesNotContain("--payout: ");
+        }
+    }
+
+    @Test
+    void aWalletOfAnotherChainIsFound() {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
+                RegtestServer other = RegtestServer.start(RegtestChain.builder()
+                        .network(Network.LITECOIN_REGTEST)
+                        .proofOfWork(new ScryptProofOfWork())
+                        .build())) {
+            assertThat(check(node, "--wallet", other.url()).err())
+                    .contains("is on litecoin-regtest, the pool mines bitcoin-regtest");
+        }
+    }
+
+    @Test
+    void aCertificateIsForTheNamesThatAreAskedFor() throws Exception {
+        var files = TestCertificate.of("EC", "x", Duration.ofMinutes(20)).write(directory);
+        Path file = Files.writeString(
+                directory.resolve("pool.yaml"),
+                "httpTls: true\nhttpOrigins: [https://pool.example.org/]\ntls: { certificate: " + files.certificates()
+                        + ", key: " + files.key() + " }");
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            CommandRun check = check(node, "--config", file.toString());
+            assertThat(check.exitCode()).as(check.err()).isZero();
+            assertThat(check.err())
+                    .contains("a certificate for localhost, 127.0.0.1, not for pool.example.org", "expires on ");
+        }
+    }
+
+    @Test
+    void anAddressWhereOtherPoolsCannotConnectIsFound() throws Exception {
+        Path file = directory.resolve("pool.yaml");
+        Files.writeString(
+                file,
+                "data: " + directory.resolve("data") + "\nfederation:\n  listen: 192.0.2.1:3340\n  members: "
+                        + "a1".repeat(32));
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            assertThat(check(node, "--config", file.toString()).err())
+                    .contains("federation.listen: 192.0.2.1:3340 cannot be taken");
+        }
+    }
+
+    @Test
+    void aDirectoryThatCannotBeWrittenIsFound() throws Exception {
+        Path file = Files.writeString(directory.resolve("file"), "");
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
+            assertThat(check(node, "--data", file + "/pool").err()).contains("--data: " + file + " is no directory");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.otedama.pool.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Network;
+import io.otedama.node.FakeNode;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.RpcLimits;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Whether a payment's fee could be raised, with the answers of Litecoin Core 0.21.2.1. */
+class ReplacementCheckTest {
+    private final FakeNode node = new FakeNode(Network.LITECOIN);
+    private final JsonRpcClient client = new JsonRpcClient(node.endpoint(), RpcLimits.DEFAULT);
+
+    @BeforeEach
+    void letOneWait() {
+        answer("getrawmempool", List.of("aa"));
+        answer("getmempoolentry", Map.of("bip125-replaceable", true));
+        Map<String, Object> signals = Map.of("txid", "bb", "vout", 1, "sequence", 0xffff_fffdL);
+        answer("getrawtransaction", Map.of("vin", List.of(signals)));
+        answer("createrawtransaction", "0200");
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+        node.close();
+    }
+
+    private void answer(String method, Object result) {
+        node.fault(method, request -> FakeNode.reply(request, 200, result, null));
+    }
+
+    private boolean isRefused(String reason) {
+        answer("testmempoolaccept", List.of(Map.of("allowed", false, "reject-reason", reason)));
+        return new ReplacementCheck(client).isRefused("ltc1q");
+    }
+
+    @Test
+    void aDaemonThatReplacesNothingIsToldByWhatItRefusesFirst() {
+        assertThat(isRefused("txn-mempool-conflict")).isTrue();
+        assertThat(isRefused("insufficient fee")).isFalse();
+    }
+
+    @Test
+    void whereNothingTellsNothingIsSaid() {
+        answer("getrawmempool", List.of());
+        assertThat(isRefused("txn-mempool-conflict")).isFalse();
+        node.fault("getrawmempool", FakeNode.status(403, ""));
+        assertThat(isRefused("txn-mempool-conflict")).isFalse();
+    }
+}

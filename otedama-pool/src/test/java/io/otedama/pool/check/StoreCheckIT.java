@@ -1,0 +1,76 @@
+package io.otedama.pool.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.StoreProjector;
+import io.otedama.chain.Hash256;
+import io.otedama.error.ConfigProblem;
+import io.otedama.internal.LittleEndian;
+import io.otedama.internal.RecordCopy;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.StoreServer;
+import io.otedama.spi.BootRecord;
+import io.otedama.storage.jdbc.PostgresStore;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code check} knows the schema of another pool, also when the journal has dropped the record by which its own began. */
+class StoreCheckIT {
+    private static final int RECORDS = 2_000;
+    private static final JournalConfig SMALL = JournalConfig.defaults()
+            .withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES)
+            .withPreallocationBytes(JournalConfig.MIN_PREALLOCATION_BYTES);
+
+    /** Fills the schema, then deletes the first half of the journal. */
+    private static void live(Path data, long beganMillis, String url) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), SMALL);
+                PostgresStore store = PostgresStore.at(url)) {
+            for (int i = 1; i <= RECORDS; i++) {
+                journal.append(
+                        new BootRecord().encode(LittleEndian.bytes(256), beganMillis + i, i, Hash256.ZERO, "pool"));
+                if (i % 100 == 0) {
+                    journal.flush();
+                }
+            }
+            try (StoreProjector projector = new StoreProjector(journal, store)) {
+                projector.catchUp();
+            }
+            journal.retain(RECORDS / 2);
+            journal.deleteBefore(RECORDS / 2);
+            assertThat(journal.firstSequence()).isGreaterThan(1);
+        }
+    }
+
+    private static List<ConfigProblem> check(Path data, String url) {
+        Problems problems = new Problems(key -> key);
+        PoolSettings settings =
+                RecordCopy.with(PoolSettings.defaults(), Map.of("data", data, "store", new StoreServer(url)));
+        new StoreCheck(settings, problems).check();
+        return problems.list();
+    }
+
+    @Test
+    void theSchemaOfAnOlderPoolIsRefused(@TempDir Path older, @TempDir Path younger) throws IOException {
+        try (EmbeddedPostgres server = EmbeddedPostgres.start()) {
+            String url = "jdbc:postgresql://localhost:" + server.getPort() + "/postgres?user=postgres&currentSchema=";
+            live(older, 1_000, url + "older");
+            live(younger, 9_000, url + "younger");
+
+            assertThat(check(older, url + "older")).isEmpty();
+            assertThat(check(younger, url + "younger")).isEmpty();
+            assertThat(check(younger, url + "older"))
+                    .singleElement()
+                    .asString()
+                    .contains("is no copy of this journal", "currentSchema=NAME");
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.otedama.pool.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.joran.JoranConfigurator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.joran.spi.JoranException;
+import ch.qos.logback.core.read.ListAppender;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+class PoolLogNameTest {
+    @Test
+    void aLineNamesThePoolWhoseThreadWroteIt() throws Exception {
+        Logger log = (Logger) LoggerFactory.getLogger(PoolLogNameTest.class);
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        log.addAppender(logged);
+        PoolLogName.begin();
+
+        Thread ofPool = PoolLogName.as("pool 2", () -> new Thread(() -> log.warn("found {}", 7)));
+        ofPool.start();
+        ofPool.join();
+        log.warn("together");
+
+        log.detachAppender(logged);
+        assertThat(asWritten(logged.list))
+                .satisfiesExactly(
+                        line -> assertThat(line).endsWith(" WARN  PoolLogNameTest - pool 2: found 7\n"),
+                        line -> assertThat(line).endsWith(" WARN  PoolLogNameTest - together\n"));
+    }
+
+    private static List<String> asWritten(List<ILoggingEvent> events) throws JoranException {
+        LoggerContext context = new LoggerContext();
+        JoranConfigurator configurator = new JoranConfigurator();
+        configurator.setContext(context);
+        configurator.doConfigure("../examples/src/main/resources/logback.xml");
+        OutputStreamAppender<ILoggingEvent> appender =
+                (OutputStreamAppender<ILoggingEvent>) context.getLogger("ROOT").getAppender(LogFormat.APPENDER);
+        List<String> lines = events.stream()
+                .map(event -> new String(appender.getEncoder().encode(event), StandardCharsets.UTF_8))
+                .toList();
+        context.stop();
+        return lines;
+    }
+}

@@ -1,0 +1,67 @@
+package io.otedama.pool.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.pool.PoolMain;
+import io.otedama.pool.testkit.PoolProcess;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StopSignalIT {
+    @TempDir
+    Path directory;
+
+    private static OutputStream open(Path pipe) {
+        try {
+            return new FileOutputStream(pipe.toFile());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void aCommandThatOnlyReadsEndsWhereverItIs() throws Exception {
+        Path pipe = directory.resolve("endless.yaml");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        try (PoolProcess check = PoolProcess.start(PoolMain.class, "check", "--config", pipe.toString());
+                OutputStream settings = CompletableFuture.supplyAsync(() -> open(pipe)) // waits for the reader
+                        .get(3, TimeUnit.MINUTES)) {
+            settings.write('#'); // and it goes on reading
+            check.terminate();
+            assertThat(check.awaitExit()).isEqualTo(128 + 15);
+            assertThat(check.err()).doesNotContain("not drained");
+        }
+    }
+
+    /** A command that never ends. */
+    static final class Endless {
+        private Endless() {}
+
+        public static void main(String[] arguments) throws InterruptedException {
+            StopSignal stop = StopSignal.ofProcess(() -> {});
+            var unused = stop.requested().thenRun(() -> System.out.println("asked"));
+            System.out.println("runs");
+            Thread.currentThread().join();
+        }
+    }
+
+    @Test
+    void aSecondSignalEndsACommandThatStillDrains() throws Exception {
+        try (PoolProcess endless = PoolProcess.start(Endless.class)) {
+            endless.awaitLine("runs"::equals);
+            endless.terminate();
+            endless.awaitLine("asked"::equals);
+            endless.terminate();
+            assertThat(endless.awaitExit()).isEqualTo(128 + 15);
+            assertThat(endless.err()).doesNotContain("not drained");
+        }
+    }
+}

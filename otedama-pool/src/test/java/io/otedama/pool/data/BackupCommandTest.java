@@ -1,0 +1,261 @@
+package io.otedama.pool.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.spi.TargetRecord;
+import io.otedama.storage.jdbc.SqliteStore;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What becomes of a backup when something is in its way. */
+class BackupCommandTest {
+    private static final JournalConfig SMALL = JournalConfig.defaults()
+            .withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES)
+            .withPreallocationBytes(JournalConfig.MIN_PREALLOCATION_BYTES);
+    private static final String FIRST = "00000000000000000001";
+
+    /** More than one segment holds. */
+    private static final int RECORDS = (int) (JournalConfig.MIN_SEGMENT_BYTES / 20);
+
+    @TempDir
+    Path directory;
+
+    private CommandRun run(String command, Path data, String... options) {
+        List<String> words =
+                new ArrayList<>(List.of(command, directory.resolve("backups").toString(), "--data", data.toString()));
+        words.addAll(List.of(options));
+        return CommandRun.of(words.toArray(String[]::new));
+    }
+
+    private CommandRun backup(Path data, String... options) {
+        return run("backup", data, options);
+    }
+
+    private CommandRun restore(Path data, String... options) {
+        return run("restore", data, options);
+    }
+
+    /** Options for an encrypted backup, or none. */
+    private String[] key(boolean encrypted) {
+        return encrypted ? new String[] {"--key", directory.resolve("key").toString()} : new String[0];
+    }
+
+    private static void append(FileJournal journal, int records) {
+        ByteBuffer bytes = ByteBuffer.allocate(TargetRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        for (int i = 0; i < records; i++) {
+            journal.append(new TargetRecord().encode(bytes, 1_790_000_000_000L, 0x207fffff));
+        }
+        journal.flush();
+    }
+
+    private Path pool(String name, int records) {
+        Path data = directory.resolve(name);
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), SMALL)) {
+            append(journal, records);
+        }
+        return data;
+    }
+
+    private static List<String> records(Path data) {
+        return JournalCommandTest.journal("tail", data, "--from", "1").out();
+    }
+
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSegmentThatHasBecomeAnArchiveIsReplaced(boolean encrypted) throws IOException {
+        String[] key = key(encrypted);
+        Path data = pool("pool", 10);
+        assertThat(backup(data, key).out()).containsExactly("backup: records=10 files=1 bytes=464");
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), SMALL)) {
+            append(journal, RECORDS);
+            assertThat(backup(data, key).out().get(0)).startsWith("backup: records=" + (RECORDS + 10) + " files=2 ");
+            journal.archiveBefore(journal.durableSequence());
+            await().atMost(Duration.ofMinutes(5))
+                    .until(() -> Files.notExists(DataDirectory.journal(data).resolve(FIRST + ".seg")));
+            assertThat(backup(data, key).out().get(0)).startsWith("backup: records=" + (RECORDS + 10) + " files=2 ");
+            assertThat(backup(data, key).out().get(0)).startsWith("backup: records=" + (RECORDS + 10) + " files=1 ");
+        }
+        Path restored = directory.resolve("restored");
+        assertThat(restore(restored, key).exitCode()).isZero();
+        assertThat(names(DataDirectory.journal(restored))).hasSize(2).first().isEqualTo(FIRST + ".archive");
+        assertThat(records(restored)).hasSize(RECORDS + 10).isEqualTo(records(data));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theStoreOfAShortJournalIsKept(boolean encrypted) throws IOException {
+        String[] key = key(encrypted);
+        Path data = pool("pool", 10);
+        byte[] state = {1, 2, 3};
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), SMALL);
+                SqliteStore store = SqliteStore.open(DataDirectory.store(data))) {
+            append(journal, RECORDS);
+            assertThat(store.keep(state)).isTrue();
+            journal.retain(journal.durableSequence());
+            journal.deleteBefore(journal.durableSequence());
+            assertThat(journal.firstSequence()).isGreaterThan(1);
+            assertThat(backup(data, key).exitCode()).isZero();
+        }
+        Path restored = directory.resolve("restored");
+        assertThat(restore(restored, key).exitCode()).isZero();
+        try (SqliteStore store = SqliteStore.open(DataDirectory.store(restored))) {
+            assertThat(store.kept()).hasValueSatisfying(kept -> assertThat(kept).isEqualTo(state));
+        }
+        assertThat(names(data)).noneMatch(name -> name.endsWith(".part"));
+    }
+
+    @Test
+    void whenItBreaksOffTheOneBeforeStaysAndTheNextGoesOn() throws IOException {
+        Path data = pool("pool", 10);
+        backup(data);
+        pool("pool", RECORDS);
+        Path damaged = DataDirectory.journal(data).resolve(FIRST + ".seg");
+        Path aside = Files.copy(damaged, directory.resolve("aside"));
+        byte[] bytes = Files.readAllBytes(damaged);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(damaged, bytes);
+        CommandRun broken = backup(data);
+        assertThat(broken.exitCode()).isEqualTo(ExitCode.UNREADABLE);
+        assertThat(broken.err()).contains(damaged.toString(), "cannot be read");
+        assertThat(restore(directory.resolve("first")).out()).containsExactly("restore: records=10 files=1 bytes=464");
+
+        Files.copy(aside, damaged, StandardCopyOption.REPLACE_EXISTING);
+        Path unfinished = directory.resolve("backups").resolve("backup-2.new");
+        assertThat(unfinished).exists();
+        Files.writeString(unfinished.resolve("sv2-authority.key"), "half");
+        assertThat(backup(data).exitCode()).isZero();
+        assertThat(names(directory.resolve("backups"))).containsExactly("LOCK", "backup-2");
+        assertThat(names(directory.resolve("backups").resolve("backup-2"))).containsExactly("journal");
+        assertThat(restore(directory.resolve("second")).exitCode()).isZero();
+        assertThat(records(directory.resolve("second"))).isEqualTo(records(data));
+    }
+
+    @Test
+    void nothingThatSomebodyNeedsIsReplaced() {
+        Path data = pool("pool", 10);
+        assertThat(restore(directory.resolve("new")).err()).contains("BACKUP", "there is no backup in");
+        backup(data);
+        assertThat(restore(data).err()).contains("--data", "is not empty", "stop its pool and rename it first");
+        CommandRun inside = CommandRun.of("backup", data + "/backups", "--data", data.toString());
+        assertThat(inside.err()).contains("TARGET", "is in the data directory");
+        CommandRun other = backup(pool("other", 20));
+        assertThat(other.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(other.err()).contains("TARGET", "does not go on from", "Name an empty directory");
+    }
+
+    @Test
+    void aWrongOrMissingKeyIsSaidAndNothingIsTouched() throws IOException {
+        Path data = pool("pool", 10);
+        assertThat(backup(data).exitCode()).isZero();
+        CommandRun first = backup(data, key(true)); // the one before was not encrypted
+        assertThat(first.err()).contains("the key is new", "Keep a copy of it elsewhere");
+        assertThat(first.out()).containsExactly("backup: records=10 files=1 bytes=464");
+        List<String> kept = names(directory.resolve("backups"));
+
+        String wrong =
+                Files.writeString(directory.resolve("wrong"), "0".repeat(64)).toString();
+        String typed =
+                Files.writeString(directory.resolve("typed"), "passphrase").toString();
+        for (String file : List.of(wrong, typed)) {
+            Files.setPosixFilePermissions(Path.of(file), PosixFilePermissions.fromString("rw-------"));
+        }
+        String missing = directory.resolve("missing").toString();
+        Path restored = directory.resolve("restored");
+        Map<List<String>, String> mistakes = Map.of(
+                List.of(), "is encrypted. Name the key",
+                List.of("--key", wrong), "this is not the key of",
+                List.of("--key", typed), "holds no key. A key has 64 hex digits");
+        mistakes.forEach((key, said) -> {
+            for (CommandRun run :
+                    List.of(backup(data, key.toArray(String[]::new)), restore(restored, key.toArray(String[]::new)))) {
+                assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+                assertThat(run.err()).contains("--key", said);
+            }
+        });
+        assertThat(backup(data, "--key", missing).err()).contains("is encrypted. Name the key");
+        assertThat(restore(restored, "--key", missing).err()).contains("missing does not exist");
+        assertThat(Path.of(missing)).doesNotExist();
+        assertThat(restored).doesNotExist();
+        assertThat(names(directory.resolve("backups"))).isEqualTo(kept);
+        assertThat(restore(restored, key(true)).exitCode()).isZero();
+        assertThat(records(restored)).isEqualTo(records(data));
+    }
+
+    @Test
+    void aBackupThatIsDamagedIsNamed() throws IOException {
+        Path data = pool("pool", 10);
+        Files.writeString(data.resolve("federation.key"), "secret");
+        assertThat(backup(data, key(true)).exitCode()).isZero();
+        damage(directory.resolve("backups").resolve("backup-1").resolve("federation.key"));
+        Path restored = directory.resolve("restored");
+        CommandRun broken = restore(restored, key(true));
+        assertThat(broken.exitCode()).isEqualTo(ExitCode.FAILURE);
+        assertThat(broken.err()).contains("federation.key is damaged, or somebody has changed it");
+        assertThat(DataDirectory.journal(restored)).doesNotExist();
+
+        assertThat(backup(data, key(true)).exitCode()).isZero(); // has it from the pool again
+        assertThat(restore(restored, key(true)).exitCode()).isZero();
+        assertThat(restored.resolve("federation.key")).hasContent("secret");
+
+        Path second = directory.resolve("backups").resolve("backup-2");
+        damage(DataDirectory.journal(second).resolve(FIRST + ".seg"));
+        assertThat(backup(data, key(true)).err())
+                .contains("TARGET", "the backup there is damaged", "or delete " + second);
+    }
+
+    private static void damage(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[90] ^= 1;
+        Files.write(file, bytes);
+    }
+
+    @Test
+    void aKeyIsNotMadeBesideWhatItIsFor() {
+        Path data = pool("pool", 10);
+        for (Path place : List.of(data, directory.resolve("backups"))) {
+            assertThat(backup(data, "--key", place.resolve("key").toString()).err())
+                    .contains("would lie beside what it is for");
+        }
+        assertThat(directory.resolve("backups")).doesNotExist();
+    }
+
+    @Test
+    void theEnvironmentMayHaveTheKey() throws IOException {
+        String key = "0123456789abcdef".repeat(4);
+        Path file = Files.writeString(directory.resolve("secret"), key + "\n");
+        assertThat(BackupKey.variable(Map.of())).isNull();
+        assertThat(BackupKey.variable(Map.of("OTEDAMA_BACKUP_KEY", key))).isEqualTo(key);
+        assertThat(BackupKey.variable(Map.of("OTEDAMA_BACKUP_KEY_FILE", file.toString())))
+                .isEqualTo(key);
+        assertThatThrownBy(() -> BackupKey.variable(Map.of("OTEDAMA_BACKUP_KEY", "passphrase")))
+                .hasMessageContaining("OTEDAMA_BACKUP_KEY: is no key")
+                .hasMessageNotContaining("passphrase");
+    }
+}

@@ -1,0 +1,231 @@
+package io.otedama.pool.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Address;
+import io.otedama.chain.Network;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.node.regtest.TxOutput;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
+import io.otedama.pool.testkit.DataCommands;
+import io.otedama.pool.testkit.StepMiner;
+import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.storage.journal.NioDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The recipes of the manual's page on backups, with its commands. Each begins with the same pool, which owes its miners, and ends with
+ * everybody paid once. {@code FirstDataIT} has upgrades.
+ */
+@Timeout(300)
+class BackupRecipesIT {
+    private static final Network NETWORK = Network.BITCOIN_REGTEST;
+    private static final List<String> MINERS =
+            List.of("bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9", "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080");
+    private static final int MATURITY = 100;
+
+    @TempDir
+    static Path first;
+
+    /** Where the first machine's wallet is paid. */
+    private static String firstAddress = "";
+
+    @TempDir
+    Path directory;
+
+    /** A pool with its daemon; both may go while their directories stay. */
+    private record Machine(Path data, RegtestChain chain, RegtestServer node, String address) implements AutoCloseable {
+        static Machine at(Path directory, String address) {
+            RegtestChain chain = RegtestChain.builder()
+                    .network(NETWORK)
+                    .directory(directory.resolve("daemon"))
+                    .build();
+            RegtestServer node = RegtestServer.start(chain);
+            return new Machine(directory.resolve("pool"), chain, node, address.isEmpty() ? newAddress(node) : address);
+        }
+
+        static String newAddress(RegtestServer node) {
+            try (JsonRpcClient client = new JsonRpcClient(NodeEndpoint.parse(node.url()), RpcLimits.DEFAULT)) {
+                return client.call("getnewaddress").asText();
+            }
+        }
+
+        Machine with(Path otherData) {
+            return new Machine(otherData, chain, node, address);
+        }
+
+        private String[] words(String command) {
+            return new String[] {
+                command,
+                "--listen",
+                "127.0.0.1:0",
+                "--http",
+                "off",
+                "--node",
+                node.url(),
+                "--address",
+                address,
+                "--payout",
+                "prop:fee=100",
+                "--wallet",
+                node.url(),
+                "--data",
+                data.toString()
+            };
+        }
+
+        /** The pool runs until what its miners find is mature. */
+        void mine() throws Exception {
+            try (CommandThread pool = CommandThread.start(words("run"))) {
+                int port = pool.awaitPort();
+                int last = chain.height();
+                for (String miner : MINERS) {
+                    last++;
+                    try (StepMiner rig = new StepMiner(port, new Sha256dProofOfWork(), miner + ".rig", "step/1.0")) {
+                        rig.mine(1);
+                    }
+                    pool.awaitErr("block " + last + " is IN_CHAIN");
+                }
+                chain.mineBlocks(MATURITY);
+                pool.awaitErr("block " + last + " is MATURE");
+            }
+        }
+
+        CommandRun payout(String... words) {
+            List<String> all = new ArrayList<>(List.of("payout"));
+            all.addAll(Arrays.asList(words));
+            all.addAll(List.of("--wallet", node.url()));
+            return new DataCommands(data).run(all.toArray(String[]::new));
+        }
+
+        void pay() {
+            CommandRun run = payout("run");
+            assertThat(run.exitCode()).as(run.err()).isZero();
+            chain.mineBlock();
+        }
+
+        Map<String, Long> earned() throws IOException {
+            return new DataCommands(data).earned();
+        }
+
+        long received(String miner) {
+            byte[] script = Address.parse(miner, NETWORK).script();
+            long sum = 0;
+            for (int height = 1; height <= chain.height(); height++) {
+                sum += chain.blockAt(height).orElseThrow().transactions().stream()
+                        .flatMap(transaction -> transaction.outputs().stream())
+                        .filter(output -> Arrays.equals(output.script(), script))
+                        .mapToLong(TxOutput::value)
+                        .sum();
+            }
+            return sum;
+        }
+
+        /** The pool mines and pays on, and in the end every miner has got what he has earned, no more and no less. */
+        void goOn() throws Exception {
+            pay();
+            mine();
+            pay();
+            for (String miner : MINERS) {
+                assertThat(received(miner)).isEqualTo(earned().get(miner));
+            }
+        }
+
+        @Override
+        public void close() {
+            node.close();
+            chain.close();
+        }
+    }
+
+    @BeforeAll
+    static void mine() throws Exception {
+        try (Machine machine = Machine.at(first, "")) {
+            firstAddress = machine.address;
+            machine.mine();
+        }
+    }
+
+    /** The first machine again, as if nothing had happened to it yet. */
+    private Machine machine() throws IOException {
+        Path copy = Files.createDirectory(directory.resolve("first"));
+        new FileTree(new NioDisk(first), new NioDisk(copy), null).copy(file -> true);
+        return Machine.at(copy, firstAddress);
+    }
+
+    private void backup(Path data) {
+        new DataCommands(data).copy("backup", directory);
+    }
+
+    private Path restore() {
+        Path restored = directory.resolve("restored");
+        new DataCommands(restored).copy("restore", directory);
+        return restored;
+    }
+
+    @Test
+    void thePoolMovesToAnotherMachine() throws Exception {
+        try (Machine old = machine()) {
+            backup(old.data);
+            Machine moved = old.with(restore());
+            assertThat(moved.earned()).isEqualTo(old.earned());
+            CommandRun check = CommandRun.of(moved.words("check"));
+            assertThat(check.exitCode()).as(check.err()).isZero();
+            moved.goOn();
+        }
+    }
+
+    /** Another daemon has the same chain, and a wallet of its own that knows nothing of a payment which is under way. */
+    @Test
+    void daemonAndWalletAreChanged() throws Exception {
+        try (Machine old = machine();
+                RegtestChain chain =
+                        RegtestChain.builder().network(NETWORK).walletSeed(2).build();
+                RegtestServer node = RegtestServer.start(chain)) {
+            old.pay();
+            String address = Machine.newAddress(node);
+            for (int height = 1; height <= old.chain.height(); height++) {
+                chain.submit(old.chain.blockAt(height).orElseThrow());
+            }
+            assertThat(chain.tip()).isEqualTo(old.chain.tip());
+            chain.mineBlock(Address.parse(address, NETWORK).script());
+            chain.mineBlocks(MATURITY);
+            new Machine(old.data, chain, node, address).goOn();
+        }
+    }
+
+    /** With the disk go the payments since the backup. The wallet has them. */
+    @Test
+    void theDiskIsLost() throws Exception {
+        try (Machine lost = machine()) {
+            backup(lost.data);
+            lost.pay();
+            Machine restored = lost.with(restore());
+            for (int i = 0; i < 2; i++) {
+                CommandRun held = restored.payout("run");
+                assertThat(held.exitCode()).isEqualTo(ExitCode.FAILURE);
+                assertThat(held.err()).contains("payout book");
+            }
+            CommandRun booked = restored.payout("book", "all");
+            assertThat(booked.exitCode()).as(booked.err()).isZero();
+            assertThat(restored.earned()).isEqualTo(lost.earned());
+            restored.goOn();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.otedama.pool.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.p2p.Federation;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.run.FederationNotes;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A journal that is open stands for a pool that runs. */
+class FederationShowCommandTest {
+    private static final String OLD =
+            "{\"key\":\"old\",\"listen\":null,\"members\":[{\"key\":\"b\",\"linked\":true,\"detail\":\"same block\"}]}";
+
+    @TempDir
+    Path data;
+
+    private @Nullable FileJournal running;
+
+    @BeforeEach
+    void start() throws IOException {
+        running = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults());
+        Files.writeString(DataDirectory.federationNotes(data), OLD);
+    }
+
+    @AfterEach
+    void end() {
+        Objects.requireNonNull(running).close();
+    }
+
+    private CommandRun show(String format) {
+        return CommandRun.of("federation", "show", format, "--data", data.toString());
+    }
+
+    @Test
+    void whatHeldBeforeTheLastEndIsNotTakenForThePresent() {
+        Federation federation =
+                Federation.builder().keyFile(DataDirectory.federationKey(data)).build();
+        FederationNotes notes = new FederationNotes(federation, DataDirectory.federationNotes(data));
+
+        CommandRun table = show("--log-level=info");
+        assertThat(table.out()).containsExactly("key: " + notes.federation().key());
+        assertThat(table.err()).contains("the pool is starting");
+        assertThat(show("--json").out()).singleElement().asString().contains("\"starting\":true");
+        end();
+        assertThat(show("--json").err()).contains("ended before miners could connect");
+    }
+
+    @Test
+    void aPoolWithoutAFederationDoesNotShowAnEarlierOne() {
+        assertThat(show("--json").out()).containsExactly(OLD);
+        FederationNotes.forget(DataDirectory.federationNotes(data));
+        CommandRun run = show("--json");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(run.err()).contains("the pool that runs here has no federation");
+    }
+}

@@ -1,0 +1,97 @@
+package io.otedama.pool.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JournalCommandTest {
+    @TempDir
+    Path data;
+
+    static CommandRun journal(String command, Path data, String... options) {
+        List<String> args = new ArrayList<>(List.of("journal", command, "--data", data.toString()));
+        args.addAll(Arrays.asList(options));
+        return CommandRun.of(args.toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"inspect", "tail"})
+    void aDirectoryThatIsMissingIsNamed(String command) {
+        CommandRun run = journal(command, data.resolve("none"));
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err()).contains("--data: ", "none does not exist. Name the directory");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"inspect", "tail"})
+    void aDirectoryWithoutAJournalIsNotMadeToOne(String command) throws IOException {
+        CommandRun run = journal(command, data);
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(run.err()).contains("there is no journal in " + data);
+        assertThat(data).isEmptyDirectory();
+    }
+
+    @Test
+    void aDirectoryThatIsClosedToTheUserIsNotCalledEmpty() throws IOException {
+        Files.createDirectory(DataDirectory.journal(data));
+        Files.setPosixFilePermissions(data, Set.of());
+        try {
+            boolean isRoot = Files.isExecutable(data);
+            assertThat(journal("inspect", data).err().contains(data + " may not be entered by "))
+                    .isEqualTo(!isRoot);
+        } finally {
+            Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
+        }
+    }
+
+    @Test
+    void ofSeveralPoolsOneHasToBeNamed() throws IOException {
+        Path first = DataDirectory.demoPool(data, 0);
+        Files.createDirectories(DataDirectory.journal(first));
+        assertThat(journal("inspect", data).err()).contains("has several pools of a demo", "such as " + first);
+        Path own = Files.createDirectories(DataDirectory.journal(data));
+        assertThat(DataDirectory.existingJournal(data))
+                .as("of a demo before them")
+                .isEqualTo(own);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"inspect", "tail"})
+    void whatIsNoJournalIsUnreadable(String command) throws IOException {
+        Path journal = Files.createDirectory(data.resolve("journal"));
+        Files.writeString(journal.resolve("letter.txt"), "no journal");
+        CommandRun run = journal(command, data);
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.UNREADABLE);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err())
+                .contains("there is no journal in", "name the directory")
+                .doesNotContain("\tat ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "inspect", "tail", "nonsense", "tail --data x --from none"})
+    void aWrongCommandLineIsAConfigurationError(String args) {
+        CommandRun run = CommandRun.of(("journal " + args).trim().split(" "));
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(run.err()).isNotBlank().doesNotContain("\tat ");
+    }
+}

@@ -1,0 +1,39 @@
+package io.otedama.pool.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.pow.Sha256dProofOfWork;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class DemoPaceTest {
+    private final MiningGate gate = new MiningGate(new Sha256dProofOfWork());
+    private long nowNs;
+    private final DemoPace pace = new DemoPace(gate, 2_400, () -> nowNs);
+
+    /** Height after so many seconds on a machine that mines so many times too fast. */
+    private double mine(double height, int seconds, double tooFast) {
+        double now = height;
+        for (int half = 0; half < 2 * seconds; half++) {
+            nowNs += TimeUnit.MILLISECONDS.toNanos(500);
+            now += 500 / 2_400.0 * tooFast / gate.slowness();
+            pace.look((int) now);
+        }
+        return now;
+    }
+
+    @Test
+    void aMachineThatWasBusyAtTheStartFindsItsSpeedAgain() {
+        double settled = mine(0, 60, 7);
+        double later = mine(settled, 240, 7);
+        assertThat(later - settled).isBetween(50.0, 200.0); // 100 are right, 700 would come
+        double busy = mine(later, 120, 1);
+        assertThat(mine(busy, 240, 1) - busy).isBetween(50.0, 200.0);
+    }
+
+    @Test
+    void whatIsRightStaysAsItIs() {
+        mine(0, 600, 1);
+        assertThat(gate.slowness()).isEqualTo(1);
+    }
+}

@@ -1,0 +1,132 @@
+package io.otedama.pool.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.PoolConfig;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.internal.RecordCopy;
+import io.otedama.p2p.MemberState;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.StepMiner;
+import io.otedama.pow.Sha256dProofOfWork;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three pools as the demo builds them, each with a chain that has no other connection than the federation. */
+class FederationIT {
+    private static final Duration GENEROUS = Duration.ofMinutes(5);
+    private static final ChainTerms EASY = new ChainTerms(0x207fffff, 100);
+
+    @TempDir
+    Path data;
+
+    private final List<DemoPool> pools = new ArrayList<>();
+
+    private DemoSettings settings() {
+        PoolSettings pool = RecordCopy.with(
+                PoolSettings.defaults(),
+                Map.of(
+                        "listen",
+                        new InetSocketAddress("127.0.0.1", 0),
+                        "engine",
+                        RecordCopy.with(PoolConfig.defaults(), Map.of("algorithm", new Sha256dProofOfWork())),
+                        "difficulty",
+                        PoolSettings.ShareDifficulty.fixed(Difficulty.MIN),
+                        "data",
+                        data));
+        return new DemoSettings(pool, 0, null, false, 0, 0);
+    }
+
+    @BeforeEach
+    void open() {
+        MiningGate gate = new MiningGate(new Sha256dProofOfWork());
+        for (int i = 0; i < 3; i++) {
+            Path home = DataDirectory.demoPool(data, i);
+            pools.add(
+                    new DemoPool(settings().forPool(i), EASY, home, gate, CommandOutput.ofProcess(), new StopSignal()));
+        }
+        pools.forEach(pool -> assertThat(pool.start(pools)).isTrue());
+        await().atMost(GENEROUS)
+                .until(() -> pools.stream()
+                        .allMatch(pool -> pool.members().stream()
+                                        .filter(MemberState::linked)
+                                        .count()
+                                == 2));
+    }
+
+    @AfterEach
+    void close() {
+        pools.forEach(DemoPool::close);
+    }
+
+    /** Begins when the pool's work is as new as its chain: others may have found the last block. */
+    private static void mine(DemoPool pool, int blocks) throws Exception {
+        Hash256 tip = pool.tip();
+        await().atMost(GENEROUS)
+                .until(() -> Objects.requireNonNull(pool.pool().snapshot().job())
+                        .previousBlock()
+                        .equals(tip));
+        try (StepMiner miner = new StepMiner(pool.run().localAddress().getPort(), new Sha256dProofOfWork())) {
+            miner.mine(blocks);
+        }
+    }
+
+    private void awaitEqualChains(int height) {
+        await().atMost(GENEROUS).untilAsserted(() -> {
+            List<Hash256> tips = pools.stream().map(DemoPool::tip).toList();
+            assertThat(tips).as("tips").containsOnly(tips.get(0));
+            assertThat(pools.get(0).chain().height()).isEqualTo(height);
+        });
+    }
+
+    @Test
+    void blocksReachEveryChainAlsoAfterAPoolWasAway() throws Exception {
+        mine(pools.get(0), 5);
+        awaitEqualChains(5);
+        mine(pools.get(1), 5);
+        awaitEqualChains(10);
+        awaitShown("yes +10 +same block");
+
+        DemoPool away = pools.get(2);
+        away.stop();
+        mine(pools.get(0), 10);
+        assertThat(away.chain().height()).isEqualTo(10);
+        awaitShown("no +- +(the connection has ended|Connection reset.*)"); // whether it had read everything or not
+        away.chain().chain().mineBlocks(3); // a fork of its own, which has less work
+        assertThat(away.start(pools)).isTrue();
+        awaitEqualChains(20);
+        mine(away, 1);
+        awaitEqualChains(21);
+    }
+
+    /** What the operator of the first pool is told of the last. */
+    private void awaitShown(String state) {
+        await().atMost(GENEROUS).untilAsserted(() -> {
+            CommandRun run = CommandRun.of(
+                    "federation",
+                    "show",
+                    "--data",
+                    DataDirectory.demoPool(data, 0).toString());
+            assertThat(run.exitCode()).as(run.err()).isZero();
+            assertThat(run.out()).hasSize(5);
+            assertThat(run.out().get(0)).matches("key: [0-9a-f]{64}");
+            assertThat(run.out().get(1)).matches("listens: 127\\.0\\.0\\.1:\\d+");
+            assertThat(run.out().get(4)).matches("[0-9a-f]{64} +- +" + state);
+        });
+    }
+}

@@ -1,0 +1,50 @@
+package io.otedama.pool.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.ShareRecord;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What a drill finds, in journals that no pool wrote. */
+class LossesTest {
+    private static final Hash256 KEPT = Hash256.ofDisplay("11".repeat(Hash256.BYTES));
+    private static final Hash256 GONE = Hash256.ofDisplay("22".repeat(Hash256.BYTES));
+
+    @Test
+    void sharesThatAreMissingAndThatAreThereTwice() {
+        try (InMemoryJournal journal = new InMemoryJournal()) {
+            for (int i = 0; i < 2; i++) {
+                journal.append(new ShareRecord()
+                        .encode(
+                                ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN),
+                                1,
+                                1,
+                                1,
+                                0,
+                                KEPT.toBytes(),
+                                ShareTarget.of(Difficulty.MIN, 1),
+                                0x207fffff));
+            }
+            journal.flush();
+
+            assertThat(ShareAudit.of(journal, Set.of(KEPT, GONE)).lost()).containsExactly(GONE);
+            assertThat(ShareAudit.of(journal, Set.of(KEPT)).again()).containsExactly(2L);
+        }
+    }
+
+    @Test
+    void eachKindCounts() {
+        assertThat(new Losses(0, 0, 0, true).isNothing()).isTrue();
+        assertThat(new Losses(1, 0, 0, true).isNothing()).isFalse();
+        assertThat(new Losses(0, 1, 0, true).isNothing()).isFalse();
+        assertThat(new Losses(0, 0, -1, true).isNothing()).isFalse();
+        assertThat(new Losses(0, 0, 0, false).isNothing()).isFalse();
+    }
+}

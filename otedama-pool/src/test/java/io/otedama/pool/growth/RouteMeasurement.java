@@ -1,0 +1,136 @@
+package io.otedama.pool.growth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What each route of the HTTP interface costs a pool with ten thousand accounts, five hundred blocks and five million shares, from either
+ * store, and that both answer the same. The cost is processor time of all of the pool's threads, and of the database server's, for the
+ * longest page and with nothing kept from the question before. Not part of the build: {@code ./mvnw -Proutes-test verify}, on Linux;
+ * {@code -Ddata=DIRECTORY} keeps what it writes for the next time.
+ */
+class RouteMeasurement {
+    private static final int ACCOUNTS = Integer.getInteger("accounts", 10_000);
+    private static final int BLOCKS = Integer.getInteger("blocks", 500);
+    private static final int PAGE = 500;
+    private static final int ROUNDS = 12;
+    private static final int UNCOUNTED = 4;
+
+    /** After that nothing is answered from memory, but for a series of the whole pool. */
+    private static final Duration FORGET = Duration.ofMillis(5_100);
+
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    /** A question to one of the stores. */
+    private interface Question {
+        void ask(String route) throws IOException;
+    }
+
+    @TempDir
+    Path temporary;
+
+    private EmbeddedPostgres startServer(Path data) throws IOException {
+        return EmbeddedPostgres.builder()
+                .setDataDirectory(data.resolve("postgresql"))
+                .setCleanDataDirectory(false)
+                .setServerConfig("max_parallel_workers_per_gather", "0") // or their time would be nobody's
+                .start();
+    }
+
+    /** Of all threads but this one, which asks, and of the server's processes that answer; nanoseconds. */
+    private static long processorTime(List<Path> server) throws IOException {
+        long own = Thread.currentThread().getId();
+        long time = Arrays.stream(THREADS.getAllThreadIds())
+                .filter(id -> id != own)
+                .map(THREADS::getThreadCpuTime)
+                .filter(each -> each > 0)
+                .sum();
+        for (Path process : server) {
+            time += Long.parseLong(Files.readString(process).split(" ", 2)[0]);
+        }
+        return time;
+    }
+
+    private static List<Path> processes(EmbeddedPostgres server) throws SQLException {
+        List<Path> processes = new ArrayList<>();
+        try (Connection connection = server.getPostgresDatabase().getConnection();
+                Statement question = connection.createStatement();
+                ResultSet rows = question.executeQuery(
+                        "SELECT pid FROM pg_stat_activity WHERE application_name = 'otedama' AND state = 'idle'")) {
+            while (rows.next()) {
+                processes.add(Path.of("/proc", rows.getString(1), "schedstat"));
+            }
+        }
+        return processes;
+    }
+
+    private static long cost(String route, Question question, List<Path> server) throws IOException {
+        long before = processorTime(server);
+        question.ask(route);
+        return processorTime(server) - before;
+    }
+
+    @Test
+    void everyRouteIsCheapAndAnswersTheSameFromBothStores() throws Exception {
+        Map<String, List<Long>> sqlite = new TreeMap<>();
+        Map<String, List<Long>> postgres = new TreeMap<>();
+        String kept = System.getProperty("data");
+        Path data = kept == null ? temporary : Path.of(kept);
+        try (EmbeddedPostgres server = startServer(data);
+                TwoStores stores = new TwoStores(data, server.getJdbcUrl("postgres", "postgres"), ACCOUNTS, BLOCKS)) {
+            List<String> routes = stores.routes(PAGE);
+            for (String route : routes) {
+                if (TwoStores.isAboutThePool(route)) {
+                    System.out.println(stores.compare(route) + " equal answers: " + route);
+                }
+            }
+            for (int round = 0; round < ROUNDS; round++) {
+                Collections.shuffle(routes, new Random(round));
+                List<Path> processes = processes(server);
+                for (String route : routes) {
+                    long one = cost(route, stores::askSqlite, processes);
+                    long other = cost(route, stores::askPostgres, processes);
+                    if (round >= UNCOUNTED) {
+                        sqlite.computeIfAbsent(route, r -> new ArrayList<>()).add(one);
+                        postgres.computeIfAbsent(route, r -> new ArrayList<>()).add(other);
+                    }
+                }
+                await().pollDelay(FORGET).timeout(FORGET.multipliedBy(2)).until(() -> true);
+            }
+        }
+        System.out.printf("%-72s %8s %8s %10s %8s%n", "processor time, ms", "SQLite", "most", "PostgreSQL", "most");
+        sqlite.forEach((route, costs) -> System.out.printf(
+                "%-72s %8.1f %8.1f %10.1f %8.1f%n",
+                route,
+                median(costs),
+                Collections.max(costs) / 1e6,
+                median(postgres.get(route)),
+                Collections.max(postgres.get(route)) / 1e6));
+        assertThat(sqlite).isNotEmpty();
+    }
+
+    private static double median(List<Long> costs) {
+        return costs.stream().sorted().toList().get(costs.size() / 2) / 1e6;
+    }
+}

@@ -1,0 +1,32 @@
+package io.otedama.pool.growth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The small form of {@link RouteMeasurement}. */
+class StoreAnswersIT {
+    private static final int ACCOUNTS = 30;
+    private static final int BLOCKS = 20;
+
+    @TempDir
+    Path data;
+
+    @Test
+    void everyRouteAnswersTheSameFromBothStores() throws IOException {
+        try (EmbeddedPostgres server = EmbeddedPostgres.start();
+                TwoStores stores = new TwoStores(data, server.getJdbcUrl("postgres", "postgres"), ACCOUNTS, BLOCKS)) {
+            int compared = 0;
+            for (String route : stores.routes(7)) {
+                if (TwoStores.isAboutThePool(route)) {
+                    compared += stores.compare(route);
+                }
+            }
+            assertThat(compared).isGreaterThan(30);
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package io.otedama.pool.growth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.Pool;
+import io.otedama.StoreProjector;
+import io.otedama.gateway.Gateway;
+import io.otedama.gateway.http.HttpLimits;
+import io.otedama.gateway.metrics.PrometheusExposition;
+import io.otedama.gateway.view.PoolSource;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.QueryStore;
+import io.otedama.spi.StoredWork;
+import io.otedama.storage.jdbc.PostgresStore;
+import io.otedama.storage.jdbc.SqliteStore;
+import io.otedama.storage.journal.Durability;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import io.otedama.testkit.FakeAddresses;
+import io.otedama.testkit.FakeFrontEnd;
+import io.otedama.testkit.FakeNode;
+import io.otedama.testkit.FakeWallet;
+import io.otedama.testkit.PlainPool;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Proxy;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+
+/** A pool whose journal is in a SQLite file and on a PostgreSQL server, and a gateway before each of these stores. */
+final class TwoStores implements AutoCloseable {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern OF_THE_PROCESS =
+            Pattern.compile("/health/|/metrics|/api/v1/(components|nodes|events|openapi|admin/keys)");
+
+    private static final Pattern OF_THE_MOMENT = Pattern.compile(
+            "\"((?i:hashrate)\\w*|startedAt|jobId|jobAt|blockSeconds|dayEarnings|workAgeSeconds|runtime|lastupdate|SPS\\w+|difficultyExplanation|next)\":(\\{[^}]*}|\"[^\"]*\"|[^,}]*)");
+
+    /** A gateway and its admin key. */
+    private record Door(Gateway gateway, String key) {}
+
+    private final PrometheusExposition exposition = new PrometheusExposition("measured");
+    private final Pool pool;
+    private final PostgresStore copy;
+    private final Door sqlite;
+    private final Door postgres;
+    private final String block;
+
+    /**
+     * @param data keeps journal and store for the next time
+     * @param url of a PostgreSQL database
+     * @param accounts and blocks: what a new journal has
+     */
+    TwoStores(Path data, String url, int accounts, int blocks) {
+        Path records = data.resolve("journal");
+        JournalConfig config = JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM);
+        SqliteStore own = SqliteStore.at(data.resolve("store.db"));
+        copy = PostgresStore.at(url);
+        FileJournal journal = FileJournal.open(records, config);
+        if (journal.durableSequence() == 0) {
+            new LargeJournal(journal, accounts).write(blocks);
+        }
+        fill(own, records); // a pool would take its time
+        fill(copy, records);
+        pool = PlainPool.builder(new FakeNode(LargeJournal.BITS), new FakeFrontEnd())
+                .payoutAddress(FakeAddresses.of(0))
+                .payout(PayoutTerms.parse(LargeJournal.TERMS))
+                .payments(
+                        new FakeWallet(),
+                        PaymentPolicy.defaults().withSchedule(PaymentPolicy.ON_REQUEST, Duration.ofSeconds(1)))
+                .journal(journal)
+                .metrics(exposition.metrics())
+                .ledgerStore(FileLedgerStore.open(data.resolve("snapshots")))
+                .store(own)
+                .build();
+        pool.start();
+        await().atMost(Duration.ofMinutes(5))
+                .until(() -> pool.query().orElseThrow().position().sequence() >= journal.durableSequence());
+        fill(copy, records);
+        block = pool.snapshot().blocks().get(blocks / 2).hash().toString();
+        sqlite = open(PoolSource.of(pool));
+        postgres = open(withCopy(PoolSource.of(pool)));
+    }
+
+    private static void fill(QueryStore store, Path records) {
+        try (JournalReader journal = JournalReader.open(records);
+                StoreProjector projector = new StoreProjector(journal, store)) {
+            projector.catchUp();
+        }
+    }
+
+    private PoolSource withCopy(PoolSource whole) {
+        return (PoolSource) Proxy.newProxyInstance(
+                PoolSource.class.getClassLoader(),
+                new Class<?>[] {PoolSource.class},
+                (proxy, method, arguments) -> method.getName().equals("query") && arguments == null
+                        ? Optional.of(copy.query())
+                        : method.invoke(whole, arguments));
+    }
+
+    private Door open(PoolSource source) {
+        AtomicReference<String> key = new AtomicReference<>("");
+        Gateway gateway = Gateway.builder()
+                .pool(source)
+                .listen(new InetSocketAddress("127.0.0.1", 0))
+                .metrics(exposition::scrape)
+                .limits(HttpLimits.DEFAULT.withRate(10_000, 10_000))
+                .oneTimeKey(key::set)
+                .build();
+        gateway.start();
+        return new Door(gateway, key.get());
+    }
+
+    /**
+     * Every route that is read, of one account, worker and block, with the longest series up to now.
+     *
+     * @param limit of each page
+     */
+    List<String> routes(int limit) throws IOException {
+        long now = StoredWork.bucketOf(System.currentTimeMillis()) - 1; // the newest item grows with time
+        try (InputStream in = Gateway.class.getResourceAsStream("openapi.json")) {
+            List<String> routes = new ArrayList<>();
+            JSON.readTree(in).get("paths").properties().forEach(path -> {
+                JsonNode get = path.getValue().get("get");
+                if (get != null
+                        && !path.getKey().endsWith("/live")
+                        && !path.getKey().contains("{subject}")) {
+                    routes.add(path.getKey() + question(path.getKey(), get.findValuesAsText("name"), limit, now));
+                }
+            });
+            return routes;
+        }
+    }
+
+    private static String question(String path, List<String> parameters, int limit, long now) {
+        if (parameters.contains("limit")) {
+            return "?limit=" + limit
+                    + (path.endsWith("/miners") ? "&sort=account" : ""); // the hash rate is of the moment
+        }
+        if (path.endsWith("{account}/hashrate")) {
+            return "?from=" + (now - Duration.ofDays(30).toMillis()) + "&to=" + now;
+        }
+        return path.endsWith("/hashrate") ? "?to=" + now : "";
+    }
+
+    /** Others tell of the process, or of the gateway's own keys. */
+    static boolean isAboutThePool(String route) {
+        return !OF_THE_PROCESS.matcher(route).lookingAt();
+    }
+
+    /**
+     * Asks both gateways for a list to its end, or for what else there is.
+     *
+     * @return how many answers were compared, and were the same
+     */
+    int compare(String route) throws IOException {
+        int compared = 0;
+        String cursor = "";
+        do {
+            String page = cursor.isEmpty() ? route : route + "&cursor=" + cursor;
+            String answer = ask(sqlite, page);
+            assertThat(lasting(route, ask(postgres, page))).as(page).isEqualTo(lasting(route, answer));
+            compared++;
+            cursor = answer.startsWith("{") ? JSON.readTree(answer).path("next").asText("") : "";
+        } while (!cursor.isEmpty() && !cursor.equals("null"));
+        return compared;
+    }
+
+    /** Without what the pool itself says of this moment. */
+    private static String lasting(String route, String answer) {
+        return route.contains("/hashrate")
+                ? answer
+                : OF_THE_MOMENT.matcher(answer).replaceAll("");
+    }
+
+    void askSqlite(String route) throws IOException {
+        ask(sqlite, route);
+    }
+
+    void askPostgres(String route) throws IOException {
+        ask(postgres, route);
+    }
+
+    private String ask(Door door, String route) throws IOException {
+        String path = route.replace("{account}", FakeAddresses.of(7))
+                .replace("{address}", FakeAddresses.of(7))
+                .replace("{name}", FakeAddresses.of(7) + ".rig")
+                .replace("{hash}", block);
+        URI address =
+                URI.create("http://127.0.0.1:" + door.gateway.localAddress().getPort() + path);
+        HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();
+        connection.setRequestProperty("Authorization", "Bearer " + door.key);
+        assertThat(connection.getResponseCode()).as(path).isEqualTo(200);
+        try (InputStream in = connection.getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Override
+    public void close() {
+        postgres.gateway.close();
+        sqlite.gateway.close();
+        copy.close();
+        pool.close();
+        exposition.close();
+    }
+}

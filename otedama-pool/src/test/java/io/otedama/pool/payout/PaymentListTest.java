@@ -1,0 +1,85 @@
+package io.otedama.pool.payout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.error.ConfigurationException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Lists of payments as spreadsheets save them and people type them. In the texts ALICE and BOB stand for addresses. */
+class PaymentListTest {
+    private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
+    private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+
+    @TempDir
+    private Path folder;
+
+    private Map<String, Long> read(String text) throws IOException {
+        Path list = Files.writeString(
+                folder.resolve("list"), text.replace("ALICE", ALICE).replace("BOB", BOB));
+        return PaidAmounts.parse(List.of("@" + list), "BTC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "address,amount,remarks\nALICE,1234.5,rig 1\nBOB,0.5,\"paid; late, by 3 days\"",
+                "ALICE;1234.5;\nBOB;0.5;\n;;\n",
+                "1234.5,ALICE\n0.5,BOB",
+                "ALICE\t1.2345E+03\nBOB\t5E-01",
+                "ALICE;1234,5\nBOB;0,5",
+                "ALICE 1.234,50\nBOB=0,500",
+                "ALICE,\"1234,5\"\nBOB,\"0,5\"",
+                "ALICE,\"1,234.50\",late\nBOB,0.5",
+                "ALICE;1\u00a0234,5\nBOB;0,5",
+                "ALICE 1234.5 BTC\nBOB 0.5btc",
+                "ALICE,\u20bf1234.5\nBOB,0.5 \u20bf",
+                "ALICE,1234.5\nBOB,0.5\nTotal,1235.0",
+                "ALICE,1234.5\nBOB,0.5\n,1235",
+                "Payments 2026\n\nNo.,Date,Address,Amount (BTC),Fee\n1,2026-01-02,ALICE,1234.5,0.1\n2,2026-01-02,BOB,0.5,0.1",
+                "| address | amount |\n|---|---|\n| ALICE | 1234.5 |\n| BOB | 0.5 |",
+                "ALICE,1234.5\nbcrt1qnobodyispaidanythinghere,0.00\nBOB,0.5",
+                "account payable now\nALICE  1234.50000000  to be paid\nBOB  0.50000000  to be paid\nfarm 1  3.0  not an address"
+            })
+    void anOrdinaryListIsTaken(String text) throws IOException {
+        assertThat(read(text)).isEqualTo(Map.of(ALICE, 123_450_000_000L, BOB, 50_000_000L));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " -> ",
+            value = {
+                "'' -> names no miner -> Export it again",
+                "address,amount -> names no miner -> Export it again",
+                "ALICE,1/BOB,0,5 -> line 2 -> with a point",
+                "address,amount,remarks/BOB,1,5 -> line 2 -> with a point",
+                "ALICE;1,234 -> line 1 -> with a point",
+                "ALICE;1.234/BOB;0,5 -> line 1 -> with a point",
+                "ALICE;1.5;0.1 -> line 1 -> 'amount'",
+                "ALICE;BOB;1.5 -> line 1 -> 'address'",
+                "ALICE,1/BOB, -> line 2 -> ADDRESS=AMOUNT",
+                "ALICE,-1.5 -> line 1 -> ADDRESS=AMOUNT",
+                "ALICE,0.000000001 -> line 1 -> eight decimals",
+                "ALICE,1E+999999999 -> line 1 -> ADDRESS=AMOUNT",
+                "ALICE 1.5 DOGE -> line 1 -> --coin",
+                "ALICE,1.5 mBTC -> line 1 -> in BTC",
+                "address,amount (USD)/ALICE,1.5 -> line 2 -> in BTC",
+                "ALICE,1/ALICE,2 -> line 2 -> sum once",
+                "ALICE,1/Total,1.5 -> line 2 -> missing",
+                "rig 1,ALICE,1/rig #2,BOB,0.5 -> line 2 -> double quotes"
+            })
+    void whatIsNotClearIsRefusedWithLineAndRemedy(String text, String where, String remedy) {
+        assertThatThrownBy(() -> read(text.replace('/', '\n')))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining(where)
+                .hasMessageContaining(remedy);
+    }
+}

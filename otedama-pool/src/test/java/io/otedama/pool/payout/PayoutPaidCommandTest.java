@@ -1,0 +1,176 @@
+package io.otedama.pool.payout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.chain.Network;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.DataCommands;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.MergedRecord;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Payments made by hand, told to the books of a stopped pool. */
+class PayoutPaidCommandTest {
+    private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
+    private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String TRANSACTION = "1f".repeat(32);
+
+    @TempDir
+    Path data;
+
+    /** Both are owed 1.5 of the pool's own coin, and of one that is mined along. */
+    @BeforeEach
+    void owe() {
+        ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileJournal journal = journal()) {
+            journal.append(new BootRecord().encode(bytes, 0, 1, Network.BITCOIN_REGTEST.genesis(), "rig"));
+            for (String miner : List.of(ALICE, BOB)) {
+                CorrectionRecord debt = new CorrectionRecord().encode(bytes, 0, 150_000_000, "chain", miner, "test");
+                journal.append(MergedRecord.of("namecoin", debt));
+                journal.append(debt);
+            }
+            journal.flush();
+        }
+    }
+
+    private FileJournal journal() {
+        return FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults());
+    }
+
+    private CommandRun run(String... words) {
+        return new DataCommands(data).run(words);
+    }
+
+    private String balance(String miner) throws Exception {
+        return balance(run("ledger", "show", miner, "--json"));
+    }
+
+    /** What is owed, and what was paid. */
+    private static String balance(CommandRun show) throws Exception {
+        JsonNode balance = new ObjectMapper().readTree(show.out().get(0));
+        return balance.path("payable").asLong() + " " + balance.path("paid").asLong();
+    }
+
+    @Test
+    void whatWasPaidIsOwedNoMore() throws Exception {
+        Path list = Files.write(
+                data.resolve("list.txt"), List.of("\ufeff" + ALICE.toUpperCase(Locale.ROOT) + "=1.5", BOB + "=.5"));
+        CommandRun paid = run("payout", "paid", TRANSACTION, "@" + list);
+        assertThat(paid.out()).as(paid.err()).containsExactly("payout: paid=" + TRANSACTION);
+        assertThat(balance(ALICE)).isEqualTo("0 150000000");
+        assertThat(balance(BOB)).isEqualTo("100000000 50000000");
+        assertThat(run("payout", "status").out()).last().isEqualTo("confirmed: 1");
+        assertThat(run("ledger", "verify").exitCode()).isZero();
+
+        CommandRun again = run("payout", "paid", TRANSACTION, BOB + "=0.5");
+        assertThat(again.exitCode()).isEqualTo(ExitCode.FAILURE);
+        assertThat(again.err()).contains("is in the journal already");
+        assertThat(balance(BOB)).isEqualTo("100000000 50000000");
+    }
+
+    /** As editors, spreadsheets and Windows save them. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%s,1.5\r\n%s,0.5\r\n",
+                "%s\t1.5\n%s\t.5\n\n",
+                "%s = 1.5\n  %s  =  0.5  # by hand\n",
+                "address;amount\n%s;1.5\n%s;0.5",
+                "\"Address\",\"Amount\"\n\"%s\",\"1.50000000\"\n\"%s\",\"0.50000000\"\n",
+                "%s=1.5 %s=0.5"
+            })
+    void aListIsTakenAsItIsSaved(String text) throws Exception {
+        byte[] utf16 = ("\ufeff" + text.formatted(ALICE, BOB)).getBytes(StandardCharsets.UTF_16LE);
+        Path plain = Files.writeString(data.resolve("list.csv"), text.formatted(ALICE, BOB));
+        Map<String, Long> expected = Map.of(ALICE, 150_000_000L, BOB, 50_000_000L);
+        assertThat(PaidAmounts.parse(List.of("@" + plain), "BTC")).isEqualTo(expected);
+        assertThat(PaidAmounts.parse(List.of("@" + Files.write(plain, utf16)), "BTC"))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aListThatIsNotUnderstoodGetsOneMessageWithTheForm() throws Exception {
+        Path list = data.resolve("list.txt");
+        for (String text : List.of(ALICE + ",1,5\n" + BOB + ",0,5\n", ALICE + " 1\n" + BOB + ";1.5;0.5\n")) {
+            Files.writeString(list, text);
+            CommandRun wrong = run("payout", "paid", TRANSACTION, "@" + list);
+            assertThat(wrong.err()).contains("1 problem:", "a line ADDRESS=AMOUNT for each miner");
+        }
+        Files.write(list, (ALICE + "=1\n").getBytes(StandardCharsets.UTF_16BE));
+        assertThat(run("payout", "paid", TRANSACTION, "@" + list).err()).contains("1 problem:", "Save it as text");
+        assertThat(balance(ALICE)).isEqualTo("150000000 0");
+    }
+
+    /** Whom the plan leaves out was not paid. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--threshold=1000", "--json"})
+    void thePlanIsTakenAsItIsPrinted(String form) throws Exception {
+        CommandRun plan = run("payout", "plan", "--thresholds", BOB + "=200000000", form);
+        CommandRun paid = run("payout", "paid", TRANSACTION, "@" + Files.write(data.resolve("plan"), plan.out()));
+        assertThat(paid.err()).contains("booked 1.50000000 for 1 miners");
+        assertThat(balance(ALICE)).isEqualTo("0 150000000");
+        assertThat(balance(BOB)).isEqualTo("150000000 0");
+    }
+
+    @Test
+    void aListOfAnotherCoinIsNotBookedInThisOne() throws Exception {
+        Path list = Files.writeString(data.resolve("list"), ALICE + " 1 NMC");
+        assertThat(run("payout", "paid", TRANSACTION, "@" + list).err()).contains("line 1", "--coin");
+        assertThat(run("payout", "paid", TRANSACTION, "@" + list, "--coin", "NMC")
+                        .exitCode())
+                .isZero();
+    }
+
+    @Test
+    void aCoinThatIsMinedAlongHasBooksOfItsOwn() throws Exception {
+        CommandRun paid = run("payout", "paid", TRANSACTION, ALICE + "=0.25", "--coin", "NMC", "--json");
+        assertThat(paid.out()).as(paid.err()).containsExactly("{\"paid\":\"" + TRANSACTION + "\"}");
+        assertThat(balance(run("ledger", "show", ALICE, "--json", "--coin", "nmc")))
+                .isEqualTo("125000000 25000000");
+        assertThat(balance(ALICE)).isEqualTo("150000000 0");
+        assertThat(run("ledger", "verify").exitCode()).isZero();
+    }
+
+    @Test
+    void whatIsNotOwedOrNotUnderstoodIsRefused() throws Exception {
+        CommandRun tooMuch = run("payout", "paid", TRANSACTION, ALICE + "=1.50000001", BOB + "=1");
+        assertThat(tooMuch.exitCode()).isEqualTo(ExitCode.FAILURE);
+        assertThat(tooMuch.err()).contains("nothing was booked: " + ALICE + " is owed 1.50000000, not 1.50000001.");
+        assertThat(balance(BOB)).isEqualTo("150000000 0");
+
+        assertThat(run("payout", "paid", TRANSACTION, "nobody=1").err()).contains("there is no account nobody.");
+
+        CommandRun wrong = run("payout", "paid", TRANSACTION, ALICE, ALICE + "=0,5", BOB + "=1", BOB + "=1");
+        assertThat(wrong.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+        assertThat(wrong.err())
+                .contains("3 problems", ALICE + ": names no miner", "=0,5: names no miner", "Write their sum once");
+        assertThat(run("payout", "paid", TRANSACTION, "@no.txt").err())
+                .contains("@no.txt: is no list that can be read");
+        assertThat(run("payout", "paid", "all", ALICE + "=1").err()).contains("'all' is no transaction id");
+        try (FileJournal pool = journal()) {
+            assertThat(pool.durableSequence()).isEqualTo(5);
+            CommandRun refused = run("payout", "paid", TRANSACTION, ALICE + "=1");
+            assertThat(refused.exitCode()).isEqualTo(ExitCode.UNREADABLE);
+            assertThat(refused.err()).contains("is in use: stop that pool first");
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.otedama.pool.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
+import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.pool.testkit.QuickDemo;
+import io.otedama.pool.testkit.RunningCommand;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The demo as people and their tools see it. */
+class HttpIT {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern KEY = Pattern.compile("http: admin key, shown this once: (otk_\\S+)");
+    private static final String NETWORK = "203.0.113.0/24";
+
+    private final HttpClient client =
+            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(20)).build();
+
+    @TempDir
+    Path data;
+
+    private CommandThread demo(String... more) {
+        return QuickDemo.start(data, options(more));
+    }
+
+    private static String[] options(String... more) {
+        List<String> options = new ArrayList<>(List.of("--difficulty", "0.000001"));
+        options.addAll(List.of(more));
+        return options.toArray(String[]::new);
+    }
+
+    private static String base(RunningCommand demo) throws InterruptedException {
+        return demo.awaitLine(line -> line.startsWith("http: ")).replace("http: listening on ", "http://");
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return client.send(request.timeout(Duration.ofSeconds(30)).build(), BodyHandlers.ofString());
+    }
+
+    private HttpResponse<String> get(String url) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(url)));
+    }
+
+    private JsonNode json(String url) throws IOException, InterruptedException {
+        return JSON.readTree(get(url).body());
+    }
+
+    @Test
+    void theDemoShowsWhatItMinesAndWhomItOwes() throws Exception {
+        try (CommandThread demo = demo("--http", "127.0.0.1:0", "--payout", "pplns:fee=100")) {
+            String base = base(demo);
+            assertThat(get(base + "/").body()).contains("<!doctype html>", "Otedama");
+            assertThat(get(base + "/health/live").statusCode()).isEqualTo(200);
+            assertThat(get(base + "/health/startup").statusCode()).isEqualTo(200);
+            Awaitility.await().atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
+                assertThat(json(base + "/api/v1/blocks").get("items")).isNotEmpty();
+                assertThat(json(base + "/api/v1/workers").get("items")).hasSize(2);
+                assertThat(json(base + "/api/v1/pool").get("acceptedShares").asLong())
+                        .isPositive();
+            });
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(5))
+                    .until(() -> get(base + "/health/ready").statusCode() == 200); // not while a disk hangs
+            knowsWhyAMinerIsOwed(base);
+            assertThat(json(base + "/api/v1/pool").get("stratum"))
+                    .as("the free port that was taken")
+                    .singleElement()
+                    .satisfies(port -> assertThat(demo.out()).contains("stratum: listening on " + port.asText()));
+            assertThat(get(base + "/metrics").body()).contains("otedama_stratum_shares_total");
+
+            String key = adminKey(demo);
+            assertThat(get(base + "/api/v1/admin/bans").statusCode()).isEqualTo(401);
+            assertThat(bans(base, key).statusCode()).isEqualTo(200);
+            assertThat(ban(base, key).statusCode()).isEqualTo(201);
+            assertThat(bans(base, key).body()).contains(NETWORK);
+
+            demo.terminate();
+            assertThat(demo.awaitExit()).as(demo.err()).isZero();
+        }
+    }
+
+    private void knowsWhyAMinerIsOwed(String base) throws Exception {
+        String miner = first(base + "/api/v1/miners").get("account").asText();
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(5))
+                .until(() -> json(base + "/api/v1/miners/" + miner)
+                                .get("balance")
+                                .get("immature")
+                                .asLong()
+                        > 0);
+        JsonNode credit = first(base + "/api/v1/miners/" + miner + "/credits");
+        assertThat(credit.get("explanation").asText()).isNotEmpty();
+    }
+
+    /** The first item of a list, as soon as there is one. */
+    private JsonNode first(String url) {
+        return Awaitility.await()
+                .atMost(Duration.ofMinutes(5))
+                .until(() -> json(url).path("items").path(0), item -> !item.isMissingNode());
+    }
+
+    private static String adminKey(RunningCommand demo) throws InterruptedException {
+        demo.awaitErr("http: admin key, "); // another stream than that of the address
+        Matcher key = KEY.matcher(demo.err());
+        assertThat(key.find()).as(demo.err()).isTrue();
+        return key.group(1);
+    }
+
+    private HttpResponse<String> bans(String base, String key) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(base + "/api/v1/admin/bans"))
+                .header("Authorization", "Bearer " + key));
+    }
+
+    private HttpResponse<String> ban(String base, String key) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(base + "/api/v1/admin/bans"))
+                .header("Authorization", "Bearer " + key)
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(
+                        "{\"network\":\"" + NETWORK + "\",\"seconds\":3600,\"reason\":\"a test\"}")));
+    }
+
+    /** What the operator has forbidden stays forbidden when the process dies: at most a round of the guard's store is lost. */
+    @Test
+    void aBanOutlivesAKill() throws Exception {
+        String key;
+        try (PoolProcess first = QuickDemo.startProcess(data, options("--http", "127.0.0.1:0", "--miners", "0"))) {
+            String base = base(first);
+            key = adminKey(first);
+            assertThat(ban(base, key).statusCode()).isEqualTo(201);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(5))
+                    .until(() -> CommandRun.of("guard", "list", "--data", data.toString()).out().stream()
+                            .anyMatch(line -> line.contains(NETWORK)));
+            first.kill();
+        }
+        try (CommandThread second = demo("--http", "127.0.0.1:0", "--miners", "0")) {
+            assertThat(bans(base(second), key).body()).contains(NETWORK, "a test");
+        }
+    }
+
+    @Test
+    void offMeansThatNothingListens() throws Exception {
+        try (CommandThread demo = demo("--http", "off", "--blocks", "1")) {
+            assertThat(demo.awaitExit()).as(demo.err()).isZero();
+            assertThat(demo.out()).noneMatch(line -> line.startsWith("http: "));
+            assertThat(demo.err()).doesNotContain("otk_");
+        }
+    }
+
+    @Test
+    void aBusyPortThatWasAskedForIsARuntimeFailure() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                CommandThread demo = demo("--http", "127.0.0.1:" + taken.getLocalPort())) {
+            assertThat(demo.awaitExit()).isEqualTo(ExitCode.FAILURE);
+            assertThat(demo.out()).isEmpty();
+            assertThat(demo.err())
+                    .contains("cannot be opened", "" + taken.getLocalPort())
+                    .doesNotContain("\tat ");
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.otedama.pool.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.Section;
+import io.otedama.pool.input.YamlFile;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.DataCommands;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Payment thresholds of single miners, in the settings and on the command line. */
+class MinerThresholdsTest {
+    private static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
+    private static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+    private static final String DOGE = "DDogepartyxxxxxxxxxxxxxxxxxxw1dfzr";
+    private static final String WALLET = "http://u:p@127.0.0.1:1/wallet/w";
+    private static final String GOOD =
+            "nodes: http://u:p@127.0.0.1:1\naddress: " + BOB + "\npayout: pplns\nwallet: " + WALLET + "\n";
+    private static final String MERGED = "merged:\n  - { chain: doge, nodes: 'http://u:p@127.0.0.1:1', address: " + DOGE
+            + ", wallet: '" + WALLET + "', payments: { thresholds: { %s: 500 } } }\n";
+
+    @TempDir
+    Path directory;
+
+    private PoolSettings read(String yaml) throws IOException {
+        Path file = Files.writeString(directory.resolve("pool.yaml"), yaml);
+        Problems problems = new Problems(key -> key);
+        Section root = new Section("", YamlFile.read(file), problems, new EnvironmentText(name -> null));
+        return new SettingsReader(root, problems).read();
+    }
+
+    private List<String> problems(String yaml) {
+        return catchThrowableOfType(ConfigurationException.class, () -> read(yaml)).problems().stream()
+                .map(ConfigProblem::toString)
+                .toList();
+    }
+
+    @Test
+    void theSettingsNameMinersByAddress() throws IOException {
+        PoolSettings settings = read(GOOD + "payments:\n  threshold: 70\n  thresholds:\n    " + ALICE + ": 5_000\n    "
+                + BOB.toUpperCase(Locale.ROOT) + ": '60'\n" + MERGED.formatted(DOGE));
+        assertThat(Objects.requireNonNull(settings.wallet()).policy().thresholds())
+                .isEqualTo(Map.of(ALICE, 5_000L, BOB.toUpperCase(Locale.ROOT), 60L));
+        assertThat(Objects.requireNonNull(settings.merged().get(0).wallet())
+                        .policy()
+                        .thresholds())
+                .isEqualTo(Map.of(DOGE, 500L));
+    }
+
+    @Test
+    void whatNamesNobodyIsRefused() {
+        String own = GOOD + "payments: { thresholds: ";
+        assertThat(problems(own + "{ " + DOGE + ": 5 } }"))
+                .singleElement()
+                .asString()
+                .startsWith("payments.thresholds: address " + DOGE + " is of dogecoin")
+                .endsWith("Give addresses of bitcoin-regtest");
+        assertThat(problems(GOOD + MERGED.formatted(ALICE)))
+                .singleElement()
+                .asString()
+                .startsWith("merged[0].payments.thresholds: address " + ALICE + " is of bitcoin-regtest")
+                .endsWith("Give addresses of dogecoin");
+        assertThat(problems(own + "{ rig: 5, " + ALICE + ": 0, " + BOB + ": 0.1 } }"))
+                .hasSize(3)
+                .anyMatch(p -> p.startsWith("payments.thresholds." + BOB + ": is not a whole number"))
+                .anyMatch(p -> p.startsWith("payments.thresholds: " + ALICE + " has 0. "))
+                .anyMatch(p -> p.startsWith("payments.thresholds: address rig is "));
+        assertThat(problems(own + "5000 }"))
+                .containsExactly("payments.thresholds: is a text. Write its keys below it, indented, or leave it out");
+    }
+
+    @Test
+    void aCommandTakesThemAsOptions() throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(directory), JournalConfig.defaults())) {
+            journal.append(new BootRecord().encode(bytes, 0, 1, Network.BITCOIN_REGTEST.genesis(), "rig"));
+            for (String miner : List.of(ALICE, BOB)) {
+                journal.append(new CorrectionRecord().encode(bytes, 0, 20_000, "chain", miner, "test"));
+            }
+            journal.flush();
+        }
+        DataCommands commands = new DataCommands(directory);
+        String low = ALICE.toUpperCase(Locale.ROOT) + "=20000";
+        JsonNode plan = commands.payout("plan", "--thresholds", low, "--thresholds", BOB + "=20001");
+        assertThat(plan.path("total").asLong()).isEqualTo(20_000);
+        assertThat(plan.path("accounts").get(0).path("address").asText()).isEqualTo(ALICE);
+
+        for (CommandRun wrong : List.of(
+                commands.run("payout", "plan", "--thresholds", DOGE + "=5"),
+                commands.run("payout", "run", "--thresholds", DOGE + "=5", "--wallet", WALLET))) {
+            assertThat(wrong.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(wrong.err()).contains("--thresholds: address " + DOGE + " is of dogecoin");
+        }
+    }
+
+    @Test
+    void theChainSaysWhatATransactionMayCostUnlessTheFileDoes() throws IOException {
+        Network dogecoin = Network.named("dogecoin").orElseThrow();
+        PayingWallet usual = Objects.requireNonNull(read(GOOD).wallet());
+        assertThat(usual.policyOn(dogecoin).maxFee()).isEqualTo(1_000_000_000);
+        assertThat(usual.policyOn(dogecoin).dust()).isEqualTo(1_000_000);
+        assertThat(Network.known())
+                .filteredOn(chain -> !chain.name().startsWith("dogecoin"))
+                .allSatisfy(chain -> assertThat(usual.policyOn(chain).maxFee()).isEqualTo(10_000_000));
+
+        PayingWallet written = Objects.requireNonNull(
+                read(GOOD + "payments: { maxFee: 10000000 }").wallet());
+        assertThat(written.policyOn(dogecoin).maxFee()).isEqualTo(10_000_000);
+    }
+
+    @Test
+    void aPlanListsNoPaymentThatTheChainCallsDust() throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(directory), JournalConfig.defaults())) {
+            journal.append(new BootRecord()
+                    .encode(bytes, 0, 1, Network.named("dogecoin").orElseThrow().genesis(), "rig"));
+            journal.append(new CorrectionRecord().encode(bytes, 0, 999_999, "chain", DOGE, "test"));
+            journal.flush();
+        }
+        JsonNode plan = new DataCommands(directory).payout("plan", "--threshold", "1");
+        assertThat(plan.path("accounts").get(0).path("reason").asText()).isEqualTo("dust");
+    }
+}

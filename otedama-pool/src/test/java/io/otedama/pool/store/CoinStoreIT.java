@@ -1,0 +1,62 @@
+package io.otedama.pool.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.OfflineCoin;
+import io.otedama.StoreProjector;
+import io.otedama.chain.Network;
+import io.otedama.internal.LittleEndian;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.StoreServer;
+import io.otedama.spi.BootRecord;
+import io.otedama.spi.QueryStore;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands find the store of a merged coin where a running pool fills it, in every kind of store. */
+class CoinStoreIT {
+    private static final OfflineCoin COIN = new OfflineCoin("namecoin", "NMC");
+
+    @TempDir
+    Path data;
+
+    @Test
+    void inFiles() {
+        check(CoinStore.ofPool(data, null));
+    }
+
+    @Test
+    void onAServer() throws IOException {
+        try (EmbeddedPostgres server = EmbeddedPostgres.start()) {
+            String url = "jdbc:postgresql://localhost:" + server.getPort() + "/postgres?user=postgres";
+            check(CoinStore.ofPool(data, new StoreServer(url)));
+        }
+    }
+
+    private void check(CoinStore pool) {
+        CoinStore its = pool.ofCoin(COIN);
+        assertThat(its.exists()).isFalse();
+
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults());
+                QueryStore own = pool.open();
+                QueryStore merged = own.ofCoin(COIN.chain()).orElseThrow()) {
+            journal.append(
+                    new BootRecord().encode(LittleEndian.bytes(256), 1, 1, Network.BITCOIN_REGTEST.id(), "pool"));
+            journal.flush();
+            StoreProjector.rebuild(COIN.journal(journal), merged, sequence -> {});
+        }
+
+        assertThat(pool.ofCoin(OfflineCoin.OWN).exists()).isFalse();
+        assertThat(its.exists()).isTrue();
+        assertThat(its.read().sequence()).isEqualTo(1);
+        assertThat(its.removal()).contains(COIN.chain());
+        try (QueryStore again = its.open()) {
+            assertThat(again.position().sequence()).isEqualTo(1);
+        }
+    }
+}

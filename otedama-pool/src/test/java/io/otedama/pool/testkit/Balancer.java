@@ -1,0 +1,92 @@
+package io.otedama.pool.testkit;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Sends each new connection to a server of this machine that lives; those of one that died break off. */
+public final class Balancer implements AutoCloseable {
+    private final ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final CopyOnWriteArrayList<Integer> ports = new CopyOnWriteArrayList<>();
+    private final Map<Integer, Set<Socket>> connections = new ConcurrentHashMap<>();
+
+    public Balancer() throws IOException {
+        threads.execute(this::accept);
+    }
+
+    public int port() {
+        return door.getLocalPort();
+    }
+
+    public void add(int port) {
+        ports.add(port);
+    }
+
+    /** As when the machine of that server is gone. */
+    public void remove(int port) {
+        ports.remove((Integer) port);
+        connections.getOrDefault(port, Set.of()).forEach(Balancer::cut);
+    }
+
+    private void accept() {
+        while (!door.isClosed()) {
+            try {
+                Socket visitor = door.accept();
+                threads.execute(() -> connect(visitor));
+            } catch (IOException e) {
+                return; // closed
+            }
+        }
+    }
+
+    private void connect(Socket visitor) {
+        for (int port : ports) {
+            try {
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
+                Set<Socket> open = connections.computeIfAbsent(port, p -> ConcurrentHashMap.newKeySet());
+                open.add(visitor);
+                open.add(server);
+                threads.execute(() -> pass(server, visitor));
+                pass(visitor, server);
+                return;
+            } catch (IOException e) {
+                ports.remove((Integer) port); // the next one may live
+            }
+        }
+        cut(visitor);
+    }
+
+    private static void pass(Socket from, Socket to) {
+        try (InputStream in = from.getInputStream()) {
+            in.transferTo(to.getOutputStream());
+        } catch (IOException e) {
+            cut(from);
+        } finally {
+            cut(to);
+        }
+    }
+
+    private static void cut(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        door.close();
+        connections.values().forEach(open -> open.forEach(Balancer::cut));
+        threads.shutdownNow();
+    }
+}

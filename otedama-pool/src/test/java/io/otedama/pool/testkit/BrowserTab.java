@@ -1,0 +1,126 @@
+package io.otedama.pool.testkit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** A page in chromium without a window, which is asked by script over its debugging port. One thread. */
+public final class BrowserTab implements AutoCloseable {
+    private static final String LISTENS = "DevTools listening on ws://";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final PoolProcess browser;
+    private final WebSocket line;
+    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+
+    private BrowserTab(PoolProcess browser, HttpClient client, URI address) {
+        this.browser = browser;
+        this.line = client.newWebSocketBuilder()
+                .buildAsync(address, new Listener(answers))
+                .join();
+    }
+
+    /** Without a browser the calling test is skipped, or fails when the environment says {@code CI=true}. */
+    private static PoolProcess startOrSkip(List<String> command) {
+        try {
+            return PoolProcess.startProgram(command);
+        } catch (UncheckedIOException e) {
+            return MissingTool.skipOrFail("no browser: install chromium, or name it with OTEDAMA_CHROMIUM");
+        }
+    }
+
+    /**
+     * @param profile an empty directory
+     */
+    public static BrowserTab open(Path profile, String url) throws IOException, InterruptedException {
+        PoolProcess browser = startOrSkip(List.of(
+                System.getenv().getOrDefault("OTEDAMA_CHROMIUM", "chromium"),
+                "--headless=new",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--disable-dev-shm-usage",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--remote-debugging-port=0",
+                "--user-data-dir=" + profile,
+                url));
+        browser.awaitErr(LISTENS);
+        String place = browser.err().replaceFirst("(?s).*" + LISTENS + "([^/]+)/.*", "$1");
+        HttpClient client = HttpClient.newHttpClient();
+        while (true) {
+            String tabs = client.send(
+                            HttpRequest.newBuilder(URI.create("http://" + place + "/json/list"))
+                                    .build(),
+                            BodyHandlers.ofString())
+                    .body();
+            for (JsonNode tab : JSON.readTree(tabs)) {
+                if (tab.path("type").asText().equals("page")) {
+                    return new BrowserTab(
+                            browser,
+                            client,
+                            URI.create(tab.path("webSocketDebuggerUrl").asText()));
+                }
+            }
+        }
+    }
+
+    /** The value of an expression, as text. */
+    public String value(String expression) {
+        try {
+            String question = JSON.writeValueAsString(
+                    Map.of("id", 1, "method", "Runtime.evaluate", "params", Map.of("expression", expression)));
+            line.sendText(question, true).join();
+            String answer = answers.poll(RunningCommand.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return JSON.readTree(answer)
+                    .path("result")
+                    .path("result")
+                    .path("value")
+                    .asText();
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** In order: the helpers of a browser that is killed go on writing into its profile. */
+    @Override
+    public void close() {
+        try (browser) {
+            browser.terminate();
+            browser.awaitExit();
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        } finally {
+            line.abort();
+        }
+    }
+
+    private record Listener(BlockingQueue<String> answers, StringBuilder parts) implements WebSocket.Listener {
+        private Listener(BlockingQueue<String> answers) {
+            this(answers, new StringBuilder());
+        }
+
+        @Override
+        public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
+            parts.append(text);
+            if (last) {
+                answers.add(parts.toString());
+                parts.setLength(0);
+            }
+            socket.request(1);
+            return null;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.otedama.pool.testkit;
+
+import io.otedama.pool.PoolMain;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a JVM has learnt about the classes of a pool, in a file under {@code target}: a process that starts with it has half the
+ * work. One demo makes it, once per build. It knows classes in jars only, and these must come first on the class path.
+ */
+final class ClassArchive {
+    private static final List<String> CLASS_PATH =
+            List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
+    private static final String JARS = join(CLASS_PATH.stream().filter(ClassArchive::isJar));
+    private static final String ALL =
+            join(Stream.concat(Stream.of(JARS), CLASS_PATH.stream().filter(entry -> !isJar(entry))));
+    private static final Path FILE = Path.of("target", "classes-" + Integer.toHexString(JARS.hashCode()) + ".jsa")
+            .toAbsolutePath();
+    private static final int PATIENCE_S = 120;
+
+    private static boolean isMade;
+
+    private ClassArchive() {}
+
+    private static boolean isJar(String entry) {
+        return entry.endsWith(".jar");
+    }
+
+    private static String join(Stream<String> entries) {
+        return entries.filter(entry -> !entry.isEmpty()).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** The class path of the tests, with the archive. */
+    static synchronized List<String> options() {
+        if (!isMade) {
+            try {
+                makeOnce();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            isMade = true;
+        }
+        // without a word, here on standard output, when the archive does not fit: then classes are read from the jars
+        return List.of("-XX:SharedArchiveFile=" + FILE, "-Xlog:disable", "-cp", ALL);
+    }
+
+    private static void makeOnce() throws IOException {
+        Files.createDirectories(FILE.getParent());
+        Path lock = FILE.resolveSibling(FILE.getFileName() + ".lock"); // tests run in several JVMs
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock held = channel.lock()) {
+            if (held.isValid() && !isFresh()) {
+                make();
+            }
+        }
+    }
+
+    private static boolean isFresh() throws IOException {
+        if (!Files.exists(FILE)) {
+            return false;
+        }
+        long made = Files.getLastModifiedTime(FILE).toMillis();
+        return CLASS_PATH.stream().filter(ClassArchive::isJar).noneMatch(jar -> new File(jar).lastModified() > made);
+    }
+
+    private static void make() throws IOException {
+        Path data = Files.createTempDirectory(FILE.getParent(), "demo");
+        List<String> command = Stream.of(
+                        Stream.of(PoolProcess.JAVA),
+                        PoolProcess.QUICK_START.stream(),
+                        Stream.of("-XX:ArchiveClassesAtExit=" + FILE, "-cp", JARS, PoolMain.class.getName()),
+                        QuickDemo.words(data, "--http", "127.0.0.1:0", "--payout", "pplns", "--blocks", "1").stream())
+                .flatMap(part -> part)
+                .toList();
+        Files.deleteIfExists(FILE);
+        Process demo = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(data.resolve("output").toFile())
+                .start();
+        try {
+            if (!demo.waitFor(PATIENCE_S, TimeUnit.SECONDS)) {
+                demo.destroyForcibly();
+            }
+        } catch (InterruptedException e) {
+            demo.destroyForcibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+}

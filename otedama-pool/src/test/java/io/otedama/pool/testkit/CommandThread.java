@@ -1,0 +1,128 @@
+package io.otedama.pool.testkit;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.AppenderBase;
+import io.otedama.pool.PoolMain;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.LogFields;
+import io.otedama.pool.console.StopSignal;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A command that runs inside this process, which costs a tenth of a process of its own. What is logged meanwhile is on its standard
+ * error, whoever logs it.
+ */
+public final class CommandThread extends RunningCommand {
+    private final StopSignal stop = new StopSignal();
+    private final CompletableFuture<Integer> code;
+
+    private CommandThread(String... args) {
+        CommandOutput output = new CommandOutput(lines(out), lines(err), false);
+        this.code = CompletableFuture.supplyAsync(
+                () -> {
+                    try (LogLines logged = new LogLines(err)) {
+                        logged.begin();
+                        return new PoolMain(output, stop).execute(args);
+                    }
+                },
+                task -> new Thread(task, args[0]).start());
+    }
+
+    public static CommandThread start(String... args) {
+        return new CommandThread(args);
+    }
+
+    private static PrintStream lines(List<String> lines) {
+        return new PrintStream(new LineStream(lines), true, StandardCharsets.UTF_8);
+    }
+
+    /** What follows on the line that begins so, as soon as it is there. */
+    public String awaitLine(String beginning) throws InterruptedException {
+        return awaitLine(line -> line.startsWith(beginning)).substring(beginning.length());
+    }
+
+    /** Everything that it has printed for scripts, to its end. */
+    public List<String> end() {
+        close();
+        return out();
+    }
+
+    @Override
+    boolean isSilent() {
+        return code.isDone();
+    }
+
+    @Override
+    public void terminate() {
+        stop.request();
+    }
+
+    @Override
+    public int awaitExit() throws Exception {
+        return code.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        terminate();
+        code.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    }
+
+    /** One line after the other. */
+    private static final class LineStream extends ByteArrayOutputStream {
+        private final List<String> lines;
+
+        private LineStream(List<String> lines) {
+            this.lines = lines;
+        }
+
+        @Override
+        public synchronized void flush() {
+            String text = toString(StandardCharsets.UTF_8);
+            int end = text.lastIndexOf('\n') + 1;
+            if (end > 0) {
+                text.substring(0, end).lines().forEach(line -> say(lines, line));
+                reset();
+                writeBytes(text.substring(end).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    private static final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+        private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+        private final LogFields fields = new LogFields();
+        private final List<String> lines;
+
+        private LogLines(List<String> lines) {
+            this.lines = lines;
+        }
+
+        private void begin() {
+            setContext(root.getLoggerContext());
+            start();
+            root.addAppender(this);
+        }
+
+        @Override
+        protected void append(ILoggingEvent event) {
+            say(lines, event.getLevel() + " " + fields.convert(event));
+            if (event.getThrowableProxy() != null) {
+                say(lines, ThrowableProxyUtil.asString(event.getThrowableProxy()));
+            }
+        }
+
+        @Override
+        public void close() {
+            root.detachAppender(this);
+            stop();
+        }
+    }
+}

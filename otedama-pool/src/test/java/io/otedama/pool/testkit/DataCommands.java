@@ -1,0 +1,54 @@
+package io.otedama.pool.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Commands about one data directory. */
+public record DataCommands(Path data) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** What a command of {@code payout} answers. */
+    public JsonNode payout(String command, String... more) throws IOException {
+        List<String> words = new ArrayList<>(List.of("payout", command, "--json"));
+        words.addAll(Arrays.asList(more));
+        CommandRun run = run(words.toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return JSON.readTree(run.out().get(0));
+    }
+
+    public CommandRun run(String... words) {
+        List<String> all = new ArrayList<>(Arrays.asList(words));
+        all.addAll(List.of("--data", data.toString()));
+        return CommandRun.of(all.toArray(String[]::new));
+    }
+
+    /** {@code backup} or {@code restore}, with the backups and their key in one folder. */
+    public void copy(String command, Path folder) {
+        String backups = folder.resolve("backups").toString();
+        CommandRun run = run(command, backups, "--key", folder.resolve("key").toString());
+        assertThat(run.exitCode()).as(run.err()).isZero();
+    }
+
+    /** What each account has earned: still owed, on its way or paid. The books must be in order. */
+    public Map<String, Long> earned() throws IOException {
+        CommandRun verify = run("ledger", "verify");
+        assertThat(verify.exitCode()).as(verify.err()).isZero();
+        Map<String, Long> earned = new TreeMap<>();
+        for (JsonNode account :
+                JSON.readTree(run("ledger", "show", "--json").out().get(0)).path("accounts")) {
+            earned.put(
+                    account.path("account").asText(),
+                    account.path("payable").asLong() + account.path("paid").asLong());
+        }
+        return earned;
+    }
+}

@@ -1,0 +1,38 @@
+package io.otedama.pool.testkit;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+
+/** What an operator reads in the log. */
+public final class LoggedLines {
+    private LoggedLines() {}
+
+    /** What this thread logs from INFO on while it runs the action. */
+    public static String of(Runnable action) {
+        Logger ours = (Logger) LoggerFactory.getLogger("io.otedama");
+        String thread = Thread.currentThread().getName();
+        ListAppender<ILoggingEvent> logged = new ListAppender<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                if (event.getThreadName().equals(thread)) {
+                    super.append(event);
+                }
+            }
+        };
+        Level before = ours.getLevel();
+        logged.start();
+        ours.addAppender(logged);
+        ours.setLevel(Level.INFO);
+        try {
+            action.run();
+        } finally {
+            ours.setLevel(before);
+            ours.detachAppender(logged);
+        }
+        return logged.list.stream().map(ILoggingEvent::getFormattedMessage).collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,75 @@
+package io.otedama.pool.testkit;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** A command while it runs, and what it says. Ends at the latest with the test. */
+public abstract class RunningCommand implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    final List<String> out = new ArrayList<>();
+    final List<String> err = new ArrayList<>();
+
+    static void say(List<String> lines, String line) {
+        synchronized (lines) {
+            lines.add(line);
+            lines.notifyAll();
+        }
+    }
+
+    /** Whether it will say nothing more. */
+    abstract boolean isSilent();
+
+    /** Asks it to end in order. */
+    public abstract void terminate();
+
+    /** Waits for the end and returns the exit code. */
+    public abstract int awaitExit() throws Exception;
+
+    @Override
+    public abstract void close();
+
+    /** The first line of standard output that fits. */
+    public String awaitLine(Predicate<String> wanted) throws InterruptedException {
+        return await(out, wanted);
+    }
+
+    /** Waits for a line of standard error with this text. */
+    public void awaitErr(String text) throws InterruptedException {
+        await(err, line -> line.contains(text));
+    }
+
+    private String await(List<String> lines, Predicate<String> wanted) throws InterruptedException {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        synchronized (lines) {
+            while (lines.stream().noneMatch(wanted)) {
+                long leftMs = (end - System.nanoTime()) / 1_000_000;
+                if (leftMs <= 0 || isSilent()) {
+                    throw new AssertionError("no such line; out: " + out() + ", err: " + err());
+                }
+                lines.wait(Math.min(leftMs, 200));
+            }
+            return lines.stream().filter(wanted).findFirst().orElseThrow();
+        }
+    }
+
+    /** The port of {@code stratum: listening on}. */
+    public int awaitPort() throws InterruptedException {
+        String line = awaitLine(l -> l.startsWith("stratum: listening on "));
+        return Integer.parseInt(line.substring(line.lastIndexOf(':') + 1));
+    }
+
+    public List<String> out() {
+        synchronized (out) {
+            return List.copyOf(out);
+        }
+    }
+
+    public String err() {
+        synchronized (err) {
+            return String.join("\n", err);
+        }
+    }
+}

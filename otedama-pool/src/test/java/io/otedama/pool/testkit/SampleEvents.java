@@ -1,0 +1,43 @@
+package io.otedama.pool.testkit;
+
+import io.otedama.chain.Hash256;
+import io.otedama.event.PoolEvent;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Made by reflection, so that a new kind of event is tested without being named. */
+public final class SampleEvents {
+    private SampleEvents() {}
+
+    /** Every kind of event that there is, with that text wherever one can stand. */
+    public static List<PoolEvent> with(String text) throws ReflectiveOperationException {
+        List<PoolEvent> events = new ArrayList<>();
+        for (Class<?> type : PoolEvent.class.getPermittedSubclasses()) {
+            RecordComponent[] parts = type.getRecordComponents();
+            Class<?>[] types =
+                    Arrays.stream(parts).map(RecordComponent::getType).toArray(Class<?>[]::new);
+            events.add((PoolEvent) type.getDeclaredConstructor(types)
+                    .newInstance(
+                            Arrays.stream(types).map(part -> sample(part, text)).toArray()));
+        }
+        return events;
+    }
+
+    private static Object sample(Class<?> type, String text) {
+        if (type == String.class) {
+            return text;
+        }
+        if (type == Hash256.class) {
+            return Hash256.ofDisplay("ab".repeat(32));
+        }
+        if (type == boolean.class) {
+            return false;
+        }
+        if (type.isEnum()) {
+            return type.getEnumConstants()[0];
+        }
+        return type == List.class ? List.of(text) : type == int.class ? (Object) 7 : (Object) 7L;
+    }
+}
