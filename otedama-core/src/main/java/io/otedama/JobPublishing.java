@@ -5,6 +5,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.coin.CoinBooks;
 import io.otedama.coin.DirectSplits;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
@@ -39,7 +40,7 @@ final class JobPublishing implements JobPublisher {
     private final VardiffPolicy vardiff;
     private final long multiplier;
     private final int extranonceBytes;
-    private final @Nullable Network chain;
+    private final CoinBooks own;
     private final MetricsSink.Counter issued;
     private final MetricsSink.LatencyRecorder announced;
     private volatile @Nullable PipelineIngress ingress;
@@ -60,7 +61,7 @@ final class JobPublishing implements JobPublisher {
             EventBus events,
             PoolSettings settings,
             long multiplier,
-            @Nullable Network chain,
+            CoinBooks own,
             CoinbaseSplitSource splits,
             MetricsSink metrics) {
         this.asksBooks = splits instanceof DirectSplits && !splits.perOwner();
@@ -71,7 +72,7 @@ final class JobPublishing implements JobPublisher {
         this.vardiff = settings.vardiff;
         this.multiplier = multiplier;
         this.extranonceBytes = settings.extranonce.extranonce1Size() + settings.extranonce.extranonce2Size();
-        this.chain = chain;
+        this.own = own;
         this.issued = metrics.counter("jobs.issued", "jobs given to miners");
         this.announced = metrics.latency("job.announce.latency", "from a finished job to all front ends being told");
     }
@@ -119,6 +120,7 @@ final class JobPublishing implements JobPublisher {
                 job);
         Job before = table.newest();
         boolean newBlock = before == null || !before.previousBlock().equals(job.previousBlock());
+        own.onWork(new CoinBooks.NextBlock(job.networkTarget(), job.coinbaseValue(), job.subsidy()));
         table.add(job);
         PipelineIngress miners = ingress;
         if (miners != null) {
@@ -147,9 +149,8 @@ final class JobPublishing implements JobPublisher {
     }
 
     private long subsidy(int height, long told) {
-        return chain != null && chain.hasSubsidyRule() && Network.known().contains(chain)
-                ? Math.min(told, chain.subsidy(height))
-                : told;
+        Network chain = own.coin().chain();
+        return chain.hasSubsidyRule() && Network.known().contains(chain) ? Math.min(told, chain.subsidy(height)) : told;
     }
 
     private void warnWhenClamped(Job job) {

@@ -61,7 +61,7 @@ public record MergedCoin(
     MinedCoin mined(PoolSettings pool) {
         return new MinedCoin(
                 chain,
-                ticker(),
+                MinedCoin.Label.of(ticker()),
                 node.chain(),
                 chain.rules().coinbaseMaturity() + 1,
                 terms(pool.config.payout()),

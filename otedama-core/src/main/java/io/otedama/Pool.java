@@ -142,7 +142,9 @@ public final class Pool implements AutoCloseable {
     /** How the pool is, for an orchestrator or a monitor, in every state of its life. Any thread; asks every part. */
     public PoolHealth health() {
         PoolParts pool = parts;
-        return pool == null ? PoolHealth.of(state, false, List.of(), List.of()) : pool.health(state, running != null);
+        return pool == null
+                ? PoolHealth.of(state, false, List.of(), List.of())
+                : pool.health.report(state, running != null);
     }
 
     /**
@@ -177,12 +179,12 @@ public final class Pool implements AutoCloseable {
     /** The coins that the pool earns: its own, then those that are mined along; empty before the pool has started. Any thread. */
     public List<PoolCoin> coins() {
         RunningPool pool = running;
-        return pool == null ? List.of() : List.copyOf(pool.coins().all());
+        return pool == null ? List.of() : pool.books().coins();
     }
 
     /** By ticker or chain; empty before the pool has started, or when it earns no such coin. Any thread. */
     public Optional<PoolCoin> coin(String name) {
-        return Optional.ofNullable(running).flatMap(pool -> pool.coins().find(name));
+        return coins().stream().filter(coin -> coin.isCalled(name)).findFirst();
     }
 
     private Optional<PoolCoin> ownCoin() {
@@ -192,13 +194,12 @@ public final class Pool implements AutoCloseable {
     /** How the coins are that are mined along, in the order of the settings; empty before the pool has started. Any thread; asks the books. */
     public List<MergedCoinStatus> merged() {
         RunningPool pool = running;
-        return pool == null ? List.of() : pool.merging().status();
+        return pool == null ? List.of() : pool.merged();
     }
 
     /** What miners may expect of each coin, in the order of {@link #coins}. Any thread; asks nobody. */
     public List<CoinOutlook> outlooks() {
-        RunningPool pool = running;
-        return pool == null ? List.of() : pool.outlooks();
+        return coins().stream().map(PoolCoin::outlook).toList();
     }
 
     /** The payments of a coin, by its ticker or chain; empty without a wallet, or before the pool has started. */

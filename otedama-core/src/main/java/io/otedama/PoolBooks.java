@@ -2,41 +2,54 @@ package io.otedama;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
+import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Network;
 import io.otedama.coin.AbsentCoins;
+import io.otedama.coin.BlockFinders;
+import io.otedama.coin.BooksOfThen;
 import io.otedama.coin.CoinBooks;
+import io.otedama.coin.MinedCoin;
 import io.otedama.error.ErrorHandler;
+import io.otedama.event.EventBus;
+import io.otedama.event.PoolEvent;
 import io.otedama.host.HostLedgerStore;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
+import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.JournalReplay;
+import io.otedama.pipeline.MergedGate;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWork;
+import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
 import io.otedama.share.DuplicateFilter;
 import io.otedama.snapshot.BooksMarker;
 import io.otedama.snapshot.BooksStart;
+import io.otedama.snapshot.CoinSnapshots;
 import io.otedama.snapshot.CoinsStart;
 import io.otedama.snapshot.MergedRetention;
 import io.otedama.snapshot.ProgressJournal;
 import io.otedama.snapshot.SnapshotKeeper;
+import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.Owner;
+import io.otedama.spi.QueryStore;
 import io.otedama.spi.RecordView;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pool has once, whatever it earns: the ring, its duplicate filter, and snapshots. {@link io.otedama.coin.CoinBooks} are about one
- * coin each.
+ * Makes, opens and closes the books of a pool: the ring with its duplicate filter, the {@link CoinBooks} of every coin that it earns, and
+ * their snapshots.
  */
 @SuppressWarnings("removal")
 final class PoolBooks implements AutoCloseable {
@@ -50,8 +63,14 @@ final class PoolBooks implements AutoCloseable {
     private final SharePipeline ring;
     private final @Nullable LedgerStore store;
     private final @Nullable SnapshotKeeper snapshots;
+    private final EventBus events;
+    private final BlockFinders finders;
+
+    /** The pool's own first, then those that are mined along, in the order of the settings. */
+    private final List<PoolCoin> coins;
+
     private List<MergedBooks> merged = List.of();
-    private volatile LongSupplier neededByStores = () -> Long.MAX_VALUE;
+    private volatile boolean storesFollow;
     private List<ComponentHealth> absentCoins = List.of();
     private long boot;
 
@@ -60,11 +79,13 @@ final class PoolBooks implements AutoCloseable {
             Network chain,
             ProofOfWork pow,
             WorkerTable workers,
+            EventBus events,
             MetricsSink metrics,
             ErrorHandler errors) {
         this.settings = settings;
         this.chain = chain;
         this.workers = workers;
+        this.events = events;
         this.accounting = new Accounting(settings.journal);
         this.filter = new DuplicateFilter(
                 settings.config.pipeline().duplicateCapacity(),
@@ -82,6 +103,46 @@ final class PoolBooks implements AutoCloseable {
                 retention());
         this.store = settings.ledgerStore == null ? null : new HostLedgerStore(settings.ledgerStore);
         this.snapshots = store == null ? null : keeper(store, errors);
+        this.finders = new BlockFinders(ring, workers, settings.clock);
+        this.coins = makeCoins(errors);
+    }
+
+    private List<PoolCoin> makeCoins(ErrorHandler errors) {
+        List<PoolCoin> all = new ArrayList<>();
+        all.add(coin(settings.ownCoin(chain), accounting, ring, store, this::tellOwn, errors));
+        for (MergedCoin coin : settings.merged) {
+            String name = coin.chain().name();
+            MergedBooks books = new MergedBooks(settings.journal, name, coin.ticker());
+            ring.merged().add(books);
+            CoinBooks.News news = (millis, block, status) -> events.publish(new PoolEvent.MergedBlock(
+                    millis, name, block.height(), block.hash(), status.name(), block.coinbaseValue()));
+            LedgerStore its = store == null ? null : new CoinSnapshots(store, name);
+            all.add(coin(coin.mined(settings), books.books(), new MergedGate(ring, books), its, news, errors));
+        }
+        return List.copyOf(all);
+    }
+
+    private PoolCoin coin(
+            MinedCoin coin,
+            Accounting books,
+            BooksGate gate,
+            @Nullable LedgerStore itsSnapshots,
+            CoinBooks.News news,
+            ErrorHandler errors) {
+        BooksOfThen history = new BooksOfThen(gate.journal(), itsSnapshots, settings.journal::durableSequence);
+        return new PoolCoin(
+                new CoinBooks(coin, books, gate, history, finders, news, settings.clock, errors), settings.clock);
+    }
+
+    private void tellOwn(long epochMillis, TrackedBlock block, Status status) {
+        if (status == Status.FOUND) {
+            String finder = finders.of(block).map(Worker::name).orElse("");
+            events.publish(
+                    new PoolEvent.BlockFound(epochMillis, block.height(), block.hash(), finder, block.coinbaseValue()));
+        } else {
+            events.publish(new PoolEvent.BlockStatusChanged(
+                    epochMillis, block.height(), block.hash(), PoolEvent.Status.valueOf(status.name())));
+        }
     }
 
     /**
@@ -98,20 +159,30 @@ final class PoolBooks implements AutoCloseable {
     private SnapshotKeeper keeper(LedgerStore from, ErrorHandler errors) {
         LongConsumer unneeded = new MergedRetention(settings.journal, () -> !merged.isEmpty());
         LongConsumer retain = settings.store == null || settings.journal.dropsOldRecords()
-                ? sequence -> unneeded.accept(Math.min(sequence, neededByStores.getAsLong()))
+                ? sequence -> unneeded.accept(Math.min(sequence, neededByStores()))
                 : sequence -> {};
         return new SnapshotKeeper(from, settings.snapshots, settings.journal, retain, ring, settings.clock, errors);
+    }
+
+    /** The first journal record that any copy for queries needs; any record may be, before they follow. */
+    private long neededByStores() {
+        if (settings.store == null) {
+            return Long.MAX_VALUE;
+        }
+        return storesFollow
+                ? coins.stream().mapToLong(PoolCoin::retainFrom).min().orElse(1)
+                : 1;
     }
 
     /**
      * Reads the newest snapshot and the journal, starts the ring, and records this start and its terms.
      *
-     * @param coins the pool's own first
+     *
      * @throws io.otedama.error.JournalException when snapshot or journal are of another pool or chain, or records are missing;
      *     nothing was written
      * @throws io.otedama.error.ConfigurationException when terms cannot follow those in force; nothing was written
      */
-    void open(List<CoinBooks> coins) {
+    void open() {
         BooksStart start = new BooksStart(settings.journal, store);
         long from = start.restore(accounting, settings.config.name(), chain);
         long startedFrom = accounting.lastSequence();
@@ -123,13 +194,13 @@ final class PoolBooks implements AutoCloseable {
         BooksStart.checkOrigin(accounting, settings.config.name(), chain);
         long now = settings.clock.epochMillis();
         List<RecordView> forgotten = openMerged(start, now);
-        coins.forEach(CoinBooks::read);
+        forEachCoin(CoinBooks::read);
         // later than every number before it, also when nothing was kept of the time before
         boot = Math.max(accounting.bootNumber() + 1, now);
         ring.start(); // from here on the books are the ring's
         ring.write(bootRecord(now));
         forgotten.forEach(ring::write);
-        coins.forEach(CoinBooks::open);
+        forEachCoin(CoinBooks::open);
         ring.ask(PoolBooks::owners).forEach((name, account) -> workers.belong(name, Owner.of(account)));
         if (snapshots != null) {
             snapshots.start(startedFrom);
@@ -168,6 +239,18 @@ final class PoolBooks implements AutoCloseable {
                 .toList();
     }
 
+    /** Names how each coin is, also those that are still owed and not mined along any more, and keeps their stores up. */
+    void start(PoolHealthCheck health) {
+        forEachCoin(coin -> coin.reportTo(health::add));
+        QueryStore copy = settings.store;
+        if (copy != null) {
+            coins.get(0).fill(copy, health);
+            mergedCoins().forEach(coin -> copy.ofCoin(coin.chain().name()).ifPresent(its -> coin.fill(its, health)));
+            storesFollow = true;
+        }
+        absentCoins.forEach(coin -> health.add(() -> coin));
+    }
+
     /** Ends a clean close with what the books look like; the ring must have run dry. */
     void finish() {
         if (snapshots == null || !snapshots.finish()) {
@@ -175,11 +258,8 @@ final class PoolBooks implements AutoCloseable {
         }
     }
 
-    /**
-     * @param stores the first record that copies for queries need
-     */
-    void keepFor(LongSupplier stores) {
-        neededByStores = stores;
+    void stopFilling() {
+        coins.forEach(PoolCoin::stopFilling);
     }
 
     /** Takes no more snapshots. */
@@ -194,24 +274,24 @@ final class PoolBooks implements AutoCloseable {
         return snapshots == null ? null : snapshots.health();
     }
 
-    /** Coins that are not mined along any more and of which miners are owed something, as of {@link #open}. */
-    List<ComponentHealth> absentCoins() {
-        return absentCoins;
+    List<PoolCoin> coins() {
+        return coins;
     }
 
-    /** Null where no snapshots are kept. */
-    @Nullable
-    LedgerStore store() {
-        return store;
+    CoinBooks own() {
+        return coins.get(0).books();
+    }
+
+    List<PoolCoin> mergedCoins() {
+        return coins.subList(1, coins.size());
+    }
+
+    void forEachCoin(Consumer<CoinBooks> action) {
+        coins.forEach(coin -> action.accept(coin.books()));
     }
 
     SharePipeline pipeline() {
         return ring;
-    }
-
-    /** Those of the pool's own coin, to be read until the ring runs. */
-    Accounting accounting() {
-        return accounting;
     }
 
     /** Number of this start. */

@@ -2,9 +2,8 @@ package io.otedama;
 
 import io.otedama.block.BlockClaim;
 import io.otedama.chain.Network;
-import io.otedama.chain.Target;
 import io.otedama.coin.CoinBooks;
-import io.otedama.coin.CoinSummary;
+import io.otedama.coin.CoinBooks.NextBlock;
 import io.otedama.coin.MinedCoin;
 import io.otedama.internal.SafeClose;
 import io.otedama.ledger.Bucket;
@@ -77,14 +76,11 @@ public final class PoolCoin {
      * @throws io.otedama.error.PoolException when the books do not answer
      */
     public Map<Bucket, Long> balances() {
-        return Map.copyOf(summary().miners());
+        return Map.copyOf(books.summary().miners());
     }
 
-    /**
-     * @param target of the block that is worked on; null while there is none
-     * @param subsidy what that block creates: a scheme that bears the risk pays for shares by it
-     */
-    CoinOutlook outlook(@Nullable Target target, long value, long subsidy) {
+    CoinOutlook outlook() {
+        NextBlock next = books.next();
         MinedCoin coin = books.coin();
         PayoutTerms terms = coin.terms();
         return new CoinOutlook(
@@ -92,18 +88,14 @@ public final class PoolCoin {
                 terms == null ? "" : terms.scheme(),
                 terms != null && coin.hasAddresses(),
                 coin.maturity(),
-                target == null ? 0 : 0x1p256 / (target.toBigInteger().doubleValue() + 1),
-                terms == null ? 0 : terms.minersPart(bearsRisk ? subsidy : value),
+                next == null ? 0 : 0x1p256 / (next.target().toBigInteger().doubleValue() + 1),
+                terms == null || next == null ? 0 : terms.minersPart(bearsRisk ? next.subsidy() : next.value()),
                 books.coinbasePays(),
                 payouts().map(PayoutRun::next).orElse(null));
     }
 
     CoinBooks books() {
         return books;
-    }
-
-    CoinSummary summary() {
-        return books.summary();
     }
 
     /** Keeps a store up with its books. */

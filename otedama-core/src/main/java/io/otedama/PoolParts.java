@@ -6,6 +6,7 @@ import io.otedama.block.ProposedBlocks;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinBooks;
+import io.otedama.coin.MergedBlocks;
 import io.otedama.coin.PoolBlocks;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
@@ -15,6 +16,8 @@ import io.otedama.job.ExtranonceAllocator;
 import io.otedama.job.JobFactory;
 import io.otedama.job.JobTable;
 import io.otedama.job.TemplateFollower;
+import io.otedama.merged.MergedChain;
+import io.otedama.merged.MergedMining;
 import io.otedama.pipeline.PipelineIngress;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWork;
@@ -65,8 +68,7 @@ final class PoolParts {
 
     // For close() alone, which also follows a start that has failed before it made them.
     private @Nullable PoolBooks books;
-    private @Nullable PoolCoins coins;
-    private @Nullable PoolMerging merging;
+    private @Nullable MergedMining merging;
     private @Nullable PipelineIngress ingress;
     private @Nullable BlockSubmission submission;
     private @Nullable TemplateFollower follower;
@@ -102,24 +104,20 @@ final class PoolParts {
         ProofOfWork pow = settings.algorithm(chain);
         byte[] poolScript = settings.payoutScript(chain);
 
-        PoolBooks known = new PoolBooks(settings, chain, pow, workers, meters.sink(), errors);
+        PoolBooks known = new PoolBooks(settings, chain, pow, workers, events, meters.sink(), errors);
         books = known;
         health.add(known::health);
-        SharePipeline ring = known.pipeline();
-        PoolCoins earned = new PoolCoins(settings, chain, known, workers, events, errors);
-        coins = earned;
-        PoolMerging along = new PoolMerging(settings, earned.merged(), relay);
-        merging = along;
-        known.open(earned.books());
+        known.open();
         startStores();
-        earned.start(health);
-        known.absentCoins().forEach(coin -> health.add(() -> coin));
-        CoinBooks own = earned.own().books();
+        known.start(health);
+        CoinBooks own = known.own();
         CoinbaseSplitSource splits = own.splits(node, poolScript).orElse(settings.splits);
 
         BlockSubmission blocks = openBlocks(own);
         relay.attach(node, chain, pow);
-        RunningPool pool = new RunningPool(this, chain, pow, earned, along, ring);
+        List<CoinBooks> along =
+                known.mergedCoins().stream().map(PoolCoin::books).toList();
+        RunningPool pool = new RunningPool(this, pow, known, new MergedBlocks(along, settings.relay, settings.clock));
         JobFactory factory = new JobFactory(
                 settings.extranonce, poolScript, settings.config.coinbaseTag(), splits, blocks, known.boot());
         startWork(pool, factory, splits, blocks);
@@ -129,7 +127,7 @@ final class PoolParts {
         attacks.start();
         ports.open(settings.frontEnds);
         health.start(errors);
-        earned.books().forEach(CoinBooks::pay);
+        known.forEachCoin(CoinBooks::pay);
         return pool;
     }
 
@@ -160,12 +158,13 @@ final class PoolParts {
     }
 
     private void startWork(RunningPool pool, JobFactory factory, CoinbaseSplitSource splits, BlockSubmission solved) {
-        Network network = pool.network();
+        CoinBooks own = pool.books().own();
+        Network network = own.coin().chain();
         ProofOfWork pow = pool.algorithm();
-        SharePipeline ring = pool.ring();
+        SharePipeline ring = pool.books().pipeline();
         factory.keepVersionsOf(network);
         JobPublishing publishing =
-                new JobPublishing(jobs, ring, events, settings, pow.shareMultiplier(), network, splits, meters.sink());
+                new JobPublishing(jobs, ring, events, settings, pow.shareMultiplier(), own, splits, meters.sink());
         TemplateFollower templates =
                 new TemplateFollower(factory, jobs, publishing, settings.follower, settings.clock, errors);
         follower = templates;
@@ -178,18 +177,39 @@ final class PoolParts {
         meters.watch(ring, entry, workers, jobs, settings.clock);
         publishing.attach(entry, factory.customJobs(jobs, ProposedBlocks.at(node.submitters(), solved, pow)));
         settings.frontEnds.forEach(frontEnd -> frontEnd.attach(entry));
-        PoolCoins earned = pool.coins();
+
         node.templates().subscribe(update -> {
             templates.onTemplate(update); // first: miners wait for it
             solved.onTip(update.template().previousBlock());
             work.onTemplate(update.template());
-            earned.own().books().onTip(update.template().height() - 1, update.reorg());
+            own.onTip(update.template().height() - 1, update.reorg());
             relay.onTemplate(update.template());
         });
-        pool.merging().start(pow, factory, templates, health, meters.sink(), errors);
+        startMerging(pool, factory, templates);
         templates.start();
-        earned.books().forEach(CoinBooks::follow);
+        pool.books().forEachCoin(CoinBooks::follow);
         node.start();
+    }
+
+    /** From here on jobs solve blocks of merged chains too; before the first job. */
+    private void startMerging(RunningPool pool, JobFactory factory, TemplateFollower templates) {
+        if (settings.merged.isEmpty()) {
+            return;
+        }
+        List<MergedChain> chains =
+                settings.merged.stream().map(MergedCoin::chainToMine).toList();
+        MergedMining mining = new MergedMining(
+                chains,
+                pool.algorithm(),
+                pool.mergedBlocks(),
+                settings.mergedDirectory(),
+                settings.clock,
+                meters.sink(),
+                errors);
+        merging = mining;
+        health.add(mining::health);
+        factory.mergeWith(mining::commitment);
+        mining.start(templates::onMergedChange);
     }
 
     private SessionTerms terms(Network network, ProofOfWork pow, boolean perOwner, TemplateFollower templates) {
@@ -219,10 +239,6 @@ final class PoolParts {
         return new LiveControl(workers, settings.frontEnds, guard, attacks);
     }
 
-    PoolHealth health(PoolState state, boolean hasStarted) {
-        return health.report(state, hasStarted);
-    }
-
     /**
      * The order matters: no new work, then the ring runs dry so that every miner has his answer, then the miners leave.
      * Until the last connection is gone a solved block may come; only then submission ends, and with it what records it.
@@ -235,8 +251,8 @@ final class PoolParts {
         SafeClose.close(attacks);
         SafeClose.close(health);
         meters.close();
-        if (coins != null) {
-            coins.stopPaying();
+        if (books != null) {
+            books.forEachCoin(CoinBooks::stopPaying);
         }
         SafeClose.close(ports);
         SafeClose.close(follower);
@@ -249,14 +265,16 @@ final class PoolParts {
         SafeClose.close(submission);
         SafeClose.close(merging);
         SafeClose.close(relay);
-        SafeClose.close(coins);
+        if (books != null) {
+            books.forEachCoin(SafeClose::close);
+        }
         drainRing(); // the records of the last blocks
         if (books != null && follower != null) {
             books.finish();
         }
         SafeClose.close(books);
         SafeClose.close(books == null ? null : books.pipeline());
-        SafeClose.together(sessions, guardKeeper, node, coins == null ? null : coins::stopFilling);
+        SafeClose.together(sessions, guardKeeper, node, books == null ? null : books::stopFilling);
         settings.closeParts();
     }
 

@@ -13,7 +13,6 @@ import io.otedama.snapshot.BooksStart;
 import io.otedama.spi.BlockRelay;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.FoundBlock;
-import io.otedama.spi.MergedWork;
 import io.otedama.spi.RelayHost;
 import java.util.List;
 import java.util.Set;
@@ -111,19 +110,6 @@ final class PoolRelay implements AutoCloseable {
     void onTemplate(BlockTemplate template) {
         if (relay != null) {
             relay.onTemplate(template);
-        }
-    }
-
-    void onMergedWork(MergedCoin coin, MergedWork work) {
-        if (relay != null) {
-            relay.onMergedWork(coin.chain(), work);
-        }
-    }
-
-    /** Its daemon has taken this block, which a share has solved. */
-    void onMergedFound(MergedCoin coin, MergedWork solved) {
-        if (relay != null) {
-            relay.onMergedFound(coin.chain(), solved.hash(), solved.height());
         }
     }
 

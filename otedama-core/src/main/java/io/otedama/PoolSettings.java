@@ -3,6 +3,7 @@ package io.otedama;
 import io.otedama.chain.Address;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
+import io.otedama.coin.MinedCoin;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
@@ -26,6 +27,7 @@ import io.otedama.session.VardiffConfig;
 import io.otedama.session.VardiffPolicy;
 import io.otedama.snapshot.SnapshotPolicy;
 import io.otedama.spi.BlockRelay;
+import io.otedama.spi.ChainView;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
@@ -179,9 +181,13 @@ class PoolSettings implements Cloneable {
         return minDifficulty == null ? vardiff.floorDifficulty() : minDifficulty;
     }
 
-    /** Confirmations from which a coinbase can be spent, as wallets count: one more than the chain's rule asks for. */
-    final int maturity(Network chain) {
-        return Objects.requireNonNullElse(config.maturity(), chain.rules().coinbaseMaturity() + 1);
+    /** Its blocks are mature as wallets count: with one confirmation more than the chain's rule asks for. */
+    final MinedCoin ownCoin(Network chain) {
+        int maturity =
+                Objects.requireNonNullElse(config.maturity(), chain.rules().coinbaseMaturity() + 1);
+        ChainView view = Objects.requireNonNull(node).chain();
+        return new MinedCoin(
+                chain, MinedCoin.Label.NONE, view, maturity, config.payout(), authenticator == null, wallet, payments);
     }
 
     /** Who may mine on this chain. */

@@ -1,34 +1,26 @@
 package io.otedama;
 
-import io.otedama.chain.Network;
 import io.otedama.coin.CoinSummary;
-import io.otedama.job.Job;
+import io.otedama.coin.MergedBlocks;
 import io.otedama.metrics.MetricsSnapshot;
-import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWork;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /** What a pool shows once {@link PoolParts#start} has finished. Any thread. */
-record RunningPool(
-        PoolParts parts,
-        Network network,
-        ProofOfWork algorithm,
-        PoolCoins coins,
-        PoolMerging merging,
-        SharePipeline ring) {
+record RunningPool(PoolParts parts, ProofOfWork algorithm, PoolBooks books, MergedBlocks mergedBlocks) {
 
     PoolSnapshot snapshot(PoolState state, long now) {
-        CoinSummary summary = coins.own().summary();
+        CoinSummary summary = books.own().summary();
         MetricsSnapshot numbers = parts.meters.snapshot();
         return new PoolSnapshot(
                 state,
-                network.name(),
+                books.own().coin().chain().name(),
                 algorithm.name(),
                 parts.jobs.newest(),
                 parts.health.connections(),
-                ring.hashrate().snapshot(now),
+                books.pipeline().hashrate().snapshot(now),
                 parts.workers.list().stream()
                         .map(w -> WorkerSnapshot.of(w, now))
                         .sorted(Comparator.comparing(WorkerSnapshot::name))
@@ -42,12 +34,10 @@ record RunningPool(
                 parts.health.components());
     }
 
-    List<CoinOutlook> outlooks() {
-        Job job = parts.jobs.newest();
-        PoolCoin own = coins.own();
-        CoinOutlook first = job == null
-                ? own.outlook(null, 0, 0)
-                : own.outlook(job.networkTarget(), job.coinbaseValue(), job.subsidy());
-        return Stream.concat(Stream.of(first), merging.outlooks()).toList();
+    List<MergedCoinStatus> merged() {
+        List<PoolCoin> coins = books.mergedCoins();
+        return IntStream.range(0, coins.size())
+                .mapToObj(i -> MergedCoinStatus.of(coins.get(i), mergedBlocks.report(i)))
+                .toList();
     }
 }

@@ -9,6 +9,7 @@ import io.otedama.block.BlockStatusListener;
 import io.otedama.block.BlockTracker;
 import io.otedama.block.ScriptForms;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
@@ -72,8 +73,16 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private final List<RecordView> opening = new ArrayList<>();
     private volatile long boot;
     private volatile @Nullable DirectSplits splits;
+    private volatile @Nullable NextBlock next;
     private volatile UnpayableAccounts unpayable = UnpayableAccounts.NONE;
     private volatile UnfollowedPayments unfollowed = UnfollowedPayments.NONE;
+
+    /**
+     * The block that miners work on. Amounts are base units.
+     *
+     * @param subsidy what it creates: a scheme that bears the risk pays for shares by that
+     */
+    public record NextBlock(Target target, long value, long subsidy) {}
 
     /** Hears of each block that is found, with the time of finding, and of what the chain says of it. */
     public interface News {
@@ -154,6 +163,16 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         if (payouts != null) {
             payouts.start();
         }
+    }
+
+    /** Miners work on another block; null: on none. */
+    public void onWork(@Nullable NextBlock block) {
+        next = block;
+    }
+
+    /** Null while there is no work. */
+    public @Nullable NextBlock next() {
+        return next;
     }
 
     /** A tip of its chain. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A coin that a pool earns: its own, or one that is mined along.
  *
- * @param ticker marks what is said about it; empty for the pool's own
+ * @param label marks what is said about it
  * @param view what its daemon says of blocks
  * @param maturity confirmations after which a block can be spent
  * @param terms by which its blocks are shared; null: the pool keeps everything
@@ -20,25 +20,34 @@ import org.jspecify.annotations.Nullable;
  */
 public record MinedCoin(
         Network chain,
-        String ticker,
+        Label label,
         ChainView view,
         int maturity,
         @Nullable PayoutTerms terms,
         boolean hasAddresses,
         @Nullable Wallet wallet,
         PaymentPolicy payments) {
+    /** Stands before a sentence about a coin, and behind the name of a part that each coin has one of. */
+    public record Label(String before, String behind) {
+        /** Of the pool's own coin, whose parts have their plain names. */
+        public static final Label NONE = new Label("", "");
+
+        public static Label of(String ticker) {
+            return new Label(ticker + ": ", " " + ticker);
+        }
+    }
+
     /** The name of a part that each coin has one of. */
     String part(String name) {
-        return ticker.isEmpty() ? name : name + " " + ticker;
+        return name + label.behind;
     }
 
     /** What is said about this coin, beside what is said about others. */
     String sentence(Object text) {
-        return ticker.isEmpty() ? text.toString() : ticker + ": " + text;
+        return label.before + text;
     }
 
-    @Nullable
-    public ComponentHealth part(@Nullable ComponentHealth its) {
-        return its == null || ticker.isEmpty() ? its : its.named(part(its.component()));
+    public @Nullable ComponentHealth part(@Nullable ComponentHealth its) {
+        return its == null ? null : its.named(part(its.component()));
     }
 }
