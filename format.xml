@@ -28,7 +28,7 @@
           <java>
             <includes>
               <include>*/src/*/java/**/*.java</include>
-              <include>examples/custom-payout/src/*/java/**/*.java</include>
+              <include>examples/*/src/*/java/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>

@@ -1,18 +1,18 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.otedama</groupId>
+    <artifactId>otedama-bom</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>otedama-bom/pom.xml</relativePath>
+  </parent>
   <groupId>io.otedama</groupId>
   <artifactId>otedama-parent</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Otedama</name>
   <description>An embeddable mining-pool engine for the JVM</description>
-  <licenses>
-    <license>
-      <name>Apache-2.0</name>
-      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
-    </license>
-  </licenses>
 
   <modules>
     <module>format.xml</module>
@@ -22,6 +22,7 @@
     <module>otedama-node</module>
     <module>otedama-storage</module>
     <module>otedama-stratum</module>
+    <module>otedama-stratum-v1</module>
     <module>otedama-p2p</module>
     <module>otedama-gateway</module>
     <module>otedama-pool</module>
@@ -84,11 +85,9 @@
     <selenium.version>4.52.0</selenium.version>
 
     <!-- build -->
-    <antrun.plugin.version>3.1.0</antrun.plugin.version>
     <clean.plugin.version>3.2.0</clean.plugin.version>
     <compiler.plugin.version>3.16.0</compiler.plugin.version>
     <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
-    <deploy.plugin.version>3.1.4</deploy.plugin.version>
     <dependency.plugin.version>3.8.1</dependency.plugin.version>
     <enforcer.plugin.version>3.7.0</enforcer.plugin.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -104,6 +103,7 @@
     <source.plugin.version>3.4.0</source.plugin.version>
     <spotless.plugin.version>3.11.0</spotless.plugin.version>
     <surefire.plugin.version>3.6.1</surefire.plugin.version>
+    <versions.plugin.version>2.22.0</versions.plugin.version>
 
     <!-- JVM arguments of the tests: a JVM that lives for a minute is done sooner without the second compiler, with the
          simplest collector, and without a check of what javac has made; a module adds its own through test.jvm.args -->
@@ -173,81 +173,6 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-core</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-core</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-regtest</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-node</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-node</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-storage</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-storage</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-stratum</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-stratum</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-p2p</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-gateway</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-pool</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.otedama</groupId>
-        <artifactId>otedama-pool</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
@@ -526,6 +451,22 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${project.build.directory}/licence</directory>
+      </resource>
+    </resources>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>${project.build.directory}/licence</directory>
+      </testResource>
+    </testResources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -548,9 +489,45 @@
           <artifactId>maven-shade-plugin</artifactId>
           <version>${shade.plugin.version}</version>
         </plugin>
+        <plugin>
+          <!-- the version of all modules, and the one that the samples ask for: ./mvnw versions:set -DnewVersion=0.1.0 -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>versions-maven-plugin</artifactId>
+          <version>${versions.plugin.version}</version>
+          <configuration>
+            <artifactId>*</artifactId>
+            <generateBackupPoms>false</generateBackupPoms>
+            <updateBuildOutputTimestampPolicy>never</updateBuildOutputTimestampPolicy>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <!-- for every jar. From a copy, or an IDE would take the whole checkout for resources -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>licence</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/licence/META-INF</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -780,14 +757,40 @@
       </properties>
     </profile>
     <profile>
-      <!-- all that is published, in target/release: ./mvnw -Prelease,image,deb deploy -DskipTests -->
+      <!-- what goes with the jars; otedama-bom signs it, and says where it goes -->
       <id>release</id>
-      <properties>
-        <release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
-        <altDeploymentRepository>release::file://${release.directory}/maven</altDeploymentRepository>
-      </properties>
       <build>
         <plugins>
+          <plugin>
+            <!-- the BOM is in target/release by now -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <inherited>false</inherited>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc-licence</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/reports/apidocs</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${project.build.directory}/licence</directory>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
@@ -833,11 +836,6 @@
                 </goals>
               </execution>
             </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-deploy-plugin</artifactId>
-            <version>${deploy.plugin.version}</version>
           </plugin>
         </plugins>
       </build>

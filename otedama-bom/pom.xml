@@ -1,19 +1,43 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
-  <!-- without a parent: whoever imports this would get the versions of all its libraries, too -->
+  <!-- The parent of otedama-parent, not its child: whoever imports this would get the versions of all libraries, too.
+       So all that is published has its address, its licence and its signature from here. -->
   <groupId>io.otedama</groupId>
   <artifactId>otedama-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Otedama BOM</name>
   <description>One version for all modules of Otedama.</description>
+  <url>${otedama.url}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <id>otedama</id>
+      <name>The Otedama project</name>
+      <organization>Otedama</organization>
+      <organizationUrl>${otedama.url}</organizationUrl>
+    </developer>
+  </developers>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${otedama.url}.git</connection>
+    <developerConnection>scm:git:${otedama.url}.git</developerConnection>
+    <url>${otedama.url}</url>
+  </scm>
+
+  <properties>
+    <!-- where the project and its sources are found -->
+    <otedama.url>https://otedama.io/otedama</otedama.url>
+
+    <antrun.plugin.version>3.1.0</antrun.plugin.version>
+    <deploy.plugin.version>3.1.4</deploy.plugin.version>
+    <gpg.plugin.version>3.2.8</gpg.plugin.version>
+  </properties>
 
   <dependencyManagement>
     <dependencies>
@@ -40,12 +64,35 @@
       </dependency>
       <dependency>
         <groupId>io.otedama</groupId>
+        <artifactId>otedama-node</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
         <artifactId>otedama-storage</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.otedama</groupId>
+        <artifactId>otedama-storage</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
         <artifactId>otedama-stratum</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
+        <artifactId>otedama-stratum</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
+        <artifactId>otedama-stratum-v1</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -63,15 +110,111 @@
         <artifactId>otedama-pool</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
+        <artifactId>otedama-pool</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
+        <artifactId>otedama-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.otedama</groupId>
+        <artifactId>otedama-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
   <profiles>
     <profile>
+      <!-- all that is published, in target/release: docs/releasing.md -->
       <id>release</id>
       <properties>
-        <altDeploymentRepository>release::file://${maven.multiModuleProjectDirectory}/target/release/maven</altDeploymentRepository>
+        <release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
+        <altDeploymentRepository>release::file://${release.directory}/maven</altDeploymentRepository>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>${antrun.plugin.version}</version>
+            <executions>
+              <execution>
+                <!-- before anything is built. A snapshot goes without a signature, a release does not -->
+                <id>signing-key</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                    <exec executable="gpg" failifexecutionfails="false" outputproperty="key.list" errorproperty="key.errors" unless:true="${gpg.skip}">
+                      <arg value="--homedir=${gpg.homedir}" if:set="gpg.homedir" />
+                      <arg line="--batch --with-colons --list-secret-keys" />
+                    </exec>
+                    <condition property="key.missing" value="gpg has no key to sign with. Install GnuPG and make one (gpg --gen-key), or add -Dgpg.skip for an unsigned folder, which Maven Central does not take. See docs/releasing.md.">
+                      <not>
+                        <or>
+                          <istrue value="${gpg.skip}" />
+                          <isset property="gpg.signer" />
+                          <isset property="gpg.executable" />
+                          <contains string="${key.list}" substring="sec:" />
+                        </or>
+                      </not>
+                    </condition>
+                    <fail message="${key.missing}" if:set="key.missing">
+                      <condition>
+                        <not>
+                          <contains string="${project.version}" substring="-SNAPSHOT" />
+                        </not>
+                      </condition>
+                    </fail>
+                    <echo level="warning" message="${key.missing}" if:set="key.missing" />
+                    <property name="gpg.skip" value="true" if:set="key.missing" />
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- else signatures of an earlier try would lie beside new jars -->
+                <id>earlier-try</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="${release.directory}/maven/io/otedama/${project.artifactId}/${project.version}" />
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>${gpg.plugin.version}</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>${deploy.plugin.version}</version>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -56,6 +56,9 @@
           <exclude>META-INF/services/**</exclude>
         </excludes>
       </testResource>
+      <testResource>
+        <directory>${project.build.directory}/licence</directory>
+      </testResource>
     </testResources>
     <plugins>
       <plugin>

@@ -202,6 +202,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>META-INF/LICENSE</include>
                 <include>io/otedama/pool/testkit/**</include>
               </includes>
             </configuration>

@@ -108,6 +108,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>META-INF/LICENSE</include>
                 <include>io/otedama/stratum/V2Peer*</include>
                 <include>io/otedama/stratum/template/FakeTemplateProvider*</include>
               </includes>
