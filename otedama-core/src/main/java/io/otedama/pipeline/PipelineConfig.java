@@ -4,7 +4,7 @@ import com.lmax.disruptor.BusySpinWaitStrategy;
 import com.lmax.disruptor.SleepingWaitStrategy;
 import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.YieldingWaitStrategy;
-import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 
 /**
  * Shape of the pipeline.
@@ -55,32 +55,19 @@ public record PipelineConfig(
     }
 
     public PipelineConfig {
-        require(
-                Integer.bitCount(ringSize) == 1 && ringSize >= 64 && ringSize <= 1 << 20,
-                "pipeline.ringSize",
-                ringSize + " slots",
-                "Use a power of two from 64 to 1048576");
-        require(validators >= 1 && validators <= 256, "pipeline.validators", validators + " threads", "Use 1 to 256");
-        require(
-                stageThreads == 1 || stageThreads == 3,
-                "pipeline.stageThreads",
-                stageThreads + " threads",
-                "Use 1 or 3");
-        require(
-                duplicateCapacity >= 0 && maxSharesPerBlock >= Math.max(1, duplicateCapacity),
-                "pipeline.maxSharesPerBlock",
-                maxSharesPerBlock + " with " + duplicateCapacity + " at the start",
-                "Use at least 1, and at least duplicateCapacity");
-        require(
-                maxSharesPerBlock <= 1 << 28,
-                "pipeline.maxSharesPerBlock",
-                maxSharesPerBlock + " shares",
-                "Use at most " + (1 << 28));
-        require(
-                maxBatch >= 1 && maxBatch <= 1 << 16,
-                "pipeline.maxBatch",
-                maxBatch + " shares",
-                "Use 1 to " + (1 << 16));
+        ConfigChecks checks = new ConfigChecks("pipeline.");
+        boolean ring = Integer.bitCount(ringSize) == 1 && ringSize >= 64 && ringSize <= 1 << 20;
+        checks.require(ring, "ringSize", "is " + ringSize, "Use a power of two from 64 to 1048576");
+        checks.range("validators", validators, 1, 256);
+        checks.require(stageThreads == 1 || stageThreads == 3, "stageThreads", "is " + stageThreads, "Use 1 or 3");
+        checks.range("maxSharesPerBlock", maxSharesPerBlock, 1, 1 << 28);
+        checks.require(
+                duplicateCapacity >= 0 && maxSharesPerBlock >= duplicateCapacity,
+                "maxSharesPerBlock",
+                maxSharesPerBlock + " with " + duplicateCapacity + " at the start is not possible",
+                "Use at least duplicateCapacity, and 0 or more for that");
+        checks.range("maxBatch", maxBatch, 1, 1 << 16);
+        checks.throwIfAny();
     }
 
     /** With the default {@link #maxBatch}. */
@@ -129,11 +116,5 @@ public record PipelineConfig(
     public PipelineConfig withMaxBatch(int shares) {
         return new PipelineConfig(
                 ringSize, waitMode, validators, stageThreads, duplicateCapacity, maxSharesPerBlock, shares);
-    }
-
-    private static void require(boolean holds, String key, String found, String remedy) {
-        if (!holds) {
-            throw new ConfigurationException(key, found + " is not possible", remedy);
-        }
     }
 }

@@ -1,9 +1,8 @@
 package io.otedama.security;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -110,31 +109,29 @@ public record GuardConfig(
         exempt = List.copyOf(exempt);
         allow = List.copyOf(allow);
         deny = List.copyOf(deny);
-        List<ConfigProblem> problems = new ArrayList<>();
-        checkRates(problems, "address", address);
-        checkRates(problems, "subnet", subnet);
-        checkRates(problems, "global", global);
-        checkRate(problems, "worker.shares", workerShares);
-        points.forEach((kind, cost) -> inRange(problems, "points." + kind, cost, 0, GuardLadder.MAX_POINTS));
-        check(problems, ladder.isSound(), "ladder", "is " + ladder, "Use rising points from 1 to 1000000");
-        inRange(problems, "tolerancePermille", tolerancePermille, 0, 1_000_000);
-        inRange(problems, "maxGoodPoints", maxGoodPoints, 0, GuardLadder.MAX_POINTS);
-        duration(problems, "halfLife", halfLife);
-        duration(problems, "firstBan", firstBan);
-        duration(problems, "maxBan", maxBan);
-        check(problems, maxBan.compareTo(firstBan) >= 0, "maxBan", "is below firstBan", "Use at least " + firstBan);
-        duration(problems, "banMemory", banMemory);
-        duration(problems, "workQuiet", workQuiet);
-        inRange(problems, "maxAddresses", maxAddresses, 1, MAX_ENTRIES);
-        inRange(problems, "maxSubnets", maxSubnets, 1, MAX_ENTRIES);
-        inRange(problems, "maxWorkers", maxWorkers, 1, MAX_ENTRIES);
-        inRange(problems, "maxBans", maxBans, 1, MAX_ENTRIES);
-        inRange(problems, "exempt", exempt.size(), 0, MAX_NETWORKS);
-        inRange(problems, "allow", allow.size(), 0, MAX_NETWORKS);
-        inRange(problems, "deny", deny.size(), 0, MAX_NETWORKS);
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        ConfigChecks checks = new ConfigChecks("guard.");
+        checkRates(checks, "address", address);
+        checkRates(checks, "subnet", subnet);
+        checkRates(checks, "global", global);
+        checkRate(checks, "worker.shares", workerShares);
+        points.forEach((kind, cost) -> checks.range("points." + kind, cost, 0, GuardLadder.MAX_POINTS));
+        checks.require(ladder.isSound(), "ladder", "is " + ladder, "Use rising points from 1 to 1000000");
+        checks.range("tolerancePermille", tolerancePermille, 0, 1_000_000);
+        checks.range("maxGoodPoints", maxGoodPoints, 0, GuardLadder.MAX_POINTS);
+        duration(checks, "halfLife", halfLife);
+        duration(checks, "firstBan", firstBan);
+        duration(checks, "maxBan", maxBan);
+        checks.require(maxBan.compareTo(firstBan) >= 0, "maxBan", "is below firstBan", "Use at least " + firstBan);
+        duration(checks, "banMemory", banMemory);
+        duration(checks, "workQuiet", workQuiet);
+        checks.range("maxAddresses", maxAddresses, 1, MAX_ENTRIES);
+        checks.range("maxSubnets", maxSubnets, 1, MAX_ENTRIES);
+        checks.range("maxWorkers", maxWorkers, 1, MAX_ENTRIES);
+        checks.range("maxBans", maxBans, 1, MAX_ENTRIES);
+        checks.range("exempt", exempt.size(), 0, MAX_NETWORKS);
+        checks.range("allow", allow.size(), 0, MAX_NETWORKS);
+        checks.range("deny", deny.size(), 0, MAX_NETWORKS);
+        checks.throwIfAny();
     }
 
     /** What suits a pool on the open internet; this machine is exempt. */
@@ -164,32 +161,22 @@ public record GuardConfig(
         return all;
     }
 
-    private static void checkRates(List<ConfigProblem> problems, String scope, GuardRates rates) {
-        checkRate(problems, scope + ".connects", rates.connects());
-        checkRate(problems, scope + ".handshakes", rates.handshakes());
-        checkRate(problems, scope + ".requests", rates.requests());
-        checkRate(problems, scope + ".shares", rates.shares());
-        checkRate(problems, scope + ".bytes", rates.bytes());
-        checkRate(problems, scope + ".channels", rates.channels());
+    private static void checkRates(ConfigChecks checks, String scope, GuardRates rates) {
+        checkRate(checks, scope + ".connects", rates.connects());
+        checkRate(checks, scope + ".handshakes", rates.handshakes());
+        checkRate(checks, scope + ".requests", rates.requests());
+        checkRate(checks, scope + ".shares", rates.shares());
+        checkRate(checks, scope + ".bytes", rates.bytes());
+        checkRate(checks, scope + ".channels", rates.channels());
     }
 
-    private static void checkRate(List<ConfigProblem> problems, String key, RateLimit limit) {
+    private static void checkRate(ConfigChecks checks, String key, RateLimit limit) {
         String found = "has burst " + limit.burst() + " and " + limit.perSecond() + " per second";
-        check(problems, limit.isSound(), key, found, "Use 1 to " + RateLimit.MAX_TOKENS + " for each");
+        checks.require(limit.isSound(), key, found, "Use 1 to " + RateLimit.MAX_TOKENS + " for each");
     }
 
-    private static void duration(List<ConfigProblem> problems, String key, Duration value) {
+    private static void duration(ConfigChecks checks, String key, Duration value) {
         boolean sound = value.toMillis() >= 1 && value.compareTo(LONGEST) <= 0;
-        check(problems, sound, key, "is " + value, "Use a millisecond to ten years");
-    }
-
-    private static void inRange(List<ConfigProblem> problems, String key, int value, int least, int most) {
-        check(problems, value >= least && value <= most, key, "is " + value, "Use " + least + " to " + most);
-    }
-
-    private static void check(List<ConfigProblem> problems, boolean holds, String key, String problem, String remedy) {
-        if (!holds) {
-            problems.add(new ConfigProblem("guard." + key, problem, remedy));
-        }
+        checks.require(sound, key, "is " + value, "Use a millisecond to ten years");
     }
 }

@@ -1,12 +1,11 @@
 package io.otedama.stratum;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.security.AddressRange;
 import io.otedama.security.TlsFiles;
 import io.otedama.stratum.transport.StratumLimits;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,32 +50,26 @@ public record StratumConfig(
         exemptNetworks = List.copyOf(exemptNetworks);
         proxies = List.copyOf(proxies);
         ports = List.copyOf(ports);
-        List<ConfigProblem> problems = new ArrayList<>();
-        inRange(problems, "ports", ports.size(), 1, MAX_PORTS);
-        ports.forEach(port -> check(problems, port, tls != null, sv2 != null));
+        ConfigChecks checks = new ConfigChecks("stratum.");
+        checks.range("ports", ports.size(), 1, MAX_PORTS);
+        ports.forEach(port -> check(checks, port, tls != null, sv2 != null));
         InetSocketAddress own = sv2 == null ? null : sv2.listen();
-        if (own != null && own.isUnresolved()) {
-            problems.add(problem("sv2.listen", "host " + own.getHostString() + " is unknown", "Use a local address"));
+        if (own != null) {
+            checkHost(checks, "sv2.listen", own);
         }
         if (tls != null) {
             // a record that was partly read when reading stopped comes whole, with what was read last
-            inRange(
-                    problems,
-                    "limits.maxPendingInboundBytes",
-                    limits.maxPendingInboundBytes(),
-                    limits.maxLineBytes() + 2 * StratumLimits.MAX_READ_BYTES,
-                    Integer.MAX_VALUE);
+            int least = limits.maxLineBytes() + 2 * StratumLimits.MAX_READ_BYTES;
+            checks.atLeast("limits.maxPendingInboundBytes", limits.maxPendingInboundBytes(), least);
         }
-        inRange(problems, "eventLoops", eventLoops, 1, 1_024);
-        inRange(problems, "acceptThreads", acceptThreads, 1, 64);
-        inRange(problems, "backlog", backlog, 1, 1 << 20);
-        inRange(problems, "sendBufferBytes", sendBufferBytes, 0, 1 << 28);
-        inRange(problems, "reconnectSpreadMillis", reconnectSpreadMillis, 0, 3_600_000);
-        checkNetworks(problems, "exemptNetworks", exemptNetworks);
-        checkNetworks(problems, "proxies", proxies);
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        checks.range("eventLoops", eventLoops, 1, 1_024);
+        checks.range("acceptThreads", acceptThreads, 1, 64);
+        checks.range("backlog", backlog, 1, 1 << 20);
+        checks.range("sendBufferBytes", sendBufferBytes, 0, 1 << 28);
+        checks.range("reconnectSpreadMillis", reconnectSpreadMillis, 0, 3_600_000);
+        checkNetworks(checks, "exemptNetworks", exemptNetworks);
+        checkNetworks(checks, "proxies", proxies);
+        checks.throwIfAny();
     }
 
     /** Starts from the defaults. */
@@ -89,37 +82,27 @@ public record StratumConfig(
         return ports.get(0).listen();
     }
 
-    private static void check(List<ConfigProblem> problems, StratumPort port, boolean hasTls, boolean hasSv2) {
+    private static void check(ConfigChecks checks, StratumPort port, boolean hasTls, boolean hasSv2) {
         InetSocketAddress listen = port.listen();
-        if (listen.isUnresolved()) {
-            problems.add(problem("listen", "host " + listen.getHostString() + " is unknown", "Use a local address"));
-        }
-        if (port.tls() == TlsUse.REQUIRED && !hasTls) {
-            problems.add(problem("tls", "is missing, and " + listen + " requires it", "Give a certificate and a key"));
-        }
-        if (!hasSv2 && !port.speaks(StratumPort.Protocol.V1)) {
-            problems.add(problem("sv2", "is missing, and " + listen + " speaks nothing else", "Configure Stratum V2"));
-        }
+        checkHost(checks, "listen", listen);
+        boolean secured = hasTls || port.tls() != TlsUse.REQUIRED;
+        checks.require(secured, "tls", "is missing, and " + listen + " requires it", "Give a certificate and a key");
+        boolean spoken = hasSv2 || port.speaks(StratumPort.Protocol.V1);
+        checks.require(spoken, "sv2", "is missing, and " + listen + " speaks nothing else", "Configure Stratum V2");
     }
 
-    private static void checkNetworks(List<ConfigProblem> problems, String key, List<String> networks) {
+    private static void checkHost(ConfigChecks checks, String key, InetSocketAddress at) {
+        checks.require(!at.isUnresolved(), key, "host " + at.getHostString() + " is unknown", "Use a local address");
+    }
+
+    private static void checkNetworks(ConfigChecks checks, String key, List<String> networks) {
         for (String network : networks) {
             try {
                 AddressRange.parse(network);
             } catch (IllegalArgumentException e) {
-                problems.add(problem(key, String.valueOf(e.getMessage()), "Write 10.0.0.0/8 or ::1/128"));
+                checks.require(false, key, String.valueOf(e.getMessage()), "Write 10.0.0.0/8 or ::1/128");
             }
         }
-    }
-
-    private static void inRange(List<ConfigProblem> problems, String key, int value, int least, int most) {
-        if (value < least || value > most) {
-            problems.add(problem(key, "is " + value, "Use " + least + " to " + most));
-        }
-    }
-
-    private static ConfigProblem problem(String key, String what, String remedy) {
-        return new ConfigProblem("stratum." + key, what, remedy);
     }
 
     /** Collects settings; each has its default until set. Not thread-safe. */

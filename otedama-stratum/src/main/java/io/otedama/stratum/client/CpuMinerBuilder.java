@@ -1,8 +1,8 @@
 package io.otedama.stratum.client;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.pow.ProofOfWork;
-import io.otedama.stratum.transport.ClientChecks;
 
 /** Settings of a {@link CpuMiner}. Not thread-safe. */
 public final class CpuMinerBuilder {
@@ -49,7 +49,7 @@ public final class CpuMinerBuilder {
      * @throws ConfigurationException with every mistake found
      */
     public CpuMiner build() {
-        new ClientChecks()
+        new ConfigChecks("")
                 .range("threads", threads, 1, MAX_THREADS)
                 .range("hashesPerSecond", hashesPerSecond, 0, Long.MAX_VALUE)
                 .range("maxOutstanding", maxOutstanding, 1, Integer.MAX_VALUE)

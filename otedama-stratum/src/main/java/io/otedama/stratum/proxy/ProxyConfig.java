@@ -1,6 +1,7 @@
 package io.otedama.stratum.proxy;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.Sha256dProofOfWork;
 import java.net.InetSocketAddress;
@@ -31,22 +32,18 @@ public record ProxyConfig(
     private static final Duration MAX_BATCH = Duration.ofSeconds(1);
 
     /**
-     * @throws ConfigurationException when a value makes no sense
+     * @throws ConfigurationException listing every value that makes no sense
      */
     public ProxyConfig {
         upstreams = List.copyOf(upstreams);
-        require(!upstreams.isEmpty(), "upstream", "is missing", "Name at least one pool");
+        ConfigChecks checks = new ConfigChecks("proxy.");
+        checks.require(!upstreams.isEmpty(), "upstream", "is missing", "Name at least one pool");
         boolean rate = Float.isFinite(nominalHashrate) && nominalHashrate > 0;
-        require(rate, "hashrate", "is " + nominalHashrate, "Use hashes per second, more than 0");
+        checks.require(rate, "hashrate", "is " + nominalHashrate, "Use hashes per second, more than 0");
         boolean wait = !batch.isNegative() && batch.compareTo(MAX_BATCH) <= 0;
-        require(wait, "batch", "is " + batch.toMillis() + " ms", "Use 0 to " + MAX_BATCH.toMillis() + " ms");
-        require(maxMachines >= 1, "maxMachines", "is " + maxMachines, "Use at least 1");
-    }
-
-    private static void require(boolean holds, String key, String is, String advice) {
-        if (!holds) {
-            throw new ConfigurationException("proxy." + key, is, advice);
-        }
+        checks.require(wait, "batch", "is " + batch.toMillis() + " ms", "Use 0 to " + MAX_BATCH.toMillis() + " ms");
+        checks.atLeast("maxMachines", maxMachines, 1);
+        checks.throwIfAny();
     }
 
     /** SHA-256d, a terahash per machine, batches of 20 ms. */

@@ -1,15 +1,14 @@
 package io.otedama.stratum.template;
 
 import io.netty.util.NetUtil;
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.RecordCopy;
 import io.otedama.spi.ClientClass;
 import io.otedama.stratum.client.ReconnectPolicy;
 import io.otedama.stratum.v2.noise.AuthorityKey;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -62,37 +61,33 @@ public record TemplateProviderConfig(
 
     /** @throws ConfigurationException with every mistake */
     public TemplateProviderConfig {
-        List<ConfigProblem> problems = new ArrayList<>();
-        check(problems, !host.isBlank() && host.length() <= MAX_HOST_CHARS, "host '" + host + "'", FORM);
-        check(problems, port >= 1 && port <= MAX_PORT, "port " + port, "Use 1 to " + MAX_PORT);
+        ConfigChecks checks = new ConfigChecks(KEY);
+        check(checks, !host.isBlank() && host.length() <= MAX_HOST_CHARS, "host '" + host + "'", FORM);
+        check(checks, port >= 1 && port <= MAX_PORT, "port " + port, "Use 1 to " + MAX_PORT);
         check(
-                problems,
+                checks,
                 encrypted || isThisMachine(host),
                 "plain connection to '" + host + "'",
                 "Connect encrypted; in the clear only to 127.0.0.1, ::1 or localhost");
         check(
-                problems,
+                checks,
                 outputBytes >= 0 && outputBytes <= MAX_OUTPUT_BYTES,
                 "room of " + outputBytes + " bytes",
                 "Use 0 to " + MAX_OUTPUT_BYTES);
         check(
-                problems,
+                checks,
                 outputSigOps >= 0 && outputSigOps <= MAX_SIGOPS,
                 "room of " + outputSigOps + " signature operations",
                 "Use 0 to " + MAX_SIGOPS);
         for (Duration duration : List.of(patience, replyTimeout)) {
             boolean fits = duration.compareTo(SHORTEST) >= 0 && duration.compareTo(LONGEST) <= 0;
-            check(problems, fits, "time of " + duration, "Use 10 ms to 1 hour");
+            check(checks, fits, "time of " + duration, "Use 10 ms to 1 hour");
         }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        checks.throwIfAny();
     }
 
-    private static void check(List<ConfigProblem> problems, boolean good, String what, String remedy) {
-        if (!good) {
-            problems.add(new ConfigProblem(KEY, what + " cannot be", remedy));
-        }
+    private static void check(ConfigChecks checks, boolean good, String what, String remedy) {
+        checks.require(good, "", what + " cannot be", remedy);
     }
 
     private static boolean isThisMachine(String host) {

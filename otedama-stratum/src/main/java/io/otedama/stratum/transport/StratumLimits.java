@@ -1,10 +1,8 @@
 package io.otedama.stratum.transport;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.session.MinerSession;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Every bound of a Stratum server. Immutable. Nothing a miner sends can make the server keep more than these say.
@@ -59,30 +57,25 @@ public record StratumLimits(
      * @throws ConfigurationException listing every value that makes no sense
      */
     public StratumLimits {
-        List<ConfigProblem> problems = new ArrayList<>();
-        atLeast(problems, "maxLineBytes", maxLineBytes, 512);
-        atLeast(problems, "maxPendingInboundBytes", maxPendingInboundBytes, (long) maxLineBytes + MAX_READ_BYTES);
-        atLeast(problems, "maxIdBytes", maxIdBytes, 20);
-        atLeast(problems, "maxOddIds", maxOddIds, 1);
-        atLeast(problems, "maxInFlightSubmits", maxInFlightSubmits, 1);
-        atLeast(problems, "maxRequestsPerSecond", maxRequestsPerSecond, 1);
-        atLeast(problems, "requestBurst", requestBurst, 1);
-        atLeast(problems, "maxMalformedLines", maxMalformedLines, 1);
-        atLeast(problems, "maxWorkers", maxWorkers, 1);
-        if (maxWorkers > MinerSession.MAX_WORKERS) {
-            problems.add(problem("maxWorkers", "is " + maxWorkers, "Use at most " + MinerSession.MAX_WORKERS));
-        }
-        atLeast(problems, "holdOutboundBytes", holdOutboundBytes, 1_024);
-        atLeast(problems, "maxOutboundBytes", maxOutboundBytes, holdOutboundBytes);
-        atLeast(problems, "slowConsumerMillis", slowConsumerMillis, 1);
-        atLeast(problems, "handshakeMillis", handshakeMillis, 1);
-        atLeast(problems, "idleMillis", idleMillis, 1);
-        atLeast(problems, "messageMillis", messageMillis, 1);
-        atLeast(problems, "maxConnections", maxConnections, 1);
-        atLeast(problems, "maxConnectionsPerAddress", maxConnectionsPerAddress, 1);
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        ConfigChecks checks = new ConfigChecks("stratum.limits.");
+        checks.atLeast("maxLineBytes", maxLineBytes, 512);
+        checks.atLeast("maxPendingInboundBytes", maxPendingInboundBytes, (long) maxLineBytes + MAX_READ_BYTES);
+        checks.atLeast("maxIdBytes", maxIdBytes, 20);
+        checks.atLeast("maxOddIds", maxOddIds, 1);
+        checks.atLeast("maxInFlightSubmits", maxInFlightSubmits, 1);
+        checks.atLeast("maxRequestsPerSecond", maxRequestsPerSecond, 1);
+        checks.atLeast("requestBurst", requestBurst, 1);
+        checks.atLeast("maxMalformedLines", maxMalformedLines, 1);
+        checks.range("maxWorkers", maxWorkers, 1, MinerSession.MAX_WORKERS);
+        checks.atLeast("holdOutboundBytes", holdOutboundBytes, 1_024);
+        checks.atLeast("maxOutboundBytes", maxOutboundBytes, holdOutboundBytes);
+        checks.atLeast("slowConsumerMillis", slowConsumerMillis, 1);
+        checks.atLeast("handshakeMillis", handshakeMillis, 1);
+        checks.atLeast("idleMillis", idleMillis, 1);
+        checks.atLeast("messageMillis", messageMillis, 1);
+        checks.atLeast("maxConnections", maxConnections, 1);
+        checks.atLeast("maxConnectionsPerAddress", maxConnectionsPerAddress, 1);
+        checks.throwIfAny();
     }
 
     /** What suits ASICs and proxies on the open internet. */
@@ -93,15 +86,5 @@ public record StratumLimits(
     /** Starts from the defaults. */
     public static StratumLimitsBuilder builder() {
         return new StratumLimitsBuilder();
-    }
-
-    private static void atLeast(List<ConfigProblem> problems, String key, long value, long least) {
-        if (value < least) {
-            problems.add(problem(key, "is " + value, "Use at least " + least));
-        }
-    }
-
-    private static ConfigProblem problem(String key, String what, String remedy) {
-        return new ConfigProblem("stratum.limits." + key, what, remedy);
     }
 }

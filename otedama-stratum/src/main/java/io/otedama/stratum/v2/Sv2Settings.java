@@ -1,11 +1,9 @@
 package io.otedama.stratum.v2;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.RecordCopy;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -41,26 +39,16 @@ public record Sv2Settings(
      * @throws ConfigurationException listing every value that makes no sense
      */
     public Sv2Settings {
-        List<ConfigProblem> problems = new ArrayList<>();
-        atLeastOne(problems, "maxChannels", maxChannels);
-        atLeastOne(problems, "maxChannelsPerAddress", maxChannelsPerAddress);
-        atLeastOne(problems, "maxChannelsInAll", maxChannelsInAll);
-        atLeastOne(problems, "acknowledgedShares", acknowledgedShares);
-        atLeastOne(problems, "maxHandshakesPerSecond", maxHandshakesPerSecond);
-        atLeastOne(problems, "maxWaitingHandshakes", maxWaitingHandshakes);
-        if (acknowledgeWait.isNegative() || acknowledgeWait.compareTo(Duration.ofHours(1)) > 0) {
-            problems.add(new ConfigProblem(
-                    "stratum.sv2.acknowledgeWait", "is " + acknowledgeWait, "Use at least 0 and at most an hour"));
-        }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
-    }
-
-    private static void atLeastOne(List<ConfigProblem> problems, String key, int value) {
-        if (value < 1) {
-            problems.add(new ConfigProblem("stratum.sv2." + key, "is " + value, "Use at least 1"));
-        }
+        ConfigChecks checks = new ConfigChecks("stratum.sv2.");
+        checks.atLeast("maxChannels", maxChannels, 1);
+        checks.atLeast("maxChannelsPerAddress", maxChannelsPerAddress, 1);
+        checks.atLeast("maxChannelsInAll", maxChannelsInAll, 1);
+        checks.atLeast("acknowledgedShares", acknowledgedShares, 1);
+        checks.atLeast("maxHandshakesPerSecond", maxHandshakesPerSecond, 1);
+        checks.atLeast("maxWaitingHandshakes", maxWaitingHandshakes, 1);
+        boolean wait = !acknowledgeWait.isNegative() && acknowledgeWait.compareTo(Duration.ofHours(1)) <= 0;
+        checks.require(wait, "acknowledgeWait", "is " + acknowledgeWait, "Use at least 0 and at most an hour");
+        checks.throwIfAny();
     }
 
     /** 1,024 channels a connection, 8,192 an address, 262,144 in all, acknowledgements for 10 shares or after 5 seconds, 500 handshakes a second. */

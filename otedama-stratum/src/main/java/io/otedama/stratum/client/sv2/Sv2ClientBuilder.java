@@ -206,8 +206,7 @@ public final class Sv2ClientBuilder {
     }
 
     Sv2ClientConfig check() {
-        new ClientChecks()
-                .connection(server, group)
+        ClientChecks.of(server, group, maxOutstanding)
                 .range("listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS)
                 .require(trustDecided, "authority", "is missing", "Name the pool's key, or say plaintext.")
                 .require(
@@ -223,7 +222,6 @@ public final class Sv2ClientBuilder {
                 .range("minExtranonceSize", minExtranonceSize, 0, ExtranonceSpace.MAX_BYTES)
                 .range("setupFlags", setupFlags, 0, 0xffff_ffffL)
                 .range("maxFrameBytes", maxFrameBytes, MIN_FRAME_BYTES, FrameHeader.MAX_PAYLOAD_BYTES)
-                .outstanding(maxOutstanding)
                 .require(
                         (versionMask & ~BIP323_MASK) == 0,
                         "versionMask",

@@ -1,0 +1,39 @@
+package io.otedama.internal;
+
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects the mistakes in some settings, so that one exception names them all. One thread. */
+public final class ConfigChecks {
+    private final String prefix;
+    private final List<ConfigProblem> problems = new ArrayList<>();
+
+    /** @param prefix stands before every key: {@code stratum.limits.} */
+    public ConfigChecks(String prefix) {
+        this.prefix = prefix;
+    }
+
+    public ConfigChecks require(boolean holds, String key, String problem, String remedy) {
+        if (!holds) {
+            problems.add(new ConfigProblem(prefix + key, problem, remedy));
+        }
+        return this;
+    }
+
+    public ConfigChecks range(String key, long value, long least, long most) {
+        return require(value >= least && value <= most, key, "is " + value, "Use " + least + " to " + most);
+    }
+
+    public ConfigChecks atLeast(String key, long value, long least) {
+        return require(value >= least, key, "is " + value, "Use at least " + least);
+    }
+
+    /** @throws ConfigurationException with every mistake found */
+    public void throwIfAny() {
+        if (!problems.isEmpty()) {
+            throw new ConfigurationException(problems);
+        }
+    }
+}
