@@ -1,10 +1,18 @@
 package io.otedama.internal;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Memory for what is written as the journal has it: the least byte first. */
+/** Numbers with the least byte first, as the journal, block headers and Stratum V2 have them. */
 public final class LittleEndian {
+    /** Read and write a number at any offset of a byte array, without allocating. */
+    public static final VarHandle SHORTS = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
+
+    public static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    public static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
     private LittleEndian() {}
 
     public static ByteBuffer bytes(int capacity) {

@@ -1,8 +1,8 @@
 package io.otedama.pow;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.otedama.chain.BlockHeader;
+import io.otedama.internal.LittleEndian;
+import java.util.Arrays;
 
 /**
  * Odocrypt, one of DigiByte's: a cipher that is another one every ten days, by the header's time, and twelve rounds of Keccak. Daemons
@@ -13,11 +13,9 @@ public final class OdoProofOfWork implements ProofOfWork {
     public static final String NAME = "odo";
 
     private static final long KEY_SECONDS = 864_000;
-    private static final int TIME_AT = 68;
+
     private static final int LANES = 25;
     private static final int HASH_INTS = 8;
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /** Of the last twelve rounds of Keccak-f[800]. */
     private static final int[] ROUND_CONSTANTS = {
@@ -58,9 +56,9 @@ public final class OdoProofOfWork implements ProofOfWork {
         @Override
         public void hash(byte[] header, int headerOffset, byte[] out, int outOffset) {
             PowHasher.requireRanges(header, headerOffset, out, outOffset);
-            long time = (int) INTS.get(header, headerOffset + TIME_AT) & 0xffffffffL;
+            long time = (int) LittleEndian.INTS.get(header, headerOffset + BlockHeader.TIME_OFFSET) & 0xffffffffL;
             for (int i = 0; i < OdoCipher.WORDS; i++) {
-                words[i] = (long) LONGS.get(header, headerOffset + Long.BYTES * i);
+                words[i] = (long) LittleEndian.LONGS.get(header, headerOffset + Long.BYTES * i);
             }
             cipher(time - time % KEY_SECONDS).encrypt(words, spare);
             for (int i = 0; i < OdoCipher.WORDS; i++) {
@@ -68,14 +66,12 @@ public final class OdoProofOfWork implements ProofOfWork {
                 lanes[2 * i + 1] = (int) (words[i] >>> 32);
             }
             lanes[2 * OdoCipher.WORDS] = 1;
-            for (int i = 2 * OdoCipher.WORDS + 1; i < LANES; i++) {
-                lanes[i] = 0;
-            }
+            Arrays.fill(lanes, 2 * OdoCipher.WORDS + 1, LANES, 0);
             for (int constant : ROUND_CONSTANTS) {
                 permute(constant);
             }
             for (int i = 0; i < HASH_INTS; i++) {
-                INTS.set(out, outOffset + Integer.BYTES * i, lanes[i]);
+                LittleEndian.INTS.set(out, outOffset + Integer.BYTES * i, lanes[i]);
             }
         }
 

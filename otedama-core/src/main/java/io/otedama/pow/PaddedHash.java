@@ -1,5 +1,6 @@
 package io.otedama.pow;
 
+import io.otedama.internal.LittleEndian;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -7,8 +8,8 @@ import java.util.Arrays;
 
 /** Cuts a message into blocks, the last of which has a mark behind the message and whatever the function wants at its end. */
 abstract class PaddedHash implements Hash512 {
-    static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-    static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    static final VarHandle INTS = LittleEndian.INTS;
+    static final VarHandle LONGS = LittleEndian.LONGS;
     static final VarHandle BIG_INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     static final VarHandle BIG_LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 

@@ -1,10 +1,8 @@
 package io.otedama.pow;
 
 import io.otedama.chain.BlockHeader;
+import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Sha256;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.security.DigestException;
 import java.security.MessageDigest;
 
@@ -23,7 +21,6 @@ import java.security.MessageDigest;
  * <p>Allocates only in its constructor. Not thread-safe.
  */
 final class ScryptFrame {
-    private static final VarHandle INT_LE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int PAD_BYTES = 64;
     private static final int HASH_BYTES = 32;
     private static final int MIXED_BYTES = 4 * ScryptMixer.BLOCK_WORDS;
@@ -42,18 +39,14 @@ final class ScryptFrame {
     /** Writes what is to be mixed to one lane of {@code words}. */
     void expand(byte[] header, int headerOffset, int[] words, int lane, int lanes) {
         requireRange("header", header, headerOffset, BlockHeader.BYTES);
-        try {
-            prepareKey(header, headerOffset);
-            System.arraycopy(header, headerOffset, inner, PAD_BYTES, BlockHeader.BYTES);
-            for (int block = 0; block < MIXED_BYTES / HASH_BYTES; block++) {
-                inner[inner.length - 1] = (byte) (block + 1);
-                hmac(inner, expanded, block * HASH_BYTES);
-            }
-        } catch (DigestException e) {
-            throw tooSmall(e);
+        prepareKey(header, headerOffset);
+        System.arraycopy(header, headerOffset, inner, PAD_BYTES, BlockHeader.BYTES);
+        for (int block = 0; block < MIXED_BYTES / HASH_BYTES; block++) {
+            inner[inner.length - 1] = (byte) (block + 1);
+            hmac(inner, expanded, block * HASH_BYTES);
         }
         for (int i = 0; i < ScryptMixer.BLOCK_WORDS; i++) {
-            words[i * lanes + lane] = (int) INT_LE.get(expanded, 4 * i);
+            words[i * lanes + lane] = (int) LittleEndian.INTS.get(expanded, 4 * i);
         }
     }
 
@@ -61,17 +54,9 @@ final class ScryptFrame {
     void reduce(int[] words, int lane, int lanes, byte[] out, int outOffset) {
         requireRange("result", out, outOffset, HASH_BYTES);
         for (int i = 0; i < ScryptMixer.BLOCK_WORDS; i++) {
-            INT_LE.set(last, PAD_BYTES + 4 * i, words[i * lanes + lane]);
+            LittleEndian.INTS.set(last, PAD_BYTES + 4 * i, words[i * lanes + lane]);
         }
-        try {
-            hmac(last, out, outOffset);
-        } catch (DigestException e) {
-            throw tooSmall(e);
-        }
-    }
-
-    private static IllegalStateException tooSmall(DigestException e) {
-        return new IllegalStateException("32 bytes hold a SHA-256", e);
+        hmac(last, out, outOffset);
     }
 
     /** Before anything is hashed, because a digest that was left half-way would spoil the next hash. */
@@ -81,9 +66,8 @@ final class ScryptFrame {
         }
     }
 
-    private void prepareKey(byte[] header, int headerOffset) throws DigestException {
-        sha.update(header, headerOffset, BlockHeader.BYTES);
-        sha.digest(key, 0, HASH_BYTES);
+    private void prepareKey(byte[] header, int headerOffset) {
+        sha256(header, headerOffset, BlockHeader.BYTES, key, 0);
         for (int i = 0; i < PAD_BYTES; i++) {
             int keyByte = i < HASH_BYTES ? key[i] : 0;
             inner[i] = (byte) (keyByte ^ 0x36);
@@ -93,10 +77,17 @@ final class ScryptFrame {
     }
 
     /** HMAC of {@code message}, whose first 64 bytes are the padded key already. */
-    private void hmac(byte[] message, byte[] out, int outOffset) throws DigestException {
-        sha.update(message, 0, message.length);
-        sha.digest(outer, PAD_BYTES, HASH_BYTES);
-        sha.update(outer, 0, outer.length);
-        sha.digest(out, outOffset, HASH_BYTES);
+    private void hmac(byte[] message, byte[] out, int outOffset) {
+        sha256(message, 0, message.length, outer, PAD_BYTES);
+        sha256(outer, 0, outer.length, out, outOffset);
+    }
+
+    private void sha256(byte[] in, int offset, int length, byte[] out, int outOffset) {
+        sha.update(in, offset, length);
+        try {
+            sha.digest(out, outOffset, HASH_BYTES);
+        } catch (DigestException e) {
+            throw new IllegalStateException("32 bytes hold a SHA-256", e);
+        }
     }
 }

@@ -1,8 +1,6 @@
 package io.otedama.pow;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.otedama.internal.LittleEndian;
 import java.util.Arrays;
 
 /** Skein-512: blocks chained by the Threefish cipher, each with a tweak of position and kind. For one thread. */
@@ -15,7 +13,6 @@ final class Skein512 implements Hash512 {
     private static final long CONFIGURATION = 4L << 56;
     private static final long MESSAGE = 48L << 56;
     private static final long OUTPUT = 63L << 56;
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /** By four rounds, for each pair of words. */
     private static final int[][] ROTATIONS = {
@@ -49,14 +46,14 @@ final class Skein512 implements Hash512 {
         Arrays.fill(block, 0);
         process(Long.BYTES, OUTPUT | FIRST | LAST);
         for (int i = 0; i < WORDS; i++) {
-            LONGS.set(out, Long.BYTES * i, chain[i]);
+            LittleEndian.LONGS.set(out, Long.BYTES * i, chain[i]);
         }
     }
 
     /** Bytes that are not there are zeros. */
     private static long word(byte[] in, int at, int left) {
         if (left >= Long.BYTES) {
-            return (long) LONGS.get(in, at);
+            return (long) LittleEndian.LONGS.get(in, at);
         }
         long word = 0;
         for (int i = 0; i < left; i++) {

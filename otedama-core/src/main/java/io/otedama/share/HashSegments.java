@@ -1,9 +1,7 @@
 package io.otedama.share;
 
+import io.otedama.internal.LittleEndian;
 import io.otedama.share.DuplicateFilter.Result;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 
 /**
  * One set of header hashes in {@value #SEGMENTS} parts that grow one after the other: to hash millions of entries anew at once
@@ -12,8 +10,6 @@ import java.nio.ByteOrder;
 final class HashSegments {
     static final int SEGMENTS = 64;
 
-    private static final VarHandle LONG_LE =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int SEGMENT_SHIFT = Long.SIZE - Integer.numberOfTrailingZeros(SEGMENTS);
     private static final long MIXER = 0xd6e8feb86659fd93L;
 
@@ -70,7 +66,7 @@ final class HashSegments {
     }
 
     private HashSet128 segmentOf(byte[] hash) {
-        long mixed = ((long) LONG_LE.get(hash, 0) ^ (long) LONG_LE.get(hash, 8)) * MIXER;
+        long mixed = ((long) LittleEndian.LONGS.get(hash, 0) ^ (long) LittleEndian.LONGS.get(hash, 8)) * MIXER;
         return segments[(int) (mixed >>> SEGMENT_SHIFT)];
     }
 }

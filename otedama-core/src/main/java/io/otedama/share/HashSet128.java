@@ -1,9 +1,7 @@
 package io.otedama.share;
 
+import io.otedama.internal.LittleEndian;
 import io.otedama.share.DuplicateFilter.Result;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
@@ -13,8 +11,6 @@ import java.util.Arrays;
  * hash with these bits is stored as (0, 1).
  */
 final class HashSet128 {
-    private static final VarHandle LONG_LE =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int MIN_SLOTS = 16;
 
     private long[] words;
@@ -56,8 +52,8 @@ final class HashSet128 {
     }
 
     Result add(byte[] hash, int maxCapacity) {
-        long a = (long) LONG_LE.get(hash, 0);
-        long b = second(a, (long) LONG_LE.get(hash, 8));
+        long a = (long) LittleEndian.LONGS.get(hash, 0);
+        long b = second(a, (long) LittleEndian.LONGS.get(hash, 8));
         int i = slot(a, b);
         if (words[2 * i] == a && words[2 * i + 1] == b) {
             return Result.DUPLICATE;
@@ -77,8 +73,8 @@ final class HashSet128 {
 
     /** Backward-shift deletion: later members of the probe run move up, so that no search ends too early. */
     void remove(byte[] hash) {
-        long a = (long) LONG_LE.get(hash, 0);
-        long b = second(a, (long) LONG_LE.get(hash, 8));
+        long a = (long) LittleEndian.LONGS.get(hash, 0);
+        long b = second(a, (long) LittleEndian.LONGS.get(hash, 8));
         int hole = slot(a, b);
         if (isEmpty(hole)) {
             return;

@@ -4,14 +4,12 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.ShareTarget;
+import io.otedama.internal.LittleEndian;
 import io.otedama.job.Job;
 import io.otedama.job.MergedCommitment;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.spi.JobVariant;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +26,6 @@ import org.jspecify.annotations.Nullable;
  * share: a late or doubtful share can still be a block. Only then the reasons to refuse are looked at.
  */
 public final class ShareValidator {
-    private static final VarHandle INT_LE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-
-    private static final VarHandle LONG_LE =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final Sha256d sha = new Sha256d();
     private final PowHasher hasher;
@@ -113,8 +107,8 @@ public final class ShareValidator {
 
     private static ShareVerdict compare(ShareCandidate c, byte[] hash, long nowSeconds) {
         Job job = jobOf(c);
-        c.proofHigh = (long) LONG_LE.get(hash, 24);
-        c.proofLow = (long) LONG_LE.get(hash, 16);
+        c.proofHigh = (long) LittleEndian.LONGS.get(hash, 24);
+        c.proofLow = (long) LittleEndian.LONGS.get(hash, 16);
         c.isSolution = job.easiestTarget().isMetBy(hash, 0);
         c.isBlock = c.isSolution && job.networkTarget().isMetBy(hash, 0);
         if (c.isSolution || !c.solvedAlong.isEmpty()) {
@@ -155,11 +149,11 @@ public final class ShareValidator {
                 fixed.readFrom(header, job);
             }
         }
-        INT_LE.set(header, 0, version(c, job));
+        LittleEndian.INTS.set(header, 0, version(c, job));
         job.previousBlock().writeTo(header, BlockHeader.PREVIOUS_OFFSET);
-        INT_LE.set(header, BlockHeader.TIME_OFFSET, c.ntime);
-        INT_LE.set(header, BlockHeader.BITS_OFFSET, job.bits());
-        INT_LE.set(header, BlockHeader.NONCE_OFFSET, c.nonce);
+        LittleEndian.INTS.set(header, BlockHeader.TIME_OFFSET, c.ntime);
+        LittleEndian.INTS.set(header, BlockHeader.BITS_OFFSET, job.bits());
+        LittleEndian.INTS.set(header, BlockHeader.NONCE_OFFSET, c.nonce);
         names.hash(header, 0, c.headerHash, 0);
     }
 

@@ -2,9 +2,7 @@ package io.otedama.stratum.v2.frame;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.otedama.internal.LittleEndian;
 import java.util.Arrays;
 import java.util.List;
 
@@ -24,19 +22,12 @@ public final class FrameWriter {
     /** An OPTION that is not there. */
     public static final long ABSENT = Long.MIN_VALUE;
 
-    private static final VarHandle SHORT_LE = view(short[].class);
-    private static final VarHandle INT_LE = view(int[].class);
-    private static final VarHandle LONG_LE = view(long[].class);
     private static final int INITIAL_BYTES = 256;
     private static final int U256_BYTES = 32;
 
     private byte[] bytes = new byte[INITIAL_BYTES];
     private int end;
     private int at;
-
-    private static VarHandle view(Class<?> array) {
-        return MethodHandles.byteArrayViewVarHandle(array, ByteOrder.LITTLE_ENDIAN);
-    }
 
     // ---- frames
 
@@ -116,27 +107,27 @@ public final class FrameWriter {
             throw new IllegalArgumentException("not a number of 16 bits: " + value);
         }
         int start = room(2);
-        SHORT_LE.set(bytes, start, (short) value);
+        LittleEndian.SHORTS.set(bytes, start, (short) value);
         return this;
     }
 
     /** The low 32 bits. */
     public FrameWriter putU32(long value) {
         int start = room(4);
-        INT_LE.set(bytes, start, (int) value);
+        LittleEndian.INTS.set(bytes, start, (int) value);
         return this;
     }
 
     /** All 64 bits, unsigned. */
     public FrameWriter putU64(long value) {
         int start = room(8);
-        LONG_LE.set(bytes, start, value);
+        LittleEndian.LONGS.set(bytes, start, value);
         return this;
     }
 
     public FrameWriter putF32(float value) {
         int start = room(4);
-        INT_LE.set(bytes, start, Float.floatToRawIntBits(value));
+        LittleEndian.INTS.set(bytes, start, Float.floatToRawIntBits(value));
         return this;
     }
 

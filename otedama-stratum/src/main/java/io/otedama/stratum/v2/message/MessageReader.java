@@ -2,11 +2,9 @@ package io.otedama.stratum.v2.message;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
+import io.otedama.internal.LittleEndian;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.frame.Text;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,18 +14,11 @@ import java.util.List;
  * the last field are ignored. Not thread-safe; valid as long as the payload is.
  */
 public final class MessageReader {
-    private static final VarHandle SHORT_LE = view(short[].class);
-    private static final VarHandle INT_LE = view(int[].class);
-    private static final VarHandle LONG_LE = view(long[].class);
 
     private MessageType type = MessageType.SETUP_CONNECTION;
     private byte[] payload = {};
     private int at;
     private int end;
-
-    private static VarHandle view(Class<?> array) {
-        return MethodHandles.byteArrayViewVarHandle(array, ByteOrder.LITTLE_ENDIAN);
-    }
 
     /**
      * Begins with another message.
@@ -69,15 +60,15 @@ public final class MessageReader {
     }
 
     int u16(String field) throws MalformedMessageException {
-        return (short) SHORT_LE.get(payload, take(field, Short.BYTES)) & 0xffff;
+        return (short) LittleEndian.SHORTS.get(payload, take(field, Short.BYTES)) & 0xffff;
     }
 
     public long u32(String field) throws MalformedMessageException {
-        return (int) INT_LE.get(payload, take(field, Integer.BYTES)) & 0xffffffffL;
+        return (int) LittleEndian.INTS.get(payload, take(field, Integer.BYTES)) & 0xffffffffL;
     }
 
     long u64(String field) throws MalformedMessageException {
-        return (long) LONG_LE.get(payload, take(field, Long.BYTES));
+        return (long) LittleEndian.LONGS.get(payload, take(field, Long.BYTES));
     }
 
     float f32(String field) throws MalformedMessageException {

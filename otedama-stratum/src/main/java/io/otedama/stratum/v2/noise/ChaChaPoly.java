@@ -1,8 +1,6 @@
 package io.otedama.stratum.v2.noise;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.otedama.internal.LittleEndian;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import org.bouncycastle.crypto.engines.ChaCha7539Engine;
@@ -36,8 +34,6 @@ final class ChaChaPoly {
     private static final int COUNTER_AT = 4;
     private static final int CHACHA_BLOCK_BYTES = 64;
     private static final int POLY_BLOCK_BYTES = 16;
-    private static final VarHandle LONG_LE =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final byte[] ZEROS = new byte[CHACHA_BLOCK_BYTES];
 
     private final ChaCha7539Engine chacha = new ChaCha7539Engine();
@@ -86,7 +82,7 @@ final class ChaChaPoly {
 
     /** The first block of the key stream is the one-time key of Poly1305; the text starts with the second. */
     private void begin(long counter) {
-        LONG_LE.set(nonce.getIV(), COUNTER_AT, counter);
+        LittleEndian.LONGS.set(nonce.getIV(), COUNTER_AT, counter);
         chacha.init(true, nonce);
         chacha.processBytes(ZEROS, 0, CHACHA_BLOCK_BYTES, firstBlock, 0);
         System.arraycopy(firstBlock, 0, polyKey.getKey(), 0, KEY_BYTES);
@@ -99,8 +95,8 @@ final class ChaChaPoly {
         poly.update(ZEROS, 0, padding(ad.length));
         poly.update(sealed, offset, length);
         poly.update(ZEROS, 0, padding(length));
-        LONG_LE.set(lengths, 0, (long) ad.length);
-        LONG_LE.set(lengths, Long.BYTES, (long) length);
+        LittleEndian.LONGS.set(lengths, 0, (long) ad.length);
+        LittleEndian.LONGS.set(lengths, Long.BYTES, (long) length);
         poly.update(lengths, 0, POLY_BLOCK_BYTES);
         poly.doFinal(tag, 0);
     }
