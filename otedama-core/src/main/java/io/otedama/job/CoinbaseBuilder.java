@@ -3,12 +3,14 @@ package io.otedama.job;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.CoinbaseHeight;
 import io.otedama.chain.CompactSize;
+import io.otedama.internal.ByteArrays;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.Owner;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("removal")
 final class CoinbaseBuilder {
-    /** Consensus: 2 to 100 bytes. */
-    static final int MAX_SCRIPT_BYTES = 100;
 
     /** Longest tag that always fits, but for merged chains: beside them it may be cut. */
     static final int MAX_TAG_BYTES = 40;
@@ -84,28 +84,17 @@ final class CoinbaseBuilder {
     private CoinbaseFrame frame(BlockTemplate t, byte @Nullable [] commitment, byte[] merged, long boot, long job) {
         byte[] scriptHead = scriptHead(t, merged, boot, job);
         int widest = Math.max(layout.totalSize(), layout.extranonce1Size() + WideCoinbase.EXTRANONCE2_BYTES);
-        int room = MAX_SCRIPT_BYTES - scriptHead.length - widest - 1;
+        int room = CoinbaseBytes.MAX_SCRIPT_BYTES - scriptHead.length - widest - 1;
         byte[] scriptTail = push(merged.length > 0 && room < tag.length ? Arrays.copyOf(tag, Math.max(0, room)) : tag);
         int scriptBytes = scriptHead.length + layout.totalSize() + scriptTail.length;
-        if (scriptBytes > MAX_SCRIPT_BYTES) {
+        if (scriptBytes > CoinbaseBytes.MAX_SCRIPT_BYTES) {
             throw new IllegalArgumentException("coinbase script of " + scriptBytes + " bytes exceeds "
-                    + MAX_SCRIPT_BYTES + ": the node's coinbaseaux takes " + t.coinbaseAux().length
+                    + CoinbaseBytes.MAX_SCRIPT_BYTES + ": the node's coinbaseaux takes " + t.coinbaseAux().length
                     + ", use a shorter tag");
         }
-        CoinbaseBytes prefix = new CoinbaseBytes(MAX_SCRIPT_BYTES);
-        prefix.writeInt(t.coinbaseVersion());
-        prefix.write(1);
-        prefix.writeBytes(new byte[32]);
-        prefix.writeInt(-1);
-        prefix.write(scriptBytes);
-        prefix.writeBytes(scriptHead);
+        byte[] prefix = CoinbaseBytes.prefix(t.coinbaseVersion(), scriptBytes, scriptHead);
         return new CoinbaseFrame(
-                prefix.toByteArray(),
-                layout.totalSize(),
-                scriptTail,
-                t.coinbaseValue(),
-                demanded(t, commitment),
-                end(t));
+                prefix, layout.totalSize(), scriptTail, t.coinbaseValue(), demanded(t, commitment), end(t));
     }
 
     private static List<Output> demanded(BlockTemplate t, byte @Nullable [] commitment) {
@@ -147,22 +136,14 @@ final class CoinbaseBuilder {
         script.writeBytes(t.coinbaseAux());
         script.writeBytes(push(merged)); // before the extranonce, so that miners are given it in one piece
         script.write(BOOT_AND_JOB_BYTES + layout.totalSize()); // one push of at most 28 bytes
-        for (int shift = 56; shift >= 0; shift -= 8) {
-            script.write((int) (boot >>> shift));
-        }
-        for (int shift = 24; shift >= 0; shift -= 8) {
-            script.write((int) (job >>> shift));
-        }
+        script.writeBytes(ByteBuffer.allocate(BOOT_AND_JOB_BYTES)
+                .putLong(boot)
+                .putInt((int) job)
+                .array());
         return script.toByteArray();
     }
 
     private static byte[] push(byte[] bytes) {
-        if (bytes.length == 0) {
-            return bytes;
-        }
-        byte[] push = new byte[bytes.length + 1];
-        push[0] = (byte) bytes.length;
-        System.arraycopy(bytes, 0, push, 1, bytes.length);
-        return push;
+        return bytes.length == 0 ? bytes : ByteArrays.concat(new byte[] {(byte) bytes.length}, bytes);
     }
 }

@@ -47,9 +47,6 @@ public final class CustomJobs {
     /** A tree of more transactions fits no block. */
     static final int MAX_BRANCH = 24;
 
-    /** Longest script of a coinbase input (consensus). */
-    private static final int MAX_SCRIPT_BYTES = 100;
-
     /** Lowest block version that is still valid (BIP 65). */
     private static final int MIN_VERSION = 4;
 
@@ -213,26 +210,14 @@ public final class CustomJobs {
 
     private boolean isPrefix(byte[] prefix, int height) {
         byte[] push = CoinbaseHeight.write(height);
-        return prefix.length + extranonceBytes <= MAX_SCRIPT_BYTES
+        return prefix.length + extranonceBytes <= CoinbaseBytes.MAX_SCRIPT_BYTES
                 && prefix.length >= push.length
                 && Arrays.equals(push, 0, push.length, prefix, 0, push.length);
     }
 
     private JobVariant variant(CustomWork work) {
-        byte[] script = work.scriptPrefix();
-        CoinbaseBytes prefix = new CoinbaseBytes(64);
-        prefix.writeInt(work.coinbaseVersion());
-        prefix.write(1);
-        prefix.writeBytes(new byte[Hash256.BYTES]);
-        prefix.writeInt(0xffffffff);
-        prefix.write(script.length + extranonceBytes);
-        prefix.writeBytes(script);
-        CoinbaseBytes suffix = new CoinbaseBytes(work.outputs().length + 8);
-        suffix.writeInt(work.sequence());
-        suffix.writeBytes(work.outputs());
-        suffix.writeInt(work.lockTime());
-        return new JobVariant(
-                ClientClass.NICEHASH, "", CoinbaseSplitSource.POOL_SPLIT, prefix.toByteArray(), suffix.toByteArray());
+        byte[] prefix = work.coinbasePrefix(extranonceBytes);
+        return new JobVariant(ClientClass.NICEHASH, "", CoinbaseSplitSource.POOL_SPLIT, prefix, work.coinbaseSuffix());
     }
 
     /** The bytes must be outputs and nothing else. */

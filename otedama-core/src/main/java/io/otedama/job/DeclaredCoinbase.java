@@ -2,6 +2,7 @@ package io.otedama.job;
 
 import io.otedama.chain.CoinbaseHeight;
 import io.otedama.chain.RawTransaction;
+import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 
 /**
@@ -16,8 +17,6 @@ public final class DeclaredCoinbase {
     /** Longest extranonce that a solution can tell. */
     public static final int MAX_EXTRANONCE_BYTES = 32;
 
-    private static final int SCRIPT_LENGTH_AT = 4 + 1 + 36;
-    private static final int MAX_SCRIPT_BYTES = 100;
     private static final int SEQUENCE_BYTES = 4;
     private static final int LOCK_TIME_BYTES = 4;
 
@@ -28,7 +27,7 @@ public final class DeclaredCoinbase {
 
     private DeclaredCoinbase(byte[] bytes, int extranonceBytes) throws CustomWorkException {
         this.bytes = bytes;
-        this.scriptBytes = bytes[SCRIPT_LENGTH_AT] & 0xff;
+        this.scriptBytes = bytes[CoinbaseBytes.SCRIPT_LENGTH_AT] & 0xff;
         this.extranonceBytes = extranonceBytes;
         this.height = readHeight();
     }
@@ -40,16 +39,17 @@ public final class DeclaredCoinbase {
      */
     public static DeclaredCoinbase read(byte[] prefix, byte[] suffix) throws CustomWorkException {
         boolean witness = prefix.length > 5 && prefix[4] == 0 && prefix[5] == 1;
-        int lengthAt = SCRIPT_LENGTH_AT + (witness ? 2 : 0);
+        int lengthAt = CoinbaseBytes.SCRIPT_LENGTH_AT + (witness ? 2 : 0);
         if (prefix.length <= lengthAt) {
             throw new CustomWorkException("invalid-coinbase-tx");
         }
         int extranonce = (prefix[lengthAt] & 0xff) - (prefix.length - lengthAt - 1);
-        if (extranonce < 0 || extranonce > MAX_EXTRANONCE_BYTES || (prefix[lengthAt] & 0xff) > MAX_SCRIPT_BYTES) {
+        if (extranonce < 0
+                || extranonce > MAX_EXTRANONCE_BYTES
+                || (prefix[lengthAt] & 0xff) > CoinbaseBytes.MAX_SCRIPT_BYTES) {
             throw new CustomWorkException("invalid-coinbase-tx-input");
         }
-        byte[] whole = Arrays.copyOf(prefix, prefix.length + extranonce + suffix.length);
-        System.arraycopy(suffix, 0, whole, prefix.length + extranonce, suffix.length);
+        byte[] whole = ByteArrays.concat(prefix, new byte[extranonce], suffix);
         try {
             RawTransaction parsed = RawTransaction.parse(whole, 0);
             if (parsed.length() == whole.length) {
@@ -62,7 +62,7 @@ public final class DeclaredCoinbase {
     }
 
     private int readHeight() throws CustomWorkException {
-        int at = SCRIPT_LENGTH_AT + 1;
+        int at = CoinbaseBytes.SCRIPT_LENGTH_AT + 1;
         int read = CoinbaseHeight.read(Arrays.copyOfRange(bytes, at, at + scriptBytes));
         if (read == CoinbaseHeight.NONE) {
             throw new CustomWorkException("invalid-coinbase-tx-input");
@@ -81,7 +81,7 @@ public final class DeclaredCoinbase {
 
     /** Their number as compact size, then each. */
     byte[] outputs() {
-        int at = SCRIPT_LENGTH_AT + 1 + scriptBytes + SEQUENCE_BYTES;
+        int at = CoinbaseBytes.SCRIPT_LENGTH_AT + 1 + scriptBytes + SEQUENCE_BYTES;
         return Arrays.copyOfRange(bytes, at, bytes.length - LOCK_TIME_BYTES);
     }
 
@@ -92,7 +92,7 @@ public final class DeclaredCoinbase {
      */
     byte[] with(byte[] extranonce) {
         byte[] whole = bytes.clone();
-        int at = SCRIPT_LENGTH_AT + 1 + scriptBytes - extranonceBytes;
+        int at = CoinbaseBytes.SCRIPT_LENGTH_AT + 1 + scriptBytes - extranonceBytes;
         System.arraycopy(extranonce, 0, whole, at, extranonceBytes);
         return whole;
     }

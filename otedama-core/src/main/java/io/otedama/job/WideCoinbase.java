@@ -10,14 +10,12 @@ public final class WideCoinbase {
     /** The miner's part then: what a share can carry. */
     public static final int EXTRANONCE2_BYTES = CustomJobs.EXTRANONCE2_BYTES;
 
-    private static final int SCRIPT_LENGTH_AT = 4 + 1 + 36;
-
     private WideCoinbase() {}
 
     /** False when the script of this coinbase is too long for it. */
     public static boolean hasRoom(JobVariant variant, int extranonce2Size) {
-        int scriptBytes = variant.coinbasePrefix()[SCRIPT_LENGTH_AT] & 0xff;
-        return scriptBytes + EXTRANONCE2_BYTES - extranonce2Size <= CoinbaseBuilder.MAX_SCRIPT_BYTES;
+        int scriptBytes = variant.coinbasePrefix()[CoinbaseBytes.SCRIPT_LENGTH_AT] & 0xff;
+        return scriptBytes + EXTRANONCE2_BYTES - extranonce2Size <= CoinbaseBytes.MAX_SCRIPT_BYTES;
     }
 
     /**
@@ -31,7 +29,7 @@ public final class WideCoinbase {
         }
         byte[] prefix = variant.coinbasePrefix().clone();
         int more = EXTRANONCE2_BYTES - extranonce2Size;
-        prefix[SCRIPT_LENGTH_AT] += (byte) more;
+        prefix[CoinbaseBytes.SCRIPT_LENGTH_AT] += (byte) more;
         prefix[prefix.length - CoinbaseBuilder.BOOT_AND_JOB_BYTES - 1] += (byte) more; // the push
         return new JobVariant(
                 variant.clientClass(), variant.owner(), variant.splitId(), prefix, variant.coinbaseSuffix());

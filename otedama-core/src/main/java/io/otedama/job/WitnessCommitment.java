@@ -6,6 +6,7 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.internal.ByteArrays;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -54,8 +55,6 @@ public final class WitnessCommitment {
         transactions.forEach(tx -> leaves.add(tx.wtxid()));
         byte[] message = new byte[2 * Hash256.BYTES];
         MerkleTree.root(leaves).writeTo(message, 0);
-        byte[] script = Arrays.copyOf(PREFIX, PREFIX.length + Hash256.BYTES);
-        Sha256d.of(message).writeTo(script, PREFIX.length);
-        return script;
+        return ByteArrays.concat(PREFIX, Sha256d.of(message).toBytes());
     }
 }

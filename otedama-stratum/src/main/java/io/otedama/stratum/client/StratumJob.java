@@ -7,6 +7,7 @@ import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.internal.ByteArrays;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -146,9 +147,8 @@ public final class StratumJob implements MinerJob {
             throw new IllegalArgumentException(
                     "extranonce2 needs " + extranonce.extranonce2Size() + " bytes, found " + extranonce2.length);
         }
-        byte[] out = coinbaseFrame();
-        System.arraycopy(extranonce2, 0, out, extranonceOffset(), extranonce2.length);
-        return out;
+        return ByteArrays.concat(
+                notice.coinbasePrefix, extranonce.extranonce1Bytes(), extranonce2, notice.coinbaseSuffix);
     }
 
     /** Root of the block's merkle tree when the coinbase carries {@code extranonce2}. */
@@ -169,14 +169,7 @@ public final class StratumJob implements MinerJob {
 
     @Override
     public byte[] coinbaseFrame() {
-        byte[] prefix = notice.coinbasePrefix;
-        byte[] suffix = notice.coinbaseSuffix;
-        byte[] first = extranonce.extranonce1Bytes();
-        byte[] out = new byte[extranonceOffset() + extranonce.extranonce2Size() + suffix.length];
-        System.arraycopy(prefix, 0, out, 0, prefix.length);
-        System.arraycopy(first, 0, out, prefix.length, first.length);
-        System.arraycopy(suffix, 0, out, out.length - suffix.length, suffix.length);
-        return out;
+        return coinbase(new byte[extranonceSize()]);
     }
 
     @Override

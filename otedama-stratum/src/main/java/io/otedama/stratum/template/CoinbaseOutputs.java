@@ -3,13 +3,11 @@ package io.otedama.stratum.template;
 import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
-import io.otedama.chain.MerkleTree;
-import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.job.WitnessCommitment;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -73,12 +71,7 @@ final class CoinbaseOutputs {
             }
             return;
         }
-        List<Hash256> leaves = new ArrayList<>(transactions.size() + 1);
-        leaves.add(Hash256.ZERO); // stands for the coinbase
-        transactions.forEach(tx -> leaves.add(tx.wtxid()));
-        byte[] rootAndReserved = new byte[2 * Hash256.BYTES];
-        MerkleTree.root(leaves).writeTo(rootAndReserved, 0);
-        if (!Sha256d.of(rootAndReserved).matches(script, COMMITMENT.length)) {
+        if (!Arrays.equals(script, WitnessCommitment.of(transactions))) {
             throw new RefusedTemplateException("the witness commitment is not that of the template's transactions");
         }
     }

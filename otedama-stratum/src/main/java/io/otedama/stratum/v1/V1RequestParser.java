@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.otedama.internal.ByteArrays;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -150,7 +151,7 @@ final class V1RequestParser {
             return "submit needs worker, job id, extranonce2, ntime and nonce";
         }
         byte[][] values = new byte[Math.min(params.size(), SubmitFields.MAX)][];
-        int size = 0;
+
         for (int i = 0; i < values.length; i++) {
             JsonNode value = params.get(i);
             boolean absent = i == SubmitFields.VERSION && value.isNull();
@@ -158,13 +159,11 @@ final class V1RequestParser {
                 return "submit parameters must be strings";
             }
             values[i] = absent ? new byte[0] : value.textValue().getBytes(StandardCharsets.UTF_8);
-            size += values[i].length;
         }
-        byte[] all = new byte[size];
-        fields.clear(all);
+        fields.clear(ByteArrays.concat(values));
         int at = 0;
         for (byte[] value : values) {
-            System.arraycopy(value, 0, all, at, value.length);
+
             fields.add(at, at + value.length);
             at += value.length;
         }

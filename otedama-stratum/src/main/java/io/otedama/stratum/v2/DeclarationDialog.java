@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2;
 
+import io.otedama.internal.ByteArrays;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.DeclaredBlocks;
 import io.otedama.security.RepeatLog;
@@ -117,10 +118,6 @@ final class DeclarationDialog implements Dialog {
 
     /** One output, as CompactSize and outputs. */
     private byte[] outputs() {
-        byte[] output = jobs.requiredOutput();
-        byte[] counted = new byte[output.length + 1];
-        counted[0] = 1;
-        System.arraycopy(output, 0, counted, 1, output.length);
-        return counted;
+        return ByteArrays.concat(new byte[] {1}, jobs.requiredOutput());
     }
 }

@@ -1,13 +1,9 @@
 package io.otedama.stratum.client.sv2;
 
-import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
 import io.otedama.job.CustomWork;
 import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,33 +48,8 @@ record JobNotice(
      * @param extranonceBytes all of it, the server's part included
      */
     static JobNotice of(long jobId, CustomWork work, int extranonceBytes) {
-        byte[] script = work.scriptPrefix();
-        ByteArrayOutputStream prefix = new ByteArrayOutputStream();
-        prefix.writeBytes(littleEndian(work.coinbaseVersion()));
-        prefix.write(1);
-        prefix.writeBytes(new byte[Hash256.BYTES]);
-        prefix.writeBytes(littleEndian(-1));
-        CompactSize.write(prefix, script.length + extranonceBytes);
-        prefix.writeBytes(script);
-        ByteArrayOutputStream suffix = new ByteArrayOutputStream();
-        suffix.writeBytes(littleEndian(work.sequence()));
-        suffix.writeBytes(work.outputs());
-        suffix.writeBytes(littleEndian(work.lockTime()));
+        byte[] prefix = work.coinbasePrefix(extranonceBytes);
         return new JobNotice(
-                jobId,
-                work.version(),
-                true,
-                null,
-                work.merkleBranch(),
-                prefix.toByteArray(),
-                suffix.toByteArray(),
-                true);
-    }
-
-    private static byte[] littleEndian(int value) {
-        return ByteBuffer.allocate(Integer.BYTES)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(value)
-                .array();
+                jobId, work.version(), true, null, work.merkleBranch(), prefix, work.coinbaseSuffix(), true);
     }
 }

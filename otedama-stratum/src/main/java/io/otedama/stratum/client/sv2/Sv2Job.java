@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
+import io.otedama.internal.ByteArrays;
 import io.otedama.stratum.client.MinerJob;
 import io.otedama.stratum.client.WorkUnit;
 import java.util.List;
@@ -45,12 +46,7 @@ public final class Sv2Job implements MinerJob {
         this.target = target;
         this.versionMask = versionMask;
         this.networkTarget = Target.ofCompact(tip.bits());
-        this.merkleRoot = channel.kind() == ChannelKind.EXTENDED ? null : fixedRoot();
-    }
-
-    private Hash256 fixedRoot() {
-        Hash256 given = notice.merkleRoot();
-        return given == null ? MerkleTree.fold(Sha256d.of(coinbaseFrame()), notice.merkleBranch()) : given;
+        this.merkleRoot = channel.kind() == ChannelKind.EXTENDED ? null : rootWith(new byte[extranonceSize()]);
     }
 
     @Override
@@ -128,17 +124,12 @@ public final class Sv2Job implements MinerJob {
 
     @Override
     public byte[] coinbaseFrame() {
-        if (notice.merkleRoot() != null) {
-            return new byte[0];
-        }
-        byte[] prefix = notice.coinbasePrefix();
-        byte[] suffix = notice.coinbaseSuffix();
-        byte[] first = channel.extranonce().extranonce1Bytes();
-        byte[] out = new byte[extranonceOffset() + extranonceSize() + suffix.length];
-        System.arraycopy(prefix, 0, out, 0, prefix.length);
-        System.arraycopy(first, 0, out, prefix.length, first.length);
-        System.arraycopy(suffix, 0, out, out.length - suffix.length, suffix.length);
-        return out;
+        return notice.merkleRoot() == null ? coinbase(new byte[extranonceSize()]) : new byte[0];
+    }
+
+    private byte[] coinbase(byte[] extranonce) {
+        return ByteArrays.concat(
+                notice.coinbasePrefix(), channel.extranonce().extranonce1Bytes(), extranonce, notice.coinbaseSuffix());
     }
 
     @Override
@@ -170,18 +161,13 @@ public final class Sv2Job implements MinerJob {
             throw new IllegalArgumentException(
                     "the extranonce needs " + extranonceSize() + " bytes, found " + extranonce.length);
         }
-        return new BlockHeader(
-                rolledVersion(versionBits), tip.previousBlock(), rootWith(extranonce), time, tip.bits(), nonce);
+        Hash256 root = merkleRoot == null ? rootWith(extranonce) : merkleRoot;
+        return new BlockHeader(rolledVersion(versionBits), tip.previousBlock(), root, time, tip.bits(), nonce);
     }
 
     private Hash256 rootWith(byte[] extranonce) {
-        Hash256 fixed = merkleRoot;
-        if (fixed != null) {
-            return fixed;
-        }
-        byte[] coinbase = coinbaseFrame();
-        System.arraycopy(extranonce, 0, coinbase, extranonceOffset(), extranonce.length);
-        return MerkleTree.fold(Sha256d.of(coinbase), notice.merkleBranch());
+        Hash256 given = notice.merkleRoot();
+        return given == null ? MerkleTree.fold(Sha256d.of(coinbase(extranonce)), notice.merkleBranch()) : given;
     }
 
     @Override

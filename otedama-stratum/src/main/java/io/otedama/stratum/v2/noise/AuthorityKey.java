@@ -1,6 +1,7 @@
 package io.otedama.stratum.v2.noise;
 
 import io.otedama.chain.Base58;
+import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 
 /**
@@ -81,10 +82,6 @@ public final class AuthorityKey {
     /** The text that {@link #parse} reads. */
     @Override
     public String toString() {
-        byte[] payload = new byte[VERSION_BYTES + Curve.KEY_BYTES];
-        payload[0] = VERSION_LOW;
-        payload[1] = VERSION_HIGH;
-        System.arraycopy(x, 0, payload, VERSION_BYTES, Curve.KEY_BYTES);
-        return Base58.encodeChecked(payload);
+        return Base58.encodeChecked(ByteArrays.concat(new byte[] {VERSION_LOW, VERSION_HIGH}, x));
     }
 }

@@ -3,6 +3,7 @@ package io.otedama.stratum.v2.noise;
 import fr.acinq.secp256k1.Secp256k1;
 import fr.acinq.secp256k1.Secp256k1Exception;
 import io.otedama.error.PoolException;
+import io.otedama.internal.ByteArrays;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.function.Supplier;
@@ -116,10 +117,7 @@ final class Curve {
     }
 
     private static byte[] compressed(byte[] x) {
-        byte[] point = new byte[COMPRESSED_BYTES];
-        point[0] = EVEN_Y;
-        System.arraycopy(x, 0, point, 1, KEY_BYTES);
-        return point;
+        return ByteArrays.concat(new byte[] {EVEN_Y}, x);
     }
 
     private static byte[] xOf(byte[] point) {

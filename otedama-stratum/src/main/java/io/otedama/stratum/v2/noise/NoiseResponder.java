@@ -1,8 +1,8 @@
 package io.otedama.stratum.v2.noise;
 
+import io.otedama.internal.ByteArrays;
 import io.otedama.stratum.v2.noise.HandshakeException.Reason;
 import java.security.SecureRandom;
-import java.util.Arrays;
 
 /**
  * The server's side of handshakes: {@link #respond} turns the client's first bytes into the answer and the keys. It keeps
@@ -46,30 +46,14 @@ public final class NoiseResponder {
         byte[] sealedStatic = state.encryptAndHash(identity.keys().encoded());
         state.mixKey(identity.keys().sharedWithInitiator(act1, clientX, random));
         byte[] sealedCertificate = state.encryptAndHash(identity.certificate().encode());
-        byte[] act2 = Arrays.copyOf(ephemeral.encoded(), NoiseInitiator.ACT2_BYTES);
-        System.arraycopy(sealedStatic, 0, act2, EllSwift.ENCODED_BYTES, sealedStatic.length);
-        int certificateAt = act2.length - sealedCertificate.length;
-        System.arraycopy(sealedCertificate, 0, act2, certificateAt, sealedCertificate.length);
-        return new Answer(act2, state.split(false));
+        return new Answer(ByteArrays.concat(ephemeral.encoded(), sealedStatic, sealedCertificate), state.split(false));
     }
 
-    /** What is sent to the client, and the keys of all that follows. */
-    public static final class Answer {
-        private final byte[] act2;
-        private final NoiseKeys keys;
-
-        private Answer(byte[] act2, NoiseKeys keys) {
-            this.act2 = act2;
-            this.keys = keys;
-        }
-
-        /** {@link NoiseInitiator#ACT2_BYTES} bytes, the caller's. */
-        public byte[] act2() {
-            return act2;
-        }
-
-        public NoiseKeys keys() {
-            return keys;
-        }
-    }
+    /**
+     * What is sent to the client, and the keys of all that follows.
+     *
+     * @param act2 {@link NoiseInitiator#ACT2_BYTES} bytes, the caller's
+     */
+    @SuppressWarnings("ArrayRecordComponent") // sent once, never compared
+    public record Answer(byte[] act2, NoiseKeys keys) {}
 }
