@@ -30,6 +30,11 @@ public final class ConfigChecks {
         return require(value >= least, key, "is " + value, "Use at least " + least);
     }
 
+    public ConfigChecks powerOfTwo(String key, int value, int least, int most) {
+        boolean holds = Integer.bitCount(value) == 1 && value >= least && value <= most;
+        return require(holds, key, "is " + value, "Use a power of two from " + least + " to " + most);
+    }
+
     /** @throws ConfigurationException with every mistake found */
     public void throwIfAny() {
         if (!problems.isEmpty()) {

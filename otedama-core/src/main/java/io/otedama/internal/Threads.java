@@ -1,8 +1,10 @@
 package io.otedama.internal;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +75,16 @@ public final class Threads {
             threads.shutdownNow();
         }
         return finished;
+    }
+
+    /** Hands a task over; false when the executor has ended, or has no room for it. */
+    public static boolean offer(Executor threads, Runnable task) {
+        try {
+            threads.execute(task);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
     }
 
     /** False when the caller was interrupted. */

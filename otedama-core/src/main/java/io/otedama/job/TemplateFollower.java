@@ -7,7 +7,6 @@ import io.otedama.spi.MiningJob.Purpose;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TemplateListener;
 import io.otedama.spi.TemplateUpdate;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -81,9 +80,7 @@ public final class TemplateFollower implements TemplateListener, AutoCloseable {
         if (waiting.getAndAccumulate(update, TemplateFollower::newer) != null) {
             return; // the job thread will find it
         }
-        try {
-            jobThread.execute(() -> errors.guard(JOBS, this::acceptWaiting));
-        } catch (RejectedExecutionException e) {
+        if (!Threads.offer(jobThread, () -> errors.guard(JOBS, this::acceptWaiting))) {
             LOG.debug("template after close ignored");
         }
     }

@@ -56,8 +56,7 @@ public record PipelineConfig(
 
     public PipelineConfig {
         ConfigChecks checks = new ConfigChecks("pipeline.");
-        boolean ring = Integer.bitCount(ringSize) == 1 && ringSize >= 64 && ringSize <= 1 << 20;
-        checks.require(ring, "ringSize", "is " + ringSize, "Use a power of two from 64 to 1048576");
+        checks.powerOfTwo("ringSize", ringSize, 64, 1 << 20);
         checks.range("validators", validators, 1, 256);
         checks.require(stageThreads == 1 || stageThreads == 3, "stageThreads", "is " + stageThreads, "Use 1 or 3");
         checks.range("maxSharesPerBlock", maxSharesPerBlock, 1, 1 << 28);

@@ -2,10 +2,11 @@ package io.otedama.stratum.client;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.otedama.internal.Threads;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -56,18 +57,12 @@ public final class ClientLife<L extends ClientLink> {
     public ClientLife(
             @Nullable EventLoopGroup group, ReconnectPolicy reconnect, InetSocketAddress home, Owner<L> owner) {
         this.ownLoop = group == null ? new OwnLoop() : null;
-        this.loop = ownLoop != null ? ownLoop.loop() : loopOf(group);
+        this.loop =
+                ownLoop != null ? ownLoop.loop() : Objects.requireNonNull(group).next();
         this.backoff = new Backoff(reconnect);
         this.home = home;
         this.next = home;
         this.owner = owner;
-    }
-
-    private static EventLoop loopOf(@Nullable EventLoopGroup group) {
-        if (group == null) {
-            throw new IllegalStateException("neither a group nor an own loop");
-        }
-        return group.next();
     }
 
     /** Begins to connect. Calling it again changes nothing. */
@@ -111,12 +106,7 @@ public final class ClientLife<L extends ClientLink> {
 
     /** Runs a task on the event loop; false when the loop has ended and the task will not run. */
     public boolean onLoop(Runnable task) {
-        try {
-            loop.execute(task);
-            return true;
-        } catch (RejectedExecutionException e) {
-            return false;
-        }
+        return Threads.offer(loop, task);
     }
 
     private void awaitStopped() {

@@ -77,13 +77,7 @@ public final class CpuMiner implements AutoCloseable {
         source.removeWorkListener(listener);
         slot.close();
         workers.forEach(Thread::interrupt);
-        boolean interrupted = false;
-        for (Thread worker : workers) {
-            interrupted |= !joined(worker);
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        workers.forEach(worker -> Threads.join(worker, TimeUnit.SECONDS.toMillis(CLOSE_WAIT_SECONDS)));
     }
 
     MiningSource source() {
@@ -104,14 +98,5 @@ public final class CpuMiner implements AutoCloseable {
 
     long nonceSpan() {
         return nonceSpan;
-    }
-
-    private static boolean joined(Thread worker) {
-        try {
-            worker.join(TimeUnit.SECONDS.toMillis(CLOSE_WAIT_SECONDS));
-            return true;
-        } catch (InterruptedException e) {
-            return false;
-        }
     }
 }

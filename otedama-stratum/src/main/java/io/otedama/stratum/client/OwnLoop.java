@@ -5,6 +5,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.otedama.internal.Threads;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -50,13 +51,8 @@ public final class OwnLoop {
     public void close(long waitSeconds) {
         var unused = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         Thread thread = factory.thread;
-        if (thread == null || waitSeconds == 0) {
-            return;
-        }
-        try {
-            thread.join(TimeUnit.SECONDS.toMillis(waitSeconds));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (thread != null && waitSeconds != 0) {
+            Threads.join(thread, TimeUnit.SECONDS.toMillis(waitSeconds));
         }
     }
 }

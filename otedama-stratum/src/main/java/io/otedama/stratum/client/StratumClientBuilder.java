@@ -192,13 +192,14 @@ public final class StratumClientBuilder {
     }
 
     ClientConfig check() {
-        ClientChecks.of(server, group, maxOutstanding)
+        ClientChecks.of(server, group)
                 .range("listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS)
                 .range("user length", user.length(), 1, MAX_TEXT_CHARS)
                 .range("password length", password.length(), 0, MAX_TEXT_CHARS)
                 .range("userAgent length", userAgent.length(), 1, MAX_TEXT_CHARS)
                 .range("shareMultiplier", shareMultiplier, 1, 1L << 32)
                 .range("maxLineBytes", maxLineBytes, MIN_LINE_BYTES, MAX_LINE_BYTES)
+                .powerOfTwo("maxOutstanding", maxOutstanding, 1, ClientChecks.MAX_OUTSTANDING)
                 .throwIfAny();
         return new ClientConfig(
                 Objects.requireNonNull(server),

@@ -2,13 +2,13 @@ package io.otedama.stratum.loop;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.otedama.internal.Threads;
 import io.otedama.session.IngressLane;
 import io.otedama.session.ReplyQueue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -111,12 +111,7 @@ public abstract class MinerLoop<J extends LoopJob> {
 
     /** Any thread: runs the task on the loop; false when the loop has ended. */
     public final boolean execute(Runnable task) {
-        try {
-            eventLoop.execute(task);
-            return true;
-        } catch (RejectedExecutionException e) {
-            return false;
-        }
+        return Threads.offer(eventLoop, task);
     }
 
     // ---- connections

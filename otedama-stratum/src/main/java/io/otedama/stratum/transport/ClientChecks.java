@@ -9,18 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 /** What the builders of both protocols' clients ask of their settings. */
 public final class ClientChecks {
-    private static final int MAX_OUTSTANDING = 1 << 16;
+    /** Submits of one client without an answer. */
+    public static final int MAX_OUTSTANDING = 1 << 16;
 
     private ClientChecks() {}
 
-    /** Checks where a client connects to, on which threads, and how many submits may wait; the builder adds its own. */
-    public static ConfigChecks of(@Nullable InetSocketAddress server, @Nullable EventLoopGroup group, int submits) {
+    /** Checks where a client connects to, and on which threads; the builder adds its own. */
+    public static ConfigChecks of(@Nullable InetSocketAddress server, @Nullable EventLoopGroup group) {
         boolean named = server != null && server.getPort() != 0;
         boolean nio = !(group instanceof IoEventLoopGroup io) || io.isIoType(NioIoHandler.class);
         return new ConfigChecks("")
                 .require(named, "server", "is missing or has port 0", "Name the pool's host and port.")
-                .require(nio, "group", "has no NIO handlers", "Make it with NioIoHandler.newFactory().")
-                .range("maxOutstanding", submits, 1, MAX_OUTSTANDING)
-                .require(Integer.bitCount(submits) == 1, "maxOutstanding", "is no power of two", "Use 64, 128, 256, …");
+                .require(nio, "group", "has no NIO handlers", "Make it with NioIoHandler.newFactory().");
     }
 }

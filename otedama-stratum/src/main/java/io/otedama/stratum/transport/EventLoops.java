@@ -16,6 +16,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
+import io.otedama.internal.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -116,21 +117,6 @@ public final class EventLoops implements AutoCloseable {
         acceptorsEnd.awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         workersEnd.awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         // a loop has terminated a little before its thread has
-        boolean interrupted = false;
-        for (Thread thread : threads) {
-            interrupted |= !join(thread);
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static boolean join(Thread thread) {
-        try {
-            thread.join(TimeUnit.SECONDS.toMillis(CLOSE_SECONDS));
-            return true;
-        } catch (InterruptedException e) {
-            return false;
-        }
+        threads.forEach(thread -> Threads.join(thread, TimeUnit.SECONDS.toMillis(CLOSE_SECONDS)));
     }
 }

@@ -1,7 +1,6 @@
 package io.otedama.stratum.v2;
 
 import io.otedama.internal.Threads;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
 
@@ -27,7 +26,7 @@ final class DeclarationWorkers {
 
     /** For work that takes milliseconds; false when too much waits. */
     boolean read(Runnable task) {
-        return offer(reader, task);
+        return Threads.offer(reader, task);
     }
 
     /**
@@ -35,19 +34,10 @@ final class DeclarationWorkers {
      * for as long again.
      */
     boolean judge(Runnable question) {
-        return offer(judge, () -> {
+        return Threads.offer(judge, () -> {
             long startNs = System.nanoTime();
             question.run();
             LockSupport.parkNanos(this, System.nanoTime() - startNs);
         });
-    }
-
-    private static boolean offer(ThreadPoolExecutor pool, Runnable task) {
-        try {
-            pool.execute(task);
-            return true;
-        } catch (RejectedExecutionException e) {
-            return false;
-        }
     }
 }

@@ -9,7 +9,6 @@ import io.otedama.stratum.v2.noise.HandshakeException;
 import io.otedama.stratum.v2.noise.NoiseResponder;
 import io.otedama.stratum.v2.noise.ServerIdentity;
 import java.security.SecureRandom;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -65,12 +64,7 @@ public final class NoiseHandshakes implements AutoCloseable {
      * @return false when too many wait: the connection should be closed
      */
     public boolean submit(byte[] firstAct, Channel channel, Result result) {
-        try {
-            desk.execute(() -> answer(firstAct, channel, result));
-            return true;
-        } catch (RejectedExecutionException e) {
-            return false;
-        }
+        return Threads.offer(desk, () -> answer(firstAct, channel, result));
     }
 
     private void answer(byte[] firstAct, Channel channel, Result result) {
@@ -107,9 +101,7 @@ public final class NoiseHandshakes implements AutoCloseable {
     }
 
     private static void onLoop(Channel channel, Runnable task) {
-        try {
-            channel.eventLoop().execute(task);
-        } catch (RejectedExecutionException e) {
+        if (!Threads.offer(channel.eventLoop(), task)) {
             LOG.debug("the loop of {} has ended", channel);
         }
     }

@@ -206,7 +206,7 @@ public final class Sv2ClientBuilder {
     }
 
     Sv2ClientConfig check() {
-        ClientChecks.of(server, group, maxOutstanding)
+        ClientChecks.of(server, group)
                 .range("listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS)
                 .require(trustDecided, "authority", "is missing", "Name the pool's key, or say plaintext.")
                 .require(
@@ -222,6 +222,7 @@ public final class Sv2ClientBuilder {
                 .range("minExtranonceSize", minExtranonceSize, 0, ExtranonceSpace.MAX_BYTES)
                 .range("setupFlags", setupFlags, 0, 0xffff_ffffL)
                 .range("maxFrameBytes", maxFrameBytes, MIN_FRAME_BYTES, FrameHeader.MAX_PAYLOAD_BYTES)
+                .powerOfTwo("maxOutstanding", maxOutstanding, 1, ClientChecks.MAX_OUTSTANDING)
                 .require(
                         (versionMask & ~BIP323_MASK) == 0,
                         "versionMask",
