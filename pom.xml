@@ -631,7 +631,7 @@
           <additionalClasspathElements>
             <additionalClasspathElement>${test.settings}</additionalClasspathElement>
           </additionalClasspathElements>
-          <!-- the longest of the examples come early, so that no JVM works alone at the end -->
+          <!-- the longest tests of the pool come early, so that no JVM works alone at the end -->
           <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>${test.output.file}</redirectTestOutputToFile>

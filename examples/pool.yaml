@@ -1,4 +1,4 @@
-# Settings of the example pool:  java -jar otedama-pool.jar run --config pool.yaml
+# Settings of the pool:  java -jar otedama-pool.jar run --config pool.yaml
 # Check them first:              java -jar otedama-pool.jar check --config pool.yaml
 #
 # What stands behind '#' is the default. ${NAME} is replaced by that environment variable, in every text.

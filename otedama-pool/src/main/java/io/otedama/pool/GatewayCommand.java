@@ -2,14 +2,12 @@ package io.otedama.pool;
 
 import io.otedama.error.StoreException;
 import io.otedama.gateway.remote.ReportedPool;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.run.GatewayRun;
 import io.otedama.pool.settings.GatewayOptions;
 import io.otedama.storage.jdbc.PostgresStore;
-import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -27,19 +25,11 @@ import picocli.CommandLine.Mixin;
             "",
             "Prints 'http: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."
         })
-final class GatewayCommand implements Callable<Integer> {
+final class GatewayCommand extends PoolCommand {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayCommand.class);
-
-    private final CommandOutput output;
-    private final StopSignal stop;
 
     @Mixin
     private final GatewayOptions options = new GatewayOptions();
-
-    GatewayCommand(CommandOutput output, StopSignal stop) {
-        this.output = output;
-        this.stop = stop;
-    }
 
     @Override
     public Integer call() {
@@ -48,10 +38,10 @@ final class GatewayCommand implements Callable<Integer> {
                 ReportedPool pool = new ReportedPool(store, store);
                 GatewayRun http = new GatewayRun(settings.http())) {
             pool.start();
-            http.open(pool, output);
-            http.announce(output);
+            http.open(pool, output());
+            http.announce(output());
             warnOfRights(store);
-            stop.requested().join();
+            stop().requested().join();
         }
         return ExitCode.OK;
     }
@@ -60,7 +50,7 @@ final class GatewayCommand implements Callable<Integer> {
     private void warnOfRights(PostgresStore store) {
         try {
             if (store.mayWrite()) {
-                output.note("otedama-pool: the user of " + options.written("store")
+                output().tell("the user of " + options.written("store")
                         + " may change the pool's tables: a gateway needs one that may only read");
             }
         } catch (StoreException e) {

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,11 @@ final class MembersWatch implements AutoCloseable {
 
     private final @Nullable Path file;
     private final Supplier<@Nullable FederationSettings> settings;
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-federation-members");
+
+    // the thread's own
+    private List<String> known = List.of();
+    private @Nullable FileTime seen;
 
     MembersWatch(@Nullable Path file, Supplier<@Nullable FederationSettings> settings) {
         this.file = file;
@@ -35,41 +39,30 @@ final class MembersWatch implements AutoCloseable {
      * @param first as the pool has started
      */
     void start(@Nullable Federation federation, @Nullable FederationSettings first) {
-        if (file == null || federation == null || first == null) {
+        Path watched = file;
+        if (watched != null && federation != null && first != null) {
+            known = first.members();
+            seen = time(watched);
+            var unused = thread.scheduleWithFixedDelay(
+                    () -> look(watched, federation), EVERY_MS, EVERY_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void look(Path watched, Federation federation) {
+        FileTime changed = time(watched);
+        if (changed.equals(seen)) {
             return;
         }
-        Path watched = file;
-        Threads.of("otedama-federation-members", () -> watch(watched, federation, first.members()))
-                .start();
-    }
-
-    private void watch(Path watched, Federation federation, List<String> members) {
-        List<String> known = members;
-        FileTime seen = time(watched);
-        try {
-            while (!end.await(EVERY_MS, TimeUnit.MILLISECONDS)) {
-                FileTime now = time(watched);
-                if (!now.equals(seen)) {
-                    seen = now;
-                    known = read(watched, federation, known);
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private List<String> read(Path watched, Federation federation, List<String> known) {
+        seen = changed;
         try {
             FederationSettings now = settings.get();
             if (now != null && !now.members().equals(known)) {
                 federation.members(now.members());
-                return now.members();
+                known = now.members();
             }
         } catch (PoolException e) {
             LOG.warn("{} has changed and has mistakes, so the federation stays as it is: {}", watched, e.getMessage());
         }
-        return known;
     }
 
     /** Of a file that is being replaced: the beginning of time. */
@@ -83,6 +76,6 @@ final class MembersWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        end.countDown();
+        thread.shutdown();
     }
 }

@@ -3,8 +3,7 @@ package io.otedama.pool;
 import io.otedama.chain.Difficulty;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pipeline.HashTrial;
-import io.otedama.pool.console.CommandOutput;
-import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.demo.HashSpeed;
 import io.otedama.pool.input.Problems;
 import io.otedama.pow.ProofOfWork;
@@ -19,7 +18,6 @@ import io.otedama.stratum.client.sv2.Sv2Client;
 import io.otedama.stratum.proxy.UpstreamAddress;
 import java.math.BigInteger;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,15 +40,12 @@ import picocli.CommandLine.Option;
             "Its last line is 'mine: accepted=N refused=R hashes=H'."
         })
 @SuppressWarnings("removal")
-final class MineCommand implements Callable<Integer> {
+final class MineCommand extends PoolCommand {
     private static final int MAX_THREADS = 256;
     private static final int EXTRANONCE_BYTES = 4;
     private static final int MAX_PORT = 65_535;
     private static final Pattern V1 =
             Pattern.compile("(?i)(?:(?:stratum\\+)?(tcp|ssl|tls)://)?(\\[[0-9a-f:.]+]|[^:/\\s]+):([0-9]{1,5})/?");
-
-    private final CommandOutput output;
-    private final StopSignal stop;
 
     @Option(
             names = "--pool",
@@ -88,11 +83,6 @@ final class MineCommand implements Callable<Integer> {
             description = "Ends when the pool has accepted N shares. Default: on SIGINT or SIGTERM.")
     private long shares;
 
-    MineCommand(CommandOutput output, StopSignal stop) {
-        this.output = output;
-        this.stop = stop;
-    }
-
     @Override
     public Integer call() {
         Problems problems = new Problems(key -> "--" + key);
@@ -112,7 +102,7 @@ final class MineCommand implements Callable<Integer> {
         }
         StratumClientBuilder v1 = v2 ? null : problems.attempt(key -> key, this::v1);
         problems.throwIfAny();
-        MiningRun run = new MiningRun(pool.strip(), shares, output, stop);
+        MiningRun run = new MiningRun(pool.strip(), shares, output(), stop());
         ProofOfWork quickest = HashTrial.quickest(Objects.requireNonNull(pow));
         long speed = HashSpeed.measure(quickest, threads);
         return upstream == null

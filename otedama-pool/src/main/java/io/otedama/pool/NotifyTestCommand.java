@@ -2,14 +2,13 @@ package io.otedama.pool;
 
 import io.otedama.gateway.notify.Notifier;
 import io.otedama.gateway.notify.NotifyTarget;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.settings.PoolOptions;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -23,9 +22,7 @@ import picocli.CommandLine.Option;
             "",
             "Example:  notify test --config pool.yaml"
         })
-final class NotifyTestCommand implements Callable<Integer>, ReadingCommand {
-    private final CommandOutput output;
-
+final class NotifyTestCommand extends PoolCommand implements ReadingCommand {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
@@ -33,25 +30,20 @@ final class NotifyTestCommand implements Callable<Integer>, ReadingCommand {
             description = "Settings in YAML; see pool.yaml.")
     private Path config = Path.of("");
 
-    NotifyTestCommand(CommandOutput output) {
-        this.output = output;
-    }
-
     @Override
     public Integer call() {
         List<NotifyTarget> targets = PoolOptions.ofFile(config)
                 .load(new EnvironmentText(System::getenv))
                 .news();
         if (targets.isEmpty()) {
-            output.note("otedama-pool: nobody is named. Write 'notify' into pool.yaml");
-            return ExitCode.CONFIGURATION;
+            return fail(ExitCode.CONFIGURATION, "nobody is named. Write 'notify' into pool.yaml");
         }
         boolean failed = false;
         for (NotifyTarget target : targets) {
             String fault = Notifier.test(target);
-            output.contract("notify: " + target.name() + (fault == null ? " ok" : " failed"));
+            output().contract("notify: " + target.name() + (fault == null ? " ok" : " failed"));
             if (fault != null) {
-                output.note("otedama-pool: " + target.name() + ": " + fault);
+                output().tell(target.name() + ": " + fault);
                 failed = true;
             }
         }

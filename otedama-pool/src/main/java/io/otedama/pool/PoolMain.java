@@ -10,16 +10,14 @@ import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.LogFormat;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.UnpackedLibraries;
 import io.otedama.pool.console.WrongCommandLine;
 import io.otedama.pool.data.BackupCommand;
-import io.otedama.pool.data.FederationKeyCommand;
-import io.otedama.pool.data.FederationShowCommand;
-import io.otedama.pool.data.GuardListCommand;
-import io.otedama.pool.data.GuardUnbanCommand;
-import io.otedama.pool.data.GuardWhyCommand;
+import io.otedama.pool.data.FederationCommands;
+import io.otedama.pool.data.GuardCommands;
 import io.otedama.pool.data.JournalInspectCommand;
 import io.otedama.pool.data.JournalTailCommand;
 import io.otedama.pool.data.LedgerCorrectCommand;
@@ -28,34 +26,19 @@ import io.otedama.pool.data.LedgerShowCommand;
 import io.otedama.pool.data.LedgerVerifyCommand;
 import io.otedama.pool.data.RestoreCommand;
 import io.otedama.pool.data.StoreRebuildCommand;
+import io.otedama.pool.data.payout.PaidAmounts;
+import io.otedama.pool.data.payout.PayoutCommands;
 import io.otedama.pool.demo.DemoCommand;
 import io.otedama.pool.drill.DrillCommand;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.WrittenNumber;
-import io.otedama.pool.payout.PaidAmounts;
-import io.otedama.pool.payout.PayoutBookCommand;
-import io.otedama.pool.payout.PayoutCancelCommand;
-import io.otedama.pool.payout.PayoutIgnoreCommand;
-import io.otedama.pool.payout.PayoutPaidCommand;
-import io.otedama.pool.payout.PayoutPlanCommand;
-import io.otedama.pool.payout.PayoutRaiseCommand;
-import io.otedama.pool.payout.PayoutRunCommand;
-import io.otedama.pool.payout.PayoutStatusCommand;
-import io.otedama.pool.replica.ReplicaFoundCommand;
-import io.otedama.pool.replica.ReplicaJoinCommand;
-import io.otedama.pool.replica.ReplicaPromoteCommand;
-import io.otedama.pool.replica.ReplicaRemoveCommand;
-import io.otedama.pool.replica.ReplicaStatusCommand;
-import io.otedama.pool.replica.ReplicaWitnessCommand;
+import io.otedama.pool.replica.ReplicaCommands;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -72,9 +55,6 @@ import picocli.CommandLine.ScopeType;
         versionProvider = PoolMain.Version.class,
         scope = ScopeType.INHERIT,
         description = "A mining pool in one process.",
-        synopsisSubcommandLabel =
-                "(demo | run | gateway | check | mine | proxy | backup | restore | journal | ledger | payout | store | guard |"
-                        + " federation | replica | drill | notify | profile)",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:it did what was asked, or was stopped by SIGINT or SIGTERM",
@@ -91,6 +71,27 @@ import picocli.CommandLine.ScopeType;
 public final class PoolMain extends CommandGroup {
     /** System property that names a file of chains. */
     private static final String CHAINS = "otedama.chains";
+
+    /** In the order of the help. */
+    private static final List<Class<? extends PoolCommand>> COMMANDS = List.of(
+            DemoCommand.class,
+            MineCommand.class,
+            ProxyCommand.class,
+            RunCommand.class,
+            GatewayCommand.class,
+            CheckCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class,
+            Journal.class,
+            Ledger.class,
+            PayoutCommands.class,
+            Store.class,
+            GuardCommands.class,
+            FederationCommands.class,
+            ReplicaCommands.class,
+            DrillCommand.class,
+            Notify.class,
+            ProfileCommand.class);
 
     private final CommandOutput output;
     private final StopSignal stop;
@@ -124,6 +125,16 @@ public final class PoolMain extends CommandGroup {
         this.stop = stop;
     }
 
+    @Override
+    protected CommandOutput output() {
+        return output;
+    }
+
+    @Override
+    protected StopSignal stop() {
+        return stop;
+    }
+
     public static void main(String[] args) {
         // Netty's search for leaks follows one buffer in 128, which allocates three bytes per share; tests have it on
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
@@ -151,15 +162,12 @@ public final class PoolMain extends CommandGroup {
 
     /** With this command alone, if it is one: to read the options of all takes half a second, and miners wait for a pool that starts. */
     private CommandLine commandLine(String first) {
-        Map<String, Supplier<Object>> commands = commands();
-        commands.putAll(booksCommands());
-        commands.putAll(otherCommands());
         CommandLine line = new CommandLine(this);
-        commands.forEach((name, command) -> {
-            if (name.equals(first) || !commands.containsKey(first)) {
-                line.addSubcommand(name, command.get());
-            }
-        });
+        List<Class<? extends PoolCommand>> named = COMMANDS.stream()
+                .filter(command -> command.getAnnotation(Command.class).name().equals(first))
+                .toList();
+        (named.isEmpty() ? COMMANDS : named).forEach(line::addSubcommand);
+        listSubcommands(line);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOptionsCaseInsensitive(true);
         registerConverters(line);
@@ -171,77 +179,11 @@ public final class PoolMain extends CommandGroup {
         return line;
     }
 
-    private Map<String, Supplier<Object>> commands() {
-        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("demo", () -> new DemoCommand(output, stop));
-        commands.put("mine", () -> new MineCommand(output, stop));
-        commands.put("proxy", () -> new ProxyCommand(output, stop));
-        commands.put("run", () -> new RunCommand(output, stop));
-        commands.put("gateway", () -> new GatewayCommand(output, stop));
-        commands.put("check", () -> new CheckCommand(output));
-        commands.put("backup", () -> new BackupCommand(output));
-        commands.put("restore", () -> new RestoreCommand(output));
-        return commands;
-    }
-
-    /** What is said of a pool's directory, and of its payouts. */
-    private Map<String, Supplier<Object>> booksCommands() {
-        Map<String, Supplier<Object>> groups = new LinkedHashMap<>();
-        groups.put(
-                "journal",
-                () -> group(
-                        "Looks into the share journal of a running, stopped or killed pool; changes nothing.",
-                        new JournalInspectCommand(output),
-                        new JournalTailCommand(output, stop)));
-        groups.put(
-                "ledger",
-                () -> group(
-                        "Recomputes the books from the share journal of a running, stopped or killed pool;"
-                                + " only 'correct' changes them.",
-                        new LedgerVerifyCommand(output),
-                        new LedgerShowCommand(output),
-                        new LedgerExplainCommand(output),
-                        new LedgerCorrectCommand(output)));
-        groups.put("payout", this::payouts);
-        groups.put(
-                "store",
-                () -> group(
-                        "The copy of the journal that queries are answered from, a SQLite database.",
-                        new StoreRebuildCommand(output)));
-        return groups;
-    }
-
-    private Map<String, Supplier<Object>> otherCommands() {
-        Map<String, Supplier<Object>> groups = new LinkedHashMap<>();
-        groups.put(
-                "guard",
-                () -> group(
-                        "Whom the pool does not let in, and why.",
-                        new GuardWhyCommand(output),
-                        new GuardListCommand(output),
-                        new GuardUnbanCommand(output)));
-        groups.put(
-                "federation",
-                () -> group(
-                        "Pools that bring each other's blocks to their nodes.",
-                        new FederationKeyCommand(output),
-                        new FederationShowCommand(output)));
-        groups.put(
-                "replica",
-                () -> group(
-                        "Machines that run one pool together, so that it outlives any of them.",
-                        new ReplicaFoundCommand(output),
-                        new ReplicaJoinCommand(output),
-                        new ReplicaStatusCommand(output),
-                        new ReplicaRemoveCommand(output),
-                        new ReplicaPromoteCommand(output),
-                        new ReplicaWitnessCommand(output, stop)));
-        groups.put("drill", () -> new DrillCommand(output, stop));
-        groups.put(
-                "notify",
-                () -> group("News of blocks, payments and trouble, sent to people.", new NotifyTestCommand(output)));
-        groups.put("profile", () -> new ProfileCommand(output, stop));
-        return groups;
+    /** In the first line of each help. */
+    private static void listSubcommands(CommandLine line) {
+        String names = String.join(" | ", line.getSubcommands().keySet());
+        line.getCommandSpec().usageMessage().synopsisSubcommandLabel('(' + names + ')');
+        line.getSubcommands().values().forEach(PoolMain::listSubcommands);
     }
 
     /** Options are read as the settings are. */
@@ -254,37 +196,6 @@ public final class PoolMain extends CommandGroup {
         line.registerConverter(Long.class, WrittenNumber.longs());
     }
 
-    private CommandLine payouts() {
-        return group(
-                "Shows payments of a running, stopped or killed pool; the others change them while it"
-                        + " does not run.",
-                new PayoutPlanCommand(output),
-                new PayoutRunCommand(output),
-                new PayoutRaiseCommand(output),
-                new PayoutCancelCommand(output),
-                new PayoutBookCommand(output),
-                new PayoutIgnoreCommand(output),
-                new PayoutPaidCommand(output),
-                new PayoutStatusCommand(output));
-    }
-
-    @Command
-    private static final class Group extends CommandGroup {}
-
-    /** A command that only has subcommands. */
-    private static CommandLine group(String description, Object... commands) {
-        CommandLine group = new CommandLine(new Group());
-        for (Object command : commands) {
-            group.addSubcommand(command);
-        }
-        group.getCommandSpec()
-                .usageMessage()
-                .description(description)
-                .synopsisSubcommandLabel(
-                        '(' + String.join(" | ", group.getSubcommands().keySet()) + ')');
-        return group;
-    }
-
     private int executeLogged(ParseResult parsed) {
         boolean liveLine = output.isTerminal()
                 && parsed.hasSubcommand()
@@ -295,8 +206,7 @@ public final class PoolMain extends CommandGroup {
         }
         logFormat.apply();
         try {
-            PluginFolder.leftOut(System.getProperty("java.class.path", ""))
-                    .forEach(jar -> output.note("otedama-pool: " + jar));
+            PluginFolder.leftOut(System.getProperty("java.class.path", "")).forEach(output::tell);
             PluginVersions.requireOneOfEach(PoolMain.class.getClassLoader());
             readChains();
         } catch (ConfigurationException e) {
@@ -326,12 +236,41 @@ public final class PoolMain extends CommandGroup {
             return ExitCode.CONFIGURATION;
         }
         if (e instanceof PoolException) {
-            output.note("otedama-pool: " + e.getMessage());
-            return ExitCode.FAILURE;
+            return fail(ExitCode.FAILURE, e.getMessage());
         }
         LoggerFactory.getLogger(PoolMain.class).error("this should not have happened", e);
         return ExitCode.FAILURE;
     }
+
+    @Command(
+            name = "journal",
+            description = "Looks into the share journal of a running, stopped or killed pool; changes nothing.",
+            subcommands = {JournalInspectCommand.class, JournalTailCommand.class})
+    static final class Journal extends CommandGroup {}
+
+    @Command(
+            name = "ledger",
+            description = "Recomputes the books from the share journal of a running, stopped or killed pool;"
+                    + " only 'correct' changes them.",
+            subcommands = {
+                LedgerVerifyCommand.class,
+                LedgerShowCommand.class,
+                LedgerExplainCommand.class,
+                LedgerCorrectCommand.class
+            })
+    static final class Ledger extends CommandGroup {}
+
+    @Command(
+            name = "store",
+            description = "The copy of the journal that queries are answered from, a SQLite database.",
+            subcommands = StoreRebuildCommand.class)
+    static final class Store extends CommandGroup {}
+
+    @Command(
+            name = "notify",
+            description = "News of blocks, payments and trouble, sent to people.",
+            subcommands = NotifyTestCommand.class)
+    static final class Notify extends CommandGroup {}
 
     /** From the jar's manifest. */
     static final class Version implements IVersionProvider {

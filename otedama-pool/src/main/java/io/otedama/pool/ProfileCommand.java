@@ -2,9 +2,8 @@ package io.otedama.pool;
 
 import com.sun.tools.attach.VirtualMachine;
 import io.otedama.error.PoolException;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.input.Problems;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,11 +26,8 @@ import picocli.CommandLine.Option;
             "",
             "First steps:  java -jar otedama-pool.jar profile --seconds 30"
         })
-final class ProfileCommand implements Callable<Integer> {
+final class ProfileCommand extends PoolCommand {
     private static final int MAX_SECONDS = 3_600;
-
-    private final CommandOutput output;
-    private final StopSignal stop;
 
     @Option(
             names = "--seconds",
@@ -52,11 +47,6 @@ final class ProfileCommand implements Callable<Integer> {
             description = "Where the recording goes; it must not exist. Default: otedama-PID.jfr.")
     private @Nullable Path file;
 
-    ProfileCommand(CommandOutput output, StopSignal stop) {
-        this.output = output;
-        this.stop = stop;
-    }
-
     @Override
     public Integer call() throws InterruptedException, IOException {
         Problems problems = new Problems(key -> "--" + key);
@@ -68,19 +58,19 @@ final class ProfileCommand implements Callable<Integer> {
         Path target = (file == null ? Path.of("otedama-" + process + ".jfr") : file).toAbsolutePath();
         create(target, problems);
         problems.throwIfAny();
-        output.note("recording process " + process + " for " + seconds + " s");
+        output().note("recording process " + process + " for " + seconds + " s");
         try {
-            FlightRecorder.record(process, seconds, target, stop);
+            FlightRecorder.record(process, seconds, target, stop());
         } catch (PoolException e) {
             Files.deleteIfExists(target);
             throw e;
         }
         try {
-            ProfileReport.of(target).lines().forEach(output::contract);
+            ProfileReport.of(target).lines().forEach(output()::contract);
         } catch (IOException e) {
             throw new PoolException("the recording " + target + " cannot be read: " + e.getMessage(), e);
         }
-        output.note("recording: " + target);
+        output().note("recording: " + target);
         return ExitCode.OK;
     }
 

@@ -1,9 +1,8 @@
 package io.otedama.pool;
 
 import io.otedama.error.ConfigurationException;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pow.ProofOfWork;
@@ -16,7 +15,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -35,11 +33,8 @@ import picocli.CommandLine.Option;
             "Machines log in with the user names that the pool knows. Prints 'proxy: listening on HOST:PORT'.",
             "Stops on SIGINT and SIGTERM."
         })
-final class ProxyCommand implements Callable<Integer> {
+final class ProxyCommand extends PoolCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ProxyCommand.class);
-
-    private final CommandOutput output;
-    private final StopSignal stop;
 
     @Option(
             names = "--listen",
@@ -69,11 +64,6 @@ final class ProxyCommand implements Callable<Integer> {
             description = "Hashes per second that the pool is told of each machine at first. Default ${DEFAULT-VALUE}.")
     private float hashrate;
 
-    ProxyCommand(CommandOutput output, StopSignal stop) {
-        this.output = output;
-        this.stop = stop;
-    }
-
     @Override
     public Integer call() {
         Problems problems = new Problems(key -> "--" + key.replace("proxy.", ""));
@@ -94,11 +84,11 @@ final class ProxyCommand implements Callable<Integer> {
         problems.throwIfAny();
         try (EdgeProxy proxy = new EdgeProxy(Objects.requireNonNull(config))) {
             proxy.start();
-            output.contract("proxy: listening on "
+            output().contract("proxy: listening on "
                     + ListenAddress.show(
                             Objects.requireNonNull(address),
                             proxy.localAddress().getPort()));
-            stop.requested().join();
+            stop().requested().join();
             ProxyCounts counts = proxy.counts();
             LOG.info(
                     "stopping with {} machines: {} shares accepted, {} refused, {} lost, {} wrong",

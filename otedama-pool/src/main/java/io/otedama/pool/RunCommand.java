@@ -7,9 +7,8 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.pool.check.EarlierDataCheck;
 import io.otedama.pool.check.StartCheck;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.PoolAssembly;
@@ -20,7 +19,6 @@ import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ReplicaSettings;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -43,11 +41,8 @@ import picocli.CommandLine.Option;
             "",
             "Prints 'stratum: listening on HOST:PORT' when miners can connect. Stops on SIGINT and SIGTERM."
         })
-final class RunCommand implements Callable<Integer> {
+final class RunCommand extends PoolCommand {
     private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
-
-    private final CommandOutput output;
-    private final StopSignal stop;
 
     @Mixin
     private final PoolOptions options = new PoolOptions();
@@ -59,15 +54,10 @@ final class RunCommand implements Callable<Integer> {
                             + " Starts at once when there is none.")
     private boolean replace;
 
-    RunCommand(CommandOutput output, StopSignal stop) {
-        this.output = output;
-        this.stop = stop;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         PoolSettings settings = load();
-        if (replace && !Replacement.await(settings, () -> StartCheck.require(settings, options::written), stop)) {
+        if (replace && !Replacement.await(settings, () -> StartCheck.require(settings, options::written), stop())) {
             return ExitCode.OK;
         }
         LOG.info("nodes {}, rewards to {}", settings.nodes(), settings.address());
@@ -76,18 +66,18 @@ final class RunCommand implements Callable<Integer> {
             return lead(settings, group, settings.data());
         }
         EarlierDataCheck.warnWithoutBooks(settings);
-        return live(settings, new PoolRun(PoolAssembly.of(settings), output, stop));
+        return live(settings, new PoolRun(PoolAssembly.of(settings), output(), stop()));
     }
 
     /** Runs the pool whenever this machine leads. One that fails here ends the process, and another machine leads. */
     private int lead(PoolSettings settings, ReplicaSettings group, Path data) throws InterruptedException {
-        try (PoolMember member = PoolMember.open(settings, group, data, output, stop)) {
+        try (PoolMember member = PoolMember.open(settings, group, data, output(), stop())) {
             while (member != null) {
                 PoolAssembly pool = member.awaitLeadership(() -> StartCheck.require(settings, options::written));
                 if (pool == null) {
                     break;
                 }
-                PoolRun run = new PoolRun(pool, output, stop);
+                PoolRun run = new PoolRun(pool, output(), stop());
                 try {
                     int code = live(settings, run);
                     if (!run.hasLostLeadership()) {

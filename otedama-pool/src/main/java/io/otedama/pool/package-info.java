@@ -6,7 +6,7 @@
  *           \-- check                       what would go wrong                    check
  *           \-- demo                        a pool with a chain and miners         demo
  *           \-- journal, ledger, store …    what a data directory says             data
- *           \-- payout                      what is paid                           payout
+ *           \-- payout                      what is paid                           data.payout
  *           \-- replica                     the machines of one pool               replica
  *           \-- drill                       what happens when one of them dies     drill
  *

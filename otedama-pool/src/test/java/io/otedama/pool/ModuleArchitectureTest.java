@@ -87,7 +87,7 @@ class ModuleArchitectureTest {
             "io.otedama.pool.demo",
             "io.otedama.pool.drill",
             "io.otedama.pool.input",
-            "io.otedama.pool.payout",
+            "io.otedama.pool.data.payout",
             "io.otedama.pool.run",
             "io.otedama.pool.replica",
             "io.otedama.pool.settings",

@@ -48,14 +48,16 @@ public record LedgerRoutes(CoinList coins) implements RouteFamily {
     }
 
     /**
+     * A correction for machines, here and on the command line.
+     *
      * @param record null: nothing was written
      */
-    record Answer(
+    public record Answer(
             CorrectionReport.Side from,
             CorrectionReport.Side to,
             long amount,
             @Nullable Long record) {
-        private static Answer of(CorrectionReport report) {
+        public static Answer of(CorrectionReport report) {
             return new Answer(
                     report.from(), report.to(), report.amount(), report.record() == 0 ? null : report.record());
         }

@@ -8,8 +8,8 @@ import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.p2p.Federation;
 import io.otedama.pipeline.HashTrial;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,17 +45,11 @@ import picocli.CommandLine.Mixin;
                     + " 'check: ok portsTaken=N': other programs have that many of its ports."
         })
 @SuppressWarnings("removal")
-public final class CheckCommand implements Callable<Integer>, ReadingCommand {
+public final class CheckCommand extends PoolCommand implements ReadingCommand {
     private static final Logger LOG = LoggerFactory.getLogger(CheckCommand.class);
-
-    private final CommandOutput output;
 
     @Mixin
     private final PoolOptions options = new PoolOptions();
-
-    public CheckCommand(CommandOutput output) {
-        this.output = output;
-    }
 
     @Override
     public Integer call() {
@@ -72,9 +65,8 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
             ChainCheck.addFailures(reports, problems, hints);
             Network network = start.ofChain(reports);
             callMembers(settings.federation(), network);
-            start.ofBooks(network).ifPresent(change -> output.contract("check: payout: " + change));
-            Stream.concat(hints.list().stream(), taken.list().stream())
-                    .forEach(hint -> output.note("otedama-pool: " + hint));
+            start.ofBooks(network).ifPresent(change -> output().contract("check: payout: " + change));
+            Stream.concat(hints.list().stream(), taken.list().stream()).forEach(hint -> output().tell(hint.toString()));
             if (problems.isEmpty()) {
                 compareBranches(settings);
             }
@@ -83,14 +75,14 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
                         Objects.requireNonNullElseGet(settings.engine().algorithm(), () -> ProofOfWorks.of(network)));
             }
         } catch (ConfigurationException e) {
-            output.contract("check: problems=" + e.problems().size());
+            output().contract("check: problems=" + e.problems().size());
             throw e;
         }
         if (!problems.isEmpty()) {
-            output.contract("check: problems=" + problems.list().size());
+            output().contract("check: problems=" + problems.list().size());
             problems.throwIfAny();
         }
-        output.contract("check: ok"
+        output().contract("check: ok"
                 + (taken.isEmpty() ? "" : " portsTaken=" + taken.list().size()));
         return ExitCode.OK;
     }
@@ -117,7 +109,7 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
         nodes.forEach(node -> reports.add(NodeReport.ask(node, algorithm)));
         reports.stream()
                 .filter(report -> report.network() != null)
-                .forEach(report -> output.contract("check: node " + report.line()));
+                .forEach(report -> output().contract("check: node " + report.line()));
         return reports;
     }
 
@@ -128,7 +120,7 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
         }
         try {
             Federation.call(federation.keyFile(), federation.members(), network, federation.name())
-                    .forEach((member, answer) -> output.contract("check: pool " + member + ": " + answer));
+                    .forEach((member, answer) -> output().contract("check: pool " + member + ": " + answer));
         } catch (IOException e) {
             LOG.debug("{}", e.getMessage()); // the key's file is a problem of its own
         }
@@ -138,7 +130,7 @@ public final class CheckCommand implements Callable<Integer>, ReadingCommand {
     private void tryHashing(ProofOfWork algorithm) {
         if (algorithm.costClass() == CostClass.EXPENSIVE) {
             int together = HashTrial.quickest(algorithm).newHasher().lanes();
-            output.contract("check: algorithm=" + algorithm.name() + " hashedTogether=" + together);
+            output().contract("check: algorithm=" + algorithm.name() + " hashedTogether=" + together);
         }
     }
 

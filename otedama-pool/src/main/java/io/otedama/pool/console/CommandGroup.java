@@ -1,14 +1,13 @@
 package io.otedama.pool.console;
 
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** A command that only has subcommands. */
-public abstract class CommandGroup implements Callable<Integer> {
+public abstract class CommandGroup extends PoolCommand {
     @Spec
     private @Nullable CommandSpec spec;
 

@@ -79,6 +79,21 @@ public final class CommandOutput {
         out.flush();
     }
 
+    /** Lines for scripts, as {@link #contract}. */
+    public void table(TextTable table) {
+        table.lines().forEach(this::contract);
+    }
+
+    /** One line for machines, as {@link Json#line}. */
+    public void json(Object object) {
+        contract(Json.line(object));
+    }
+
+    /** A line for a person that begins with the program's name. */
+    public void tell(String message) {
+        note("otedama-pool: " + message);
+    }
+
     /** A line for a person. */
     public void note(String line) {
         err.println(speaker + line);

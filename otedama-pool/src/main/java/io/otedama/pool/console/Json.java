@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Results for machines: one JSON object on one line. Any thread. */
 public final class Json {
@@ -35,6 +36,13 @@ public final class Json {
     }
 
     private Json() {}
+
+    /** The same fields as {@link #line} has, written {@code a=1 b=2}. */
+    public static String pairs(Object object) {
+        return MAPPER.valueToTree(object).properties().stream()
+                .map(field -> field.getKey() + "=" + field.getValue().asText())
+                .collect(Collectors.joining(" "));
+    }
 
     /**
      * @param object a record, or a map; of both, texts, integers, truth values and nulls

@@ -2,9 +2,7 @@ package io.otedama.pool.data;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.Json;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.settings.DataDirectory;
@@ -17,9 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,10 +45,6 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
     @Mixin
     private final BackupKey key = new BackupKey();
 
-    public BackupCommand(CommandOutput output) {
-        super(output);
-    }
-
     @Override
     protected int read(JournalReader journal) {
         Path data = data().toAbsolutePath();
@@ -74,16 +66,17 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
                 return ExitCode.OK;
             }
         } catch (IOException e) {
-            output.note("otedama-pool: the backup broke off: " + e
-                    + "; the one before is as it was. Repeat the command," + " and it goes on");
-            return ExitCode.FAILURE;
+            return fail(
+                    ExitCode.FAILURE,
+                    "the backup broke off: " + e + "; the one before is as it was. Repeat the command,"
+                            + " and it goes on");
         }
     }
 
     private BackupFolder folder(Path data) throws IOException {
         if (key.isToBeMade()) {
             var unused = new BackupFolder(new NioDisk(target)).newest(); // one that has a key stays with it
-            key.make(data, target, output);
+            key.make(data, target, output());
         }
         return new BackupFolder(key.disk(target));
     }
@@ -97,7 +90,7 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
                 BackupFolder.journal(copy),
                 before == null ? null : BackupFolder.journal(before));
         FileTree files = new FileTree(pool, copy, before);
-        try (ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+        try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
             records.copyClosed(progress::show); // takes long the first time
             files.copy(name -> isBesideJournal(name) && !isDemoChain(name));
             if (journal.firstSequence() > 1) {
@@ -113,7 +106,7 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
             }
         }
         folder.finish(copy);
-        report(records.lastSequence(), records.files() + files.files(), records.bytes() + files.bytes());
+        report("backup", Copied.of(records, files));
     }
 
     /** Another pool's backup would be lost, and one that is ahead of a restored pool. */
@@ -156,12 +149,15 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
         return name.startsWith(DataDirectory.chain(none)) || name.startsWith(DataDirectory.mergedChain(none));
     }
 
-    private void report(long records, int files, long bytes) {
-        Map<String, Object> all = new LinkedHashMap<>();
-        all.put("records", records);
-        all.put("files", files);
-        all.put("bytes", bytes);
-        output.contract(
-                isJson() ? Json.line(all) : "backup: records=" + records + " files=" + files + " bytes=" + bytes);
+    /**
+     * What a backup or a restore has done.
+     *
+     * @param records the last one of the journal
+     */
+    record Copied(long records, int files, long bytes) {
+        static Copied of(JournalCopy journal, FileTree others) {
+            return new Copied(
+                    journal.lastSequence(), journal.files() + others.files(), journal.bytes() + others.bytes());
+        }
     }
 }

@@ -1,17 +1,20 @@
 package io.otedama.pool.data;
 
 import io.otedama.error.JournalException;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.Json;
+import io.otedama.pool.console.PoolCommand;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.spi.LedgerStore;
+import io.otedama.storage.journal.NioDisk;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 
 /** A command about the journal of a data directory. When that cannot be read or is in use, it says so and ends. */
-public abstract class DirectoryCommand implements Callable<Integer> {
-    /** Where results and messages go. */
-    protected final CommandOutput output;
-
+public abstract class DirectoryCommand extends PoolCommand {
     @Option(
             names = "--data",
             paramLabel = "DIR",
@@ -22,18 +25,12 @@ public abstract class DirectoryCommand implements Callable<Integer> {
     @Option(names = "--json", description = "For machines.")
     private boolean json;
 
-    /** For subclasses. */
-    protected DirectoryCommand(CommandOutput output) {
-        this.output = output;
-    }
-
     @Override
     public final Integer call() {
         try {
-            return run(data);
+            return run();
         } catch (JournalException e) {
-            output.note("otedama-pool: " + e.getMessage());
-            return ExitCode.UNREADABLE;
+            return fail(ExitCode.UNREADABLE, e.getMessage());
         }
     }
 
@@ -47,10 +44,42 @@ public abstract class DirectoryCommand implements Callable<Integer> {
         return json;
     }
 
+    /** True while a pool runs in this data directory. */
+    protected final boolean isInUse() {
+        Path journal = DataDirectory.journal(data);
+        try {
+            return new NioDisk(journal).isLocked();
+        } catch (IOException e) {
+            throw new UncheckedIOException(journal + " cannot be read", e);
+        }
+    }
+
+    /**
+     * What a running pool writes, no command writes beside it.
+     *
+     * @param instead what to do about the running pool
+     * @throws JournalException when a pool runs there
+     */
+    protected final void requireStopped(String instead) {
+        if (isInUse()) {
+            throw new JournalException("journal " + DataDirectory.journal(data) + " is in use: " + instead);
+        }
+    }
+
+    /** The snapshots beside the journal; there may be none. */
+    protected final LedgerStore snapshots() {
+        return FileLedgerStore.open(DataDirectory.snapshots(data));
+    }
+
+    /** One line {@code head: a=1 b=2} of a record or a map; for machines the object itself. */
+    protected final void report(String head, Object fields) {
+        output().contract(json ? Json.line(fields) : head + ": " + Json.pairs(fields));
+    }
+
     /**
      * Does the work and returns the exit code.
      *
      * @throws JournalException when something cannot be read, or a pool runs there that must not
      */
-    protected abstract int run(Path directory);
+    protected abstract int run();
 }

@@ -1,8 +1,6 @@
 package io.otedama.pool.data;
 
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.Json;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.data.text.RecordFields;
@@ -25,15 +23,11 @@ import picocli.CommandLine.Command;
         description = "Reads the whole journal and shows its segments, its records by type, and damage.",
         footer = {"", "Exit code 0 when everything can be read, 2 when something cannot."})
 public final class JournalInspectCommand extends DataCommand implements ReadingCommand {
-    public JournalInspectCommand(CommandOutput output) {
-        super(output);
-    }
-
     @Override
     protected int read(JournalReader journal) {
         JournalCensus census = JournalCensus.of(journal);
         if (isJson()) {
-            output.contract(Json.line(object(journal, census)));
+            output().json(object(journal, census));
         } else {
             show(journal, census);
         }
@@ -41,7 +35,7 @@ public final class JournalInspectCommand extends DataCommand implements ReadingC
     }
 
     private void show(JournalReader journal, JournalCensus census) {
-        output.contract("journal " + journal() + (journal.isLive() ? ", a pool is writing" : ", no pool is writing"));
+        output().contract("journal " + journal() + (journal.isLive() ? ", a pool is writing" : ", no pool is writing"));
         TextTable segments = new TextTable("segment", ">first", ">last", ">bytes", "created", ">void from");
         for (JournalSegment segment : census.segments()) {
             segments.row(
@@ -52,14 +46,14 @@ public final class JournalInspectCommand extends DataCommand implements ReadingC
                     segment.created(),
                     segment.voidFrom() == 0 ? "-" : segment.voidFrom());
         }
-        segments.lines().forEach(output::contract);
+        output().table(segments);
         journal.tornTail()
-                .ifPresent(torn -> output.contract("torn tail: " + torn.bytes() + " bytes at offset " + torn.offset()
+                .ifPresent(torn -> output().contract("torn tail: " + torn.bytes() + " bytes at offset " + torn.offset()
                         + " of " + torn.file() + ", never acknowledged; the next start cuts them off"));
         TextTable counts = new TextTable("type", ">records");
         census.counts().forEach(counts::row);
-        counts.lines().forEach(output::contract);
-        census.damage().forEach(damage -> output.contract("damage: " + damage.getMessage()));
+        output().table(counts);
+        census.damage().forEach(damage -> output().contract("damage: " + damage.getMessage()));
     }
 
     private Map<String, Object> object(JournalReader journal, JournalCensus census) {
@@ -89,7 +83,6 @@ public final class JournalInspectCommand extends DataCommand implements ReadingC
      */
     private record JournalCensus(
             List<JournalSegment> segments, Map<String, Long> counts, List<JournalDamagedException> damage) {
-
         static JournalCensus of(JournalReader journal) {
             List<JournalSegment> segments = journal.segments();
             Map<String, Long> counts = new TreeMap<>();

@@ -1,10 +1,8 @@
 package io.otedama.pool.data;
 
 import io.otedama.error.ConfigurationException;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
-import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.data.text.RecordFields;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordView;
@@ -34,8 +32,6 @@ public final class JournalTailCommand extends DataCommand {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private final StopSignal stop;
-
     @Option(
             names = "--from",
             paramLabel = "SEQUENCE",
@@ -47,19 +43,14 @@ public final class JournalTailCommand extends DataCommand {
             description = "Goes on with what the pool writes from now on, until SIGINT, SIGTERM or a closed pipe.")
     private boolean follow;
 
-    public JournalTailCommand(CommandOutput output, StopSignal stop) {
-        super(output);
-        this.stop = stop;
-    }
-
     @Override
     protected int read(JournalReader journal) {
         try (JournalCursor cursor = journal.readFrom(begin(journal))) {
             boolean wanted = true;
             while (wanted) {
                 while (wanted && cursor.next()) {
-                    output.contract(line(cursor.record()));
-                    wanted = !stop.isRequested() && !output.out().checkError();
+                    output().contract(line(cursor.record()));
+                    wanted = !stop().isRequested() && !output().out().checkError();
                 }
                 wanted = wanted && follow && !stopsSoon();
             }
@@ -80,7 +71,7 @@ public final class JournalTailCommand extends DataCommand {
 
     private boolean stopsSoon() {
         try {
-            return stop.isRequestedWithin(POLL);
+            return stop().isRequestedWithin(POLL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;

@@ -5,9 +5,8 @@ import io.otedama.CorrectionReport;
 import io.otedama.OfflineCorrections;
 import io.otedama.chain.Amount;
 import io.otedama.error.ConfigurationException;
-import io.otedama.pool.console.CommandOutput;
+import io.otedama.gateway.route.LedgerRoutes;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.Json;
 import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.input.Problems;
@@ -15,10 +14,6 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalReader;
-import io.otedama.storage.snapshot.FileLedgerStore;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,9 +27,8 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Look first with --dry-run, which may be used beside a running pool. A running pool takes corrections over"
-                    + " HTTP:"
-                    + " POST"
-                    + " " + LedgerCorrectCommand.ROUTE + ". Exit code 1 when balances or payments do not allow it."
+                    + " HTTP: POST " + LedgerCorrectCommand.ROUTE
+                    + ". Exit code 1 when balances or payments do not allow it."
         })
 public final class LedgerCorrectCommand extends StoppedPoolCommand {
     static final String ROUTE = "/api/v1/admin/ledger/correct";
@@ -62,23 +56,19 @@ public final class LedgerCorrectCommand extends StoppedPoolCommand {
     @Option(names = "--dry-run", description = "Shows balances before and after, and changes nothing.")
     private boolean dryRun;
 
-    public LedgerCorrectCommand(CommandOutput output) {
-        super(output);
-    }
-
     @Override
-    protected int run(Path directory) {
+    protected int run() {
         try {
-            return dryRun ? preview(directory) : super.run(directory);
+            return dryRun ? preview() : super.run();
         } catch (ConfigurationException e) {
             throw Problems.renamed(e, key -> key.startsWith("--") ? key : "--" + key);
         }
     }
 
-    private int preview(Path directory) {
-        try (LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(directory));
-                JournalReader journal = JournalReader.open(DataDirectory.existingJournal(directory));
-                ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+    private int preview() {
+        try (LedgerStore snapshots = snapshots();
+                JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()));
+                ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
             show(corrections(snapshots, progress::show).preview(coin.chain(journal, snapshots), journal, wish()));
             return ExitCode.OK;
         }
@@ -96,7 +86,7 @@ public final class LedgerCorrectCommand extends StoppedPoolCommand {
     }
 
     private OfflineCorrections corrections(LedgerStore snapshots, LongConsumer progress) {
-        return new OfflineCorrections(snapshots, progress, output::note);
+        return new OfflineCorrections(snapshots, progress, output()::note);
     }
 
     private Correction wish() {
@@ -105,19 +95,14 @@ public final class LedgerCorrectCommand extends StoppedPoolCommand {
 
     private void show(CorrectionReport report) {
         if (isJson()) {
-            Map<String, Object> all = new LinkedHashMap<>();
-            all.put("from", report.from());
-            all.put("to", report.to());
-            all.put("amount", report.amount());
-            all.put("record", report.record() == 0 ? null : report.record());
-            output.contract(Json.line(all));
+            output().json(LedgerRoutes.Answer.of(report));
             return;
         }
         TextTable table = new TextTable("account", ">before", ">after", ">immature");
         row(table, report.from());
         row(table, report.to());
-        table.lines().forEach(output::contract);
-        output.contract("correction: amount=" + report.amount() + " record="
+        output().table(table);
+        output().contract("correction: amount=" + report.amount() + " record="
                 + (report.record() == 0 ? "none" : report.record()));
     }
 

@@ -3,7 +3,6 @@ package io.otedama.pool.data;
 import io.otedama.OfflineCoin;
 import io.otedama.OfflineLedger;
 import io.otedama.chain.Network;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.ReplayProgress;
@@ -21,29 +20,25 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
 
     private OfflineCoin coin = OfflineCoin.OWN;
 
-    /** For subclasses. */
-    protected LedgerDataCommand(CommandOutput output) {
-        super(output);
-    }
-
     @Override
     protected final int read(JournalReader journal) {
-        try (ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+        try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
             coin = option.find(journal, snapshots());
             return ask(journal, recompute(journal, progress));
         } catch (IllegalStateException | ArithmeticException e) {
             return differs(String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            output.note("otedama-pool: journal " + DataDirectory.journal(data())
-                    + " holds what this version does not know: " + e.getMessage()
-                    + ". Use the version that wrote it, or a newer one");
-            return ExitCode.UNREADABLE;
+            return fail(
+                    ExitCode.UNREADABLE,
+                    "journal " + DataDirectory.journal(data())
+                            + " holds what this version does not know: " + e.getMessage()
+                            + ". Use the version that wrote it, or a newer one");
         }
     }
 
     /** The books as they are now. */
     protected OfflineLedger recompute(JournalReader journal, ReplayProgress progress) {
-        return OfflineLedger.latest(coin.journal(journal), coin.snapshots(snapshots()), progress::show, output::note);
+        return OfflineLedger.latest(coin.journal(journal), coin.snapshots(snapshots()), progress::show, output()::note);
     }
 
     /** Answers from the books of the whole journal; returns the exit code. */
@@ -55,8 +50,7 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
      * @param difference the first one
      */
     protected int differs(String difference) {
-        output.note("otedama-pool: the ledger differs: " + difference);
-        return ExitCode.DIFFERS;
+        return fail(ExitCode.DIFFERS, "the ledger differs: " + difference);
     }
 
     /** Whose books they are. */

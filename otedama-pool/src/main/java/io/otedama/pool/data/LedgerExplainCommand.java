@@ -5,9 +5,7 @@ import io.otedama.OfflineLedger;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
 import io.otedama.ledger.BlockBook;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.Json;
 import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.data.text.StatementText;
 import io.otedama.spi.BlockRecord.Status;
@@ -36,10 +34,6 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "ADDRESS", description = "Only this account.")
     private @Nullable String address;
 
-    public LedgerExplainCommand(CommandOutput output) {
-        super(output);
-    }
-
     @Override
     protected int ask(JournalReader journal, OfflineLedger ledger) {
         List<BlockBook.Entry> asked =
@@ -53,22 +47,22 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
         for (BlockBook.Entry entry : asked) {
             Optional<BlockStatement> why = explain(journal, entry.hash());
             if (why.isEmpty()) {
-                output.note("block " + entry.hash() + " at height " + entry.height() + " " + whyNothing(entry));
+                output().note("block " + entry.hash() + " at height " + entry.height() + " " + whyNothing(entry));
                 continue;
             }
             StatementText text = new StatementText(
                     entry, why.get(), address == null ? null : account(ledger, address), unit(ledger));
             if (isJson()) {
-                output.contract(Json.line(text.object()));
+                output().json(text.object());
             } else {
-                text.lines().forEach(output::contract);
+                text.lines().forEach(output()::contract);
             }
         }
         return ExitCode.OK;
     }
 
     private Optional<BlockStatement> explain(JournalReader journal, Hash256 hash) {
-        try (ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+        try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
             return OfflineLedger.explain(coin().journal(journal), coin().snapshots(snapshots()), hash, progress::show);
         }
     }

@@ -1,16 +1,13 @@
 package io.otedama.pool.data;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.OfflineLedger;
 import io.otedama.OfflineLedger.Balance;
 import io.otedama.chain.Amount;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.Json;
 import io.otedama.pool.console.TextTable;
 import io.otedama.storage.journal.JournalReader;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -29,10 +26,6 @@ public final class LedgerShowCommand extends LedgerDataCommand {
     @Parameters(arity = "0..1", paramLabel = "ADDRESS", description = "Default: every account.")
     private @Nullable String address;
 
-    public LedgerShowCommand(CommandOutput output) {
-        super(output);
-    }
-
     @Override
     protected int ask(JournalReader journal, OfflineLedger ledger) {
         if (address == null) {
@@ -46,16 +39,11 @@ public final class LedgerShowCommand extends LedgerDataCommand {
     private void show(OfflineLedger ledger, String account) {
         Balance balance = ledger.balance(account).orElse(null);
         if (balance == null) {
-            output.note("there is no account " + account + " up to record " + ledger.sequence());
+            output().note("there is no account " + account + " up to record " + ledger.sequence());
             balance = new Balance(account, true, 0, 0, 0, 0);
         }
         if (isJson()) {
-            Map<String, Object> all = new LinkedHashMap<>();
-            all.put("address", account);
-            all.put("unit", unit(ledger));
-            putAmounts(all, balance);
-            all.put("sequence", ledger.sequence());
-            output.contract(Json.line(all));
+            output().json(new One(account, unit(ledger), Amounts.of(balance), ledger.sequence()));
         } else {
             show(ledger, List.of(balance));
         }
@@ -63,11 +51,10 @@ public final class LedgerShowCommand extends LedgerDataCommand {
 
     private void show(OfflineLedger ledger, List<Balance> balances) {
         if (isJson()) {
-            Map<String, Object> all = new LinkedHashMap<>();
-            all.put("unit", unit(ledger));
-            all.put("sequence", ledger.sequence());
-            all.put("accounts", balances.stream().map(LedgerShowCommand::object).toList());
-            output.contract(Json.line(all));
+            List<Row> rows = balances.stream()
+                    .map(one -> new Row(one.account(), one.miner(), Amounts.of(one)))
+                    .toList();
+            output().json(new All(unit(ledger), ledger.sequence(), rows));
             return;
         }
         TextTable table = new TextTable("account", ">immature", ">payable", ">paid");
@@ -75,27 +62,28 @@ public final class LedgerShowCommand extends LedgerDataCommand {
             table.row(
                     balance.account(),
                     Amount.toCoins(balance.immature()),
-                    Amount.toCoins(payable(balance)),
+                    Amount.toCoins(owed(balance)),
                     Amount.toCoins(balance.paid()));
         }
-        table.lines().forEach(output::contract);
+        output().table(table);
     }
 
-    private static Map<String, Object> object(Balance balance) {
-        Map<String, Object> one = new LinkedHashMap<>();
-        one.put("account", balance.account());
-        one.put("miner", balance.miner());
-        putAmounts(one, balance);
-        return one;
+    private record One(
+            String address, String unit, @JsonUnwrapped Amounts amounts, long sequence) {}
+
+    private record All(String unit, long sequence, List<Row> accounts) {}
+
+    private record Row(
+            String account, boolean miner, @JsonUnwrapped Amounts amounts) {}
+
+    private record Amounts(long immature, long payable, long paid) {
+        static Amounts of(Balance balance) {
+            return new Amounts(balance.immature(), owed(balance), balance.paid());
+        }
     }
 
-    private static void putAmounts(Map<String, Object> object, Balance balance) {
-        object.put("immature", balance.immature());
-        object.put("payable", payable(balance));
-        object.put("paid", balance.paid());
-    }
-
-    private static long payable(Balance balance) {
+    /** With payments that are under way. */
+    private static long owed(Balance balance) {
         return Math.addExact(balance.payable(), balance.paying());
     }
 }

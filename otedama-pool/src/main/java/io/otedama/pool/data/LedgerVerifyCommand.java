@@ -5,7 +5,6 @@ import io.otedama.OfflineCoin;
 import io.otedama.OfflineLedger;
 import io.otedama.StoreAudit;
 import io.otedama.error.StoreException;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
 import io.otedama.pool.console.ReplayProgress;
@@ -48,14 +47,10 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
     private boolean isIncomplete;
     private @Nullable Audited asked;
 
-    public LedgerVerifyCommand(CommandOutput output) {
-        super(output);
-    }
-
     /** Books of several coins have the same to say of their snapshots. */
     private void note(String text) {
         if (notes.add(text)) {
-            output.note(text);
+            output().note(text);
         }
     }
 
@@ -122,13 +117,13 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
                                 .map(LedgerVerifyCommand::object)
                                 .toList());
             }
-            output.contract(Json.line(all));
+            output().json(all);
         } else {
-            output.contract("ledger: equal " + first.text());
-            merged.forEach((chain, verdict) -> output.contract(
-                    "merged: " + (verdict.isEqual() ? "equal" : "differs") + " chain=" + chain + " " + verdict.text()));
-            first.lateLines("").forEach(output::contract);
-            merged.forEach((chain, verdict) -> verdict.lateLines(chain).forEach(output::contract));
+            output().contract("ledger: equal " + first.text());
+            merged.forEach((chain, verdict) -> output().contract("merged: " + (verdict.isEqual() ? "equal" : "differs")
+                    + " chain=" + chain + " " + verdict.text()));
+            first.lateLines("").forEach(output()::contract);
+            merged.forEach((chain, verdict) -> verdict.lateLines(chain).forEach(output()::contract));
         }
         if (!merged.values().stream().allMatch(CoinVerdict::isEqual)) {
             return ExitCode.DIFFERS;
@@ -149,7 +144,7 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
             note("the books of " + chain + " cannot be recomputed: the definition of that chain is missing");
         });
         for (OfflineCoin coin : coins) {
-            try (ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+            try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
                 Audited its = audit(coin, journal, progress);
                 if (its.trouble() != null) {
                     isIncomplete = true;
@@ -166,7 +161,7 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
     @Override
     protected int differs(String difference) {
         CoinVerdict verdict = CoinVerdict.differs(difference);
-        output.contract(isJson() ? Json.line(verdict.object()) : "ledger: differs " + verdict.text());
+        output().contract(isJson() ? Json.line(verdict.object()) : "ledger: differs " + verdict.text());
         return ExitCode.DIFFERS;
     }
 }

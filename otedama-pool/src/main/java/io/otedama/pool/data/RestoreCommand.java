@@ -2,8 +2,9 @@ package io.otedama.pool.data;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.Json;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.settings.DataDirectory;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,11 +30,9 @@ import picocli.CommandLine.Parameters;
             "Prints one line 'restore: records=N files=F bytes=B'. Exit code 0 when it is whole, 1 when it broke off, 2"
                     + " when the backup cannot be read or the directory is in use."
         })
-public final class RestoreCommand implements Callable<Integer>, ReadingCommand {
+public final class RestoreCommand extends PoolCommand implements ReadingCommand {
     /** What the journal is called until it is whole; without it a start would begin new books. */
     private static final String UNFINISHED = "journal.new";
-
-    private final CommandOutput output;
 
     @Parameters(index = "0", paramLabel = "BACKUP", description = "The directory that backup was given.")
     private Path backup = Path.of("");
@@ -45,10 +43,6 @@ public final class RestoreCommand implements Callable<Integer>, ReadingCommand {
     @Mixin
     private final BackupKey key = new BackupKey();
 
-    public RestoreCommand(CommandOutput output) {
-        this.output = output;
-    }
-
     @Override
     public Integer call() {
         try {
@@ -57,11 +51,9 @@ public final class RestoreCommand implements Callable<Integer>, ReadingCommand {
             restore(from);
             return ExitCode.OK;
         } catch (JournalException e) {
-            output.note("otedama-pool: " + e.getMessage());
-            return ExitCode.UNREADABLE;
+            return fail(ExitCode.UNREADABLE, e.getMessage());
         } catch (IOException e) {
-            output.note("otedama-pool: it broke off: " + e + ". Mend that and repeat the command, and it goes on");
-            return ExitCode.FAILURE;
+            return fail(ExitCode.FAILURE, "it broke off: " + e + ". Mend that and repeat the command, and it goes on");
         }
     }
 
@@ -82,14 +74,13 @@ public final class RestoreCommand implements Callable<Integer>, ReadingCommand {
         JournalCopy records = new JournalCopy(BackupFolder.journal(from), place.below(UNFINISHED), null);
         FileTree files = new FileTree(from, place, null);
         try (JournalReader journal = JournalReader.open(BackupFolder.journal(from));
-                ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+                ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
             records.copyAll(progress::show);
         }
         files.copy(name -> !name.startsWith(DataDirectory.journal(Path.of(""))));
         Files.move(data.resolve(UNFINISHED), DataDirectory.journal(data), StandardCopyOption.ATOMIC_MOVE);
-        output.contract("restore: records=" + records.lastSequence() + " files=" + (records.files() + files.files())
-                + " bytes=" + (records.bytes() + files.bytes()));
-        output.note("otedama-pool: make sure that the pool of then no longer runs, then start it on " + data
+        output().contract("restore: " + Json.pairs(BackupCommand.Copied.of(records, files)));
+        output().tell("make sure that the pool of then no longer runs, then start it on " + data
                 + ". Before it pays, it compares the wallet with its books, and says when payments are missing there");
     }
 }

@@ -1,12 +1,10 @@
 package io.otedama.pool.data;
 
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
-import io.otedama.storage.snapshot.FileLedgerStore;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Mixin;
@@ -17,19 +15,14 @@ public abstract class StoppedPoolCommand extends DirectoryCommand {
     @Mixin
     protected final CoinOption coin = new CoinOption();
 
-    /** For subclasses. */
-    protected StoppedPoolCommand(CommandOutput output) {
-        super(output);
-    }
-
     @Override
-    protected int run(Path directory) {
-        Path records = DataDirectory.existingJournal(directory);
-        StoppedPool.require(records, instead());
-        DataDirectory.requireAlone(directory);
+    protected int run() {
+        Path records = DataDirectory.existingJournal(data());
+        requireStopped(instead());
+        DataDirectory.requireAlone(data());
         try (FileJournal journal = FileJournal.open(records, JournalConfig.defaults());
-                ReplayProgress progress = new ReplayProgress(output, journal.durableSequence());
-                LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(directory))) {
+                ReplayProgress progress = new ReplayProgress(output(), journal.durableSequence());
+                LedgerStore snapshots = snapshots()) {
             return write(journal, snapshots, progress::show);
         }
     }

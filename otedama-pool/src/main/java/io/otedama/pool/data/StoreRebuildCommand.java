@@ -2,11 +2,8 @@ package io.otedama.pool.data;
 
 import io.otedama.OfflineCoin;
 import io.otedama.StoreProjector;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.Json;
 import io.otedama.pool.console.ReplayProgress;
-import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.pool.store.StoreOption;
 import io.otedama.spi.QueryStore;
@@ -30,30 +27,24 @@ public final class StoreRebuildCommand extends DataCommand {
     @Mixin
     private final StoreOption option = new StoreOption();
 
-    public StoreRebuildCommand(CommandOutput output) {
-        super(output);
-    }
-
     @Override
     protected int read(JournalReader journal) {
         CoinStore pool = option.in(data());
-        StoppedPool.require(
-                DataDirectory.journal(data()),
-                pool.removal() + ", and the running pool fills it again, or stop it first");
+        requireStopped(pool.removal() + ", and the running pool fills it again, or stop it first");
         long sequence = rebuild(journal, OfflineCoin.OWN, pool);
         for (OfflineCoin coin : OfflineCoin.all(journal, snapshots(), unknown -> {})) {
             if (pool.ofCoin(coin).exists()) {
                 rebuild(journal, coin, pool);
             }
         }
-        output.contract(isJson() ? Json.line(Map.of("sequence", sequence)) : "store: sequence=" + sequence);
+        report("store", Map.of("sequence", sequence));
         return ExitCode.OK;
     }
 
     /** Returns the last record in it. */
     private long rebuild(JournalReader journal, OfflineCoin coin, CoinStore pool) {
         try (QueryStore store = pool.ofCoin(coin).open();
-                ReplayProgress progress = new ReplayProgress(output, journal.lastSequence())) {
+                ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
             StoreProjector.rebuild(coin.journal(journal), store, progress::show);
             return store.position().sequence();
         }

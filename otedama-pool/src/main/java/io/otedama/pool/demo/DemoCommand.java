@@ -1,8 +1,7 @@
 package io.otedama.pool.demo;
 
 import io.otedama.chain.Network;
-import io.otedama.pool.console.CommandOutput;
-import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
@@ -13,7 +12,6 @@ import io.otedama.pool.settings.SharedOptions;
 import io.otedama.pool.settings.Sv2Port;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,13 +32,10 @@ import picocli.CommandLine.Option;
                     + " its chain).",
             "Its last line is 'demo: blocks=N accepted=A rejected=R paid=P', P in base units."
         })
-public final class DemoCommand implements Callable<Integer> {
+public final class DemoCommand extends PoolCommand {
     private static final int MAX_MINERS = 256;
     private static final int MAX_BLOCKS = 100_000;
     private static final int MAX_PORT = 65_535;
-
-    private final CommandOutput output;
-    private final StopSignal stop;
 
     @Mixin
     private final SharedOptions options = new SharedOptions();
@@ -93,22 +88,18 @@ public final class DemoCommand implements Callable<Integer> {
                             + " both coins. Without --payout: pplns.")
     private boolean merged;
 
-    public DemoCommand(CommandOutput output, StopSignal stop) {
-        this.output = output;
-        this.stop = stop;
-    }
-
     @Override
     public Integer call() {
         DemoSettings settings = settings();
-        output.note("otedama-pool: starts a chain, a pool and its miners; this takes some seconds");
+        output().note("otedama-pool: starts a chain, a pool and its miners; this takes some seconds");
         if (members > 1) {
             Object payout = options.options().get("payout");
-            return new DemoMembers(settings, members, payout == null ? null : payout.toString(), output, stop).run();
+            return new DemoMembers(settings, members, payout == null ? null : payout.toString(), output(), stop())
+                    .run();
         }
         return pools == 1
-                ? new Demo(settings, output, stop).run()
-                : new DemoFederation(settings, pools, output, stop).run();
+                ? new Demo(settings, output(), stop()).run()
+                : new DemoFederation(settings, pools, output(), stop()).run();
     }
 
     /** What the demo needs to be told, unlike other pools. */

@@ -1,9 +1,8 @@
 package io.otedama.pool.drill;
 
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
-import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.replica.ReplicaEngine;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,11 +34,8 @@ import picocli.CommandLine.Option;
             "Its last line is 'drill: rounds=N accepted=A lost=L twice=T unbooked=U'. Exit code 1 means that L, T or U"
                     + " is not 0, that a split, credit or payment differs from a plain sum, or that nobody went on."
         })
-public final class DrillCommand implements Callable<Integer> {
+public final class DrillCommand extends PoolCommand {
     private static final int MAX_ROUNDS = 10_000;
-
-    private final CommandOutput output;
-    private final StopSignal stop;
 
     @Option(
             names = "--rounds",
@@ -71,11 +66,6 @@ public final class DrillCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints JSON instead of a table.")
     private boolean json;
 
-    public DrillCommand(CommandOutput output, StopSignal stop) {
-        this.output = output;
-        this.stop = stop;
-    }
-
     @Override
     public Integer call() throws IOException {
         Problems problems = new Problems(key -> "--" + key);
@@ -88,11 +78,11 @@ public final class DrillCommand implements Callable<Integer> {
         problems.throwIfAny();
         ReplicaEngine.require();
         long number = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
-        output.note("seed " + number);
+        output().note("seed " + number);
         Path home = Files.createTempDirectory("otedama-drill");
         boolean isClean = false;
-        try (DrillPool pool = new DrillPool(home, Set.copyOf(faults), output);
-                Drill drill = new Drill(pool, new Random(number), output, stop)) {
+        try (DrillPool pool = new DrillPool(home, Set.copyOf(faults), output());
+                Drill drill = new Drill(pool, new Random(number), output(), stop())) {
             List<Round> done = drill.rounds(rounds, List.copyOf(new TreeSet<>(faults)));
             Drill.Outcome outcome = drill.settle();
             report(done, drill.accepted(), outcome.losses(), outcome.money());
@@ -101,7 +91,7 @@ public final class DrillCommand implements Callable<Integer> {
             if (isClean) {
                 DataDirectory.delete(home);
             } else {
-                output.note("journals and logs of the members stay in " + home);
+                output().note("journals and logs of the members stay in " + home);
             }
         }
         return isClean ? ExitCode.OK : ExitCode.FAILURE;
@@ -125,9 +115,9 @@ public final class DrillCommand implements Callable<Integer> {
     private void report(List<Round> done, int accepted, Losses losses, MoneyAudit money) {
         Map<String, Distribution> distributions = distributions(done);
         if (!losses.isOneJournal()) {
-            output.note("the members have different books");
+            output().note("the members have different books");
         }
-        money.differences().forEach(output::note);
+        money.differences().forEach(output()::note);
         if (json) {
             Map<String, Object> all = new LinkedHashMap<>();
             all.put("faults", distributions);
@@ -137,7 +127,7 @@ public final class DrillCommand implements Callable<Integer> {
             all.put("unbooked", losses.unbooked());
             all.put("blocks", money.blocks());
             all.put("differences", money.differences().size());
-            output.contract(Json.line(all));
+            output().contract(Json.line(all));
             return;
         }
         TextTable table =
@@ -149,10 +139,10 @@ public final class DrillCommand implements Callable<Integer> {
                 Round.seconds(times.medianMs()),
                 Round.seconds(times.in90PercentMs()),
                 Round.seconds(times.longestMs())));
-        table.lines().forEach(output::contract);
-        output.contract("sum: blocks=" + money.blocks() + " differences="
+        table.lines().forEach(output()::contract);
+        output().contract("sum: blocks=" + money.blocks() + " differences="
                 + money.differences().size());
-        output.contract("drill: rounds=" + done.size() + " accepted=" + accepted + " lost=" + losses.shares()
+        output().contract("drill: rounds=" + done.size() + " accepted=" + accepted + " lost=" + losses.shares()
                 + " twice=" + losses.creditedTwice() + " unbooked=" + losses.unbooked());
     }
 

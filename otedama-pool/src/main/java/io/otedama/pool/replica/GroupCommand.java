@@ -2,7 +2,7 @@ package io.otedama.pool.replica;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
-import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.settings.DataDirectory;
@@ -15,25 +15,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 
 /** A command that asks the machines that run a pool, from one of them. It changes nothing here, and the others make a change whole or not at all. */
-abstract class GroupCommand implements Callable<Integer>, ReadingCommand {
-    /** Where results and messages go. */
-    protected final CommandOutput output;
-
+abstract class GroupCommand extends PoolCommand implements ReadingCommand {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
             required = true,
             description = "Settings of a member, with replica.")
     private Path config = Path.of("");
-
-    /** For subclasses. */
-    protected GroupCommand(CommandOutput output) {
-        this.output = output;
-    }
 
     @Override
     public final Integer call() {

@@ -1,14 +1,13 @@
 package io.otedama.pool.replica;
 
 import io.otedama.error.PoolException;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -18,11 +17,9 @@ import picocli.CommandLine.Parameters;
         name = "join",
         description =
                 "Makes this machine a member of a new group, before its first run. `replica found` prints the whole line.")
-public final class ReplicaJoinCommand implements Callable<Integer> {
+public final class ReplicaJoinCommand extends PoolCommand {
     /** The printed line has a path in it. */
     private static final int MAX_INPUT_BYTES = 16_384;
-
-    private final CommandOutput output;
 
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "The data directory of the pool.")
     private Path data = Path.of("");
@@ -34,14 +31,10 @@ public final class ReplicaJoinCommand implements Callable<Integer> {
                     + " input, and '$${NAME}' from that environment variable.")
     private String key = "";
 
-    public ReplicaJoinCommand(CommandOutput output) {
-        this.output = output;
-    }
-
     @Override
     public Integer call() {
         GroupKey.parse(text()).keep(data, false);
-        output.note("otedama-pool: the next run with replica settings joins the others");
+        output().tell("the next run with replica settings joins the others");
         return ExitCode.OK;
     }
 

@@ -1,9 +1,8 @@
 package io.otedama.pool.replica;
 
 import io.otedama.error.PoolException;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ThreadBreak;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.ReplicaSettings;
@@ -16,7 +15,6 @@ import io.otedama.storage.replica.Witness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,10 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "witness",
         description = "Votes and keeps what another member still lacks, until it is stopped; runs no pool.",
         footer = {"", "Before the first time, run the line here that `replica found` has printed."})
-public final class ReplicaWitnessCommand implements Callable<Integer> {
-    private final CommandOutput output;
-    private final StopSignal stop;
-
+public final class ReplicaWitnessCommand extends PoolCommand {
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "Directory with the group's key.")
     private Path data = Path.of("");
 
@@ -44,11 +39,6 @@ public final class ReplicaWitnessCommand implements Callable<Integer> {
 
     @Parameters(index = "0", paramLabel = "NAME@HOST:PORT", description = "This machine, as the others reach it.")
     private String self = "";
-
-    public ReplicaWitnessCommand(CommandOutput output, StopSignal stop) {
-        this.output = output;
-        this.stop = stop;
-    }
 
     @Override
     public Integer call() {
@@ -67,8 +57,8 @@ public final class ReplicaWitnessCommand implements Callable<Integer> {
                 GroupAuthority.certificate(files));
         try (Witness witness = Replica.isMember(config) ? Witness.start(config) : join(config)) {
             if (witness != null) {
-                output.contract("replica: " + own.name() + " votes");
-                output.note("otedama-pool: " + witness.health().detail());
+                output().contract("replica: " + own.name() + " votes");
+                output().tell(witness.health().detail());
                 awaitEnd(witness);
             }
         }
@@ -77,7 +67,7 @@ public final class ReplicaWitnessCommand implements Callable<Integer> {
 
     private void awaitEnd(Witness witness) {
         CompletableFuture<PoolException> ended = witness.ended();
-        var unused = CompletableFuture.anyOf(stop.requested(), ended).join();
+        var unused = CompletableFuture.anyOf(stop().requested(), ended).join();
         if (ended.isDone()) {
             throw ended.join() instanceof MemberRemovedException ? GroupKey.retire(data) : ended.join();
         }
@@ -85,13 +75,13 @@ public final class ReplicaWitnessCommand implements Callable<Integer> {
 
     /** Waits for the others; null when somebody stops this before. */
     private @Nullable Witness join(ReplicaConfig config) {
-        output.contract("replica: " + config.self() + " joins");
-        output.note("otedama-pool: waits until these have accepted it: " + String.join(", ", others));
+        output().contract("replica: " + config.self() + " joins");
+        output().tell("waits until these have accepted it: " + String.join(", ", others));
         try (ThreadBreak breakOff = new ThreadBreak()) {
-            var unused = stop.requested().thenRun(breakOff);
+            var unused = stop().requested().thenRun(breakOff);
             return Witness.join(config);
         } catch (PoolException e) {
-            if (stop.isRequested()) {
+            if (stop().isRequested()) {
                 return null;
             }
             throw e;

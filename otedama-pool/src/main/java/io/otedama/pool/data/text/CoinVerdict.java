@@ -4,6 +4,7 @@ import io.otedama.LedgerAudit;
 import io.otedama.LedgerAudit.LateBlock;
 import io.otedama.OfflineLedger;
 import io.otedama.StoreAudit;
+import io.otedama.pool.console.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,24 +62,20 @@ public record CoinVerdict(
     /** One for each block that is not shared as it was earned. */
     public List<String> lateLines(String chain) {
         return late().stream()
-                .map(block -> "late: block=%s height=%s record=%s fault=%s"
-                                .formatted(block.values().toArray())
-                        + (chain.isEmpty() ? "" : " chain=" + chain))
+                .map(block -> "late: " + Json.pairs(block) + (chain.isEmpty() ? "" : " chain=" + chain))
                 .toList();
     }
 
-    private List<Map<String, Object>> late() {
+    private List<Late> late() {
         List<LateBlock> late = audit == null ? List.of() : audit.late();
-        return late.stream().map(CoinVerdict::fields).toList();
+        return late.stream().map(Late::of).toList();
     }
 
-    private static Map<String, Object> fields(LateBlock block) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("block", block.hash().toString());
-        fields.put("height", block.height());
-        fields.put("record", block.sequence());
-        fields.put("fault", block.fault().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        return fields;
+    private record Late(String block, int height, long record, String fault) {
+        static Late of(LateBlock block) {
+            String fault = block.fault().name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return new Late(block.hash().toString(), block.height(), block.sequence(), fault);
+        }
     }
 
     /** The same for machines. */

@@ -1,12 +1,10 @@
-package io.otedama.pool.payout;
+package io.otedama.pool.data.payout;
 
 import io.otedama.chain.Amount;
 import io.otedama.payment.PayoutPlan;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.Json;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -26,10 +24,6 @@ import picocli.CommandLine.Command;
                     + " use."
         })
 public final class PayoutRunCommand extends PayingCommand {
-    public PayoutRunCommand(CommandOutput output) {
-        super(output);
-    }
-
     @Override
     protected int pay(PayoutRun run) {
         PayoutStatus status = run.approve().join();
@@ -43,19 +37,15 @@ public final class PayoutRunCommand extends PayingCommand {
         all.put("open", status.openPayments());
         if (isJson()) {
             all.put("reason", status.reason());
-            output.contract(Json.line(all));
-        } else {
-            StringBuilder line = new StringBuilder("payout:");
-            all.forEach((key, value) -> line.append(' ').append(key).append('=').append(value));
-            output.contract(line.toString());
         }
+        report("payout", all);
         if (paid) {
             plan.batches().stream()
                     .flatMap(batch -> batch.payees().stream())
-                    .forEach(p -> output.note(
-                            p.address() + " " + Amount.toCoins(p.output().amount())));
+                    .forEach(p -> output().note(p.address() + " "
+                            + Amount.toCoins(p.output().amount())));
         } else {
-            output.note("otedama-pool: not everything is paid: " + status.reason());
+            output().tell("not everything is paid: " + status.reason());
         }
         return paid ? ExitCode.OK : ExitCode.FAILURE;
     }

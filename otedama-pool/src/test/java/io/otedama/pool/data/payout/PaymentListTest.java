@@ -1,4 +1,4 @@
-package io.otedama.pool.payout;
+package io.otedama.pool.data.payout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,15 +1,15 @@
-package io.otedama.pool.payout;
+package io.otedama.pool.data.payout;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Amount;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
+import io.otedama.pool.data.payout.PaymentTable.Line;
+import io.otedama.pool.data.payout.PaymentTable.Row;
+import io.otedama.pool.data.payout.PaymentTable.Unclear;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
-import io.otedama.pool.payout.PaymentTable.Line;
-import io.otedama.pool.payout.PaymentTable.Row;
-import io.otedama.pool.payout.PaymentTable.Unclear;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
 import java.nio.file.Files;

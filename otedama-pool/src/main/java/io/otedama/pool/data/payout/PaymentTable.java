@@ -1,4 +1,4 @@
-package io.otedama.pool.payout;
+package io.otedama.pool.data.payout;
 
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import java.text.Normalizer;

@@ -1,4 +1,4 @@
-package io.otedama.pool.payout;
+package io.otedama.pool.data.payout;
 
 import io.otedama.OfflineCoin;
 import io.otedama.OfflinePayouts;
@@ -9,9 +9,7 @@ import io.otedama.node.wallet.CoreWallet;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.Json;
 import io.otedama.pool.data.StoppedPoolCommand;
 import io.otedama.pool.demo.DemoChain;
 import io.otedama.pool.demo.StoppedDemo;
@@ -54,11 +52,6 @@ abstract class PayingCommand extends StoppedPoolCommand {
 
     private @Nullable StoppedDemo demo;
 
-    /** For subclasses. */
-    protected PayingCommand(CommandOutput output) {
-        super(output);
-    }
-
     @Override
     protected final String instead() {
         return "ask the running pool, POST /api/v1/admin/payout/"
@@ -79,10 +72,11 @@ abstract class PayingCommand extends StoppedPoolCommand {
         Function<Network, CoreWallet> opener = network -> open(endpoint, network, given, secret);
         try (OfflinePayouts payouts = OfflinePayouts.open(chain, journal, snapshots, opener, policy, progress)) {
             if (payouts.paysInCoinbases() && DataDirectory.hasOpenBlocks(data())) {
-                output.note("otedama-pool: " + DataDirectory.blocks(data())
-                        + " holds a block that the journal may not know, and its"
-                        + " coinbase may pay what is owed. Start the pool once, then try again");
-                return ExitCode.FAILURE;
+                return fail(
+                        ExitCode.FAILURE,
+                        DataDirectory.blocks(data())
+                                + " holds a block that the journal may not know, and its"
+                                + " coinbase may pay what is owed. Start the pool once, then try again");
             }
             return pay(payouts.run());
         } finally {
@@ -106,7 +100,6 @@ abstract class PayingCommand extends StoppedPoolCommand {
 
     private CoreWallet open(
             @Nullable NodeEndpoint endpoint, Network network, PaymentPolicy policy, @Nullable String secret) {
-
         if (endpoint != null) {
             return new PayingWallet(endpoint, policy, true, secret == null ? null : secret::toCharArray)
                     .open(data(), network);
@@ -133,7 +126,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
     protected final int awaitExplained(CompletableFuture<PayoutStatus> order, String done, String transaction) {
         return await(order, done, status -> {
             if (status.explained() == 0) {
-                output.note("otedama-pool: " + status.reason() + ". A coin that is mined along needs --coin");
+                output().tell(status.reason() + ". A coin that is mined along needs --coin");
             }
             return status.explained() == 0 ? "none" : transaction;
         });
@@ -145,12 +138,11 @@ abstract class PayingCommand extends StoppedPoolCommand {
             subject = toWhat.apply(order.join());
         } catch (CompletionException e) {
             if (e.getCause() instanceof PoolException refused) {
-                output.note("otedama-pool: " + refused.getMessage());
-                return ExitCode.FAILURE;
+                return fail(ExitCode.FAILURE, refused.getMessage());
             }
             throw e;
         }
-        output.contract(isJson() ? Json.line(Map.of(done, subject)) : "payout: " + done + "=" + subject);
+        report("payout", Map.of(done, subject));
         return ExitCode.OK;
     }
 }

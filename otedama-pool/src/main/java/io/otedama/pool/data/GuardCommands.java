@@ -1,0 +1,209 @@
+package io.otedama.pool.data;
+
+import io.otedama.OfflineCoin;
+import io.otedama.error.GuardStoreException;
+import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.pool.console.CommandGroup;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.Json;
+import io.otedama.pool.console.TextTable;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.security.Guard;
+import io.otedama.security.GuardConfig;
+import io.otedama.security.WorkerNames;
+import io.otedama.spi.GuardRecord;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.PoolControl.Ban;
+import io.otedama.spi.PoolControl.Standing;
+import io.otedama.spi.PoolControl.StandingEvent;
+import io.otedama.storage.guard.FileGuardStore;
+import io.otedama.storage.journal.JournalReader;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** What the guard of a data directory remembers. */
+@Command(
+        name = "guard",
+        description = "Whom the pool does not let in, and why.",
+        subcommands = {GuardCommands.Why.class, GuardCommands.Bans.class, GuardCommands.Unban.class})
+public final class GuardCommands extends CommandGroup {
+    /** A command that reads what the guard of a data directory remembers. */
+    abstract static class OfRecords extends DataCommand {
+
+        @Override
+        protected final int read(JournalReader journal) {
+
+            try {
+                return read(journal, FileGuardStore.read(DataDirectory.guard(data())));
+            } catch (GuardStoreException e) {
+                return fail(ExitCode.UNREADABLE, e.getMessage());
+            }
+        }
+
+        /** Does the work and returns the exit code. */
+        protected abstract int read(JournalReader journal, List<GuardRecord> records);
+
+        /** A worker, alone or behind its address, as the pool knows it, from any spelling that a login takes. */
+        protected final String spelled(String subject, JournalReader journal) {
+            return OfflineCoin.OWN
+                    .network(journal, snapshots())
+                    .map(network -> WorkerNames.ofSubject(subject, network))
+                    .orElse(subject);
+        }
+
+        /** What is on disk is up to some seconds older than what the running pool knows. */
+        protected final void noteIfInUse() {
+            if (isInUse()) {
+                output().note("a pool runs in this directory: this is what it had written down some seconds ago");
+            }
+        }
+
+        /** The guard as it was when it wrote that. */
+        static Guard guard(List<GuardRecord> records) {
+            Guard guard = new Guard(GuardConfig.defaults(), PoolClock.system(), new InMemoryMetrics(), event -> {});
+            guard.restore(records);
+            return guard;
+        }
+
+        static String time(long epochMillis) {
+            return Instant.ofEpochMilli(epochMillis).toString();
+        }
+    }
+
+    /** What is known of somebody. */
+    @Command(
+            name = "why",
+            description =
+                    "What the guard knows of an address or a worker, what moved its score, and whether it is banned.",
+            footer = {
+                "",
+                "A score of 0 is unknown, below is bad, above is good; half of it is forgotten every ten minutes.",
+                "Points are those of the default settings. Exit code 0, also when nothing is known of it."
+            })
+    static final class Why extends OfRecords {
+        @Parameters(
+                index = "0",
+                paramLabel = "ADDRESS|WORKER",
+                description =
+                        "An IP address, a banned network, a worker's user name, or both in quotes: '203.0.113.7 WORKER'.")
+        private String subject = "";
+
+        @Override
+        protected int read(JournalReader journal, List<GuardRecord> records) {
+            Guard guard = guard(records);
+            Optional<Standing> standing = guard.standing(subject).or(() -> guard.standing(spelled(subject, journal)));
+            noteIfInUse();
+            if (standing.isEmpty()) {
+                output().note("nothing is known of " + subject);
+            } else if (isJson()) {
+                output().json(standing.get());
+            } else {
+                show(standing.get());
+            }
+            return ExitCode.OK;
+        }
+
+        private void show(Standing standing) {
+            output().contract(standing.subject() + ": score " + standing.score() + ", step " + standing.step());
+            Ban ban = standing.ban();
+            if (ban != null) {
+                output().contract("banned from " + time(ban.sinceMillis()) + " to " + time(ban.untilMillis()) + " as "
+                        + ban.network() + ", " + ban.times() + (ban.times() == 1 ? " time: " : " times: ")
+                        + ban.reason());
+            }
+            if (!standing.events().isEmpty()) {
+                TextTable table = new TextTable("last", "what", ">times", ">points");
+                for (StandingEvent event : standing.events()) {
+                    table.row(time(event.epochMillis()), event.kind(), event.times(), event.points());
+                }
+                output().table(table);
+            }
+        }
+    }
+
+    /** Bans in force. */
+    @Command(
+            name = "list",
+            description = "Bans in force, those that end last first. Beside a running pool too.",
+            footer = {
+                "",
+                "'times' is how often it has been banned as far as that is remembered; each ban lasts twice as long as the"
+                        + " one before.",
+                "With --json one object per line: network, since, until (milliseconds since 1970), times, reason."
+            })
+    static final class Bans extends OfRecords {
+        @Override
+        protected int read(JournalReader journal, List<GuardRecord> records) {
+            long now = System.currentTimeMillis();
+            List<Ban> bans = records.stream()
+                    .map(GuardRecord::ban)
+                    .filter(Objects::nonNull)
+                    .filter(ban -> ban.untilMillis() > now)
+                    .sorted(Comparator.comparingLong(Ban::untilMillis)
+                            .reversed()
+                            .thenComparing(Ban::network))
+                    .toList();
+            noteIfInUse();
+            if (isJson()) {
+                bans.forEach(output()::json);
+            } else if (bans.isEmpty()) {
+                output().note("nobody is banned");
+            } else {
+                TextTable table = new TextTable("network", "until", ">times", "reason");
+                bans.forEach(ban -> table.row(ban.network(), time(ban.untilMillis()), ban.times(), ban.reason()));
+                output().table(table);
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    /** Ends a ban. */
+    @Command(
+            name = "unban",
+            description = "Ends a ban and forgives what led to it. For a stopped pool.",
+            footer = {
+                "",
+                "Prints one line 'unbanned: NETWORK'. Exit code 0 when it was banned, 1 when it was not or a pool runs in"
+                        + " the directory, 2 when the store cannot be read."
+            })
+    static final class Unban extends OfRecords {
+        @Parameters(
+                index = "0",
+                paramLabel = "NETWORK",
+                description =
+                        "As 'guard list' shows it; of a worker from an address, both in quotes: '203.0.113.7 WORKER'.")
+        private String network = "";
+
+        @Override
+        protected int read(JournalReader journal, List<GuardRecord> records) {
+            if (isInUse()) {
+                return fail(
+                        ExitCode.FAILURE,
+                        "a pool runs in this directory and would write its bans over this;"
+                                + " ask the running pool to unban, or stop it first");
+            }
+            Guard guard = guard(records);
+            Optional<String> banned = Stream.of(network, spelled(network, journal))
+                    .filter(guard::unban)
+                    .findFirst();
+            if (banned.isEmpty()) {
+                return fail(ExitCode.FAILURE, network + " is not banned; 'guard list' shows who is");
+            }
+            String subject = guard.canonical(banned.get());
+            try (FileGuardStore store = FileGuardStore.open(DataDirectory.guard(data()))) {
+                store.replace(records.stream()
+                        .filter(record -> !record.subject().equals(subject))
+                        .toList());
+            }
+            output().contract(isJson() ? Json.line(Map.of("unbanned", subject)) : "unbanned: " + subject);
+            return ExitCode.OK;
+        }
+    }
+}

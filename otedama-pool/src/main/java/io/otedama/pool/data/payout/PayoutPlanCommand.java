@@ -1,0 +1,85 @@
+package io.otedama.pool.data.payout;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.otedama.OfflineLedger;
+import io.otedama.chain.Amount;
+import io.otedama.payment.PaymentPlanner;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.payment.PayoutPlan;
+import io.otedama.payment.PayoutPlan.Skipped;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.TextTable;
+import io.otedama.pool.data.LedgerDataCommand;
+import io.otedama.storage.journal.JournalReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Whom the next payment would pay. */
+@Command(
+        name = "plan",
+        description =
+                "Lists who would be paid now, in how many transactions, and who is left out and why. Sends nothing.")
+public final class PayoutPlanCommand extends LedgerDataCommand {
+    @Mixin
+    private final PayoutOptions options = new PayoutOptions();
+
+    @Override
+    protected int ask(JournalReader journal, OfflineLedger ledger) {
+        PaymentPolicy policy = coin().network(ledger)
+                .map(chain -> options.policy(coin(), chain))
+                .orElseGet(options::policy);
+        long recently = System.currentTimeMillis() - PaymentPlanner.REFUSED_REST.toMillis();
+        PayoutPlan plan = coin().network(ledger)
+                .map(network -> new PaymentPlanner(policy, network).plan(ledger.owed(), ledger.refusedPayees(recently)))
+                .orElse(new PayoutPlan(List.of(), List.of()));
+        List<Row> rows = rows(plan);
+        if (isJson()) {
+            output().json(new Report(
+                    unit(ledger),
+                    ledger.sequence(),
+                    policy.threshold(),
+                    plan.batches().size(),
+                    plan.total(),
+                    rows));
+            return ExitCode.OK;
+        }
+        TextTable table = new TextTable("account", ">payable", "now");
+        rows.forEach(row -> table.row(row.address, Amount.toCoins(row.payable), row.paid ? "to be paid" : row.reason));
+        output().table(table);
+        long underWay = ledger.payments().stream()
+                .mapToLong(PayoutStatusCommand::debited)
+                .sum();
+        if (underWay > 0) {
+            output().note("not listed: " + Amount.toCoins(underWay)
+                    + " that payments under way send, see payout status");
+        }
+        return ExitCode.OK;
+    }
+
+    private record Report(
+            String unit, long sequence, long threshold, int transactions, long total, List<Row> accounts) {}
+
+    @JsonPropertyOrder({"address", "payable", "paid-now"})
+    private record Row(
+            String address,
+            long payable,
+            @JsonProperty("paid-now") boolean paid,
+            String reason) {}
+
+    private static List<Row> rows(PayoutPlan plan) {
+        List<Row> all = new ArrayList<>();
+        plan.batches().stream()
+                .flatMap(batch -> batch.payees().stream())
+                .forEach(p -> all.add(new Row(p.address(), p.output().amount(), true, "")));
+        plan.skipped().forEach(s -> all.add(new Row(s.account(), s.payable(), false, reason(s.reason()))));
+        return all;
+    }
+
+    static String reason(Skipped.Reason why) {
+        return why.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

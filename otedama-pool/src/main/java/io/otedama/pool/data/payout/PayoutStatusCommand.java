@@ -1,0 +1,63 @@
+package io.otedama.pool.data.payout;
+
+import io.otedama.OfflineLedger;
+import io.otedama.chain.Amount;
+import io.otedama.chain.Hash256;
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.TextTable;
+import io.otedama.pool.data.LedgerDataCommand;
+import io.otedama.spi.PaymentIntentRecord.Output;
+import io.otedama.storage.journal.JournalReader;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+
+/** Payments that are under way. */
+@Command(
+        name = "status",
+        description = "Lists payments that are not confirmed yet, and how many are.",
+        footer = {
+            "",
+            "'intent' is in the journal and may or may not be at a node; 'broadcast' was taken by one; 'conflicted'"
+                    + " cannot confirm because a foreign transaction spends its coins. Tables are in coins; --json is in"
+                    + " base units."
+        })
+public final class PayoutStatusCommand extends LedgerDataCommand {
+    @Override
+    protected int ask(JournalReader journal, OfflineLedger ledger) {
+        List<Open> open = ledger.payments().stream().map(Open::of).toList();
+        if (isJson()) {
+            output().json(new Report(unit(ledger), ledger.sequence(), ledger.confirmedPayments(), open));
+            return ExitCode.OK;
+        }
+        TextTable table = new TextTable(">payment", "status", "txid", ">accounts", ">amount");
+        open.forEach(one -> table.row(one.payment, one.status, one.txid, one.accounts, Amount.toCoins(one.amount)));
+        output().table(table);
+        output().contract("confirmed: " + ledger.confirmedPayments());
+        return ExitCode.OK;
+    }
+
+    private record Report(String unit, long sequence, long confirmed, List<Open> open) {}
+
+    /**
+     * @param txid of its newest transaction
+     */
+    private record Open(long payment, String status, String txid, int accounts, long amount) {
+        static Open of(Payment payment) {
+            String status = payment.status() == null
+                    ? "intent"
+                    : payment.status().name().toLowerCase(Locale.ROOT);
+            Hash256 txid = payment.transactions()
+                    .get(payment.transactions().size() - 1)
+                    .txid();
+            return new Open(
+                    payment.id(), status, txid.toString(), payment.outputs().size(), debited(payment));
+        }
+    }
+
+    /** What its accounts were owed. */
+    static long debited(Payment payment) {
+        return payment.outputs().stream().mapToLong(Output::debited).sum();
+    }
+}
