@@ -11,17 +11,13 @@ import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredPaymentTotal;
 import io.otedama.spi.StoredRound;
 import io.otedama.spi.StoredWorker;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the rows of one batch. Begins and ends no transaction. */
 final class BatchWriter {
@@ -38,14 +34,19 @@ final class BatchWriter {
             "position",
             "projection");
 
-    private final Connection connection;
+    private final Sql sql;
     private final Map<String, Long> accountIds = new HashMap<>();
 
-    BatchWriter(Connection connection) {
-        this.connection = connection;
+    BatchWriter(Sql sql) {
+        this.sql = sql;
     }
 
     void write(StoreBatch batch) throws SQLException {
+        StorePosition now = JdbcQuery.position(sql);
+        if (!now.equals(batch.after())) {
+            throw new StoreException("the store is at record " + now.sequence() + " and not at "
+                    + batch.after().sequence() + " where the batch begins: somebody else has written");
+        }
         accounts(batch.accounts());
         learnIds(batch);
         workers(batch.workers());
@@ -53,159 +54,134 @@ final class BatchWriter {
         credits(batch.credits());
         payments(batch.payments());
         rounds(batch.rounds());
-        new WorkHistory(connection, this::account).add(batch.work());
+        new WorkHistory(sql, this::account).add(batch.work());
         position(batch.position());
     }
 
     void clear() throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            for (String table : TABLES) {
-                statement.executeUpdate("DELETE FROM " + table);
-            }
+        for (String table : TABLES) {
+            sql.execute("DELETE FROM " + table);
         }
     }
 
     private void accounts(List<StoredAccount> rows) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
+        sql.batch(
                 "INSERT INTO account (name, miner, immature, payable, paying, paid) VALUES (?, ?, ?, ?, ?, ?)"
                         + " ON CONFLICT (name) DO UPDATE SET immature = excluded.immature, payable = excluded.payable,"
-                        + " paying = excluded.paying, paid = excluded.paid")) {
-            for (StoredAccount row : rows) {
-                add(insert, row.name(), row.miner(), row.immature(), row.payable(), row.paying(), row.paid());
-            }
-            insert.executeBatch();
-        }
+                        + " paying = excluded.paying, paid = excluded.paid",
+                rows,
+                (row, insert) ->
+                        insert.add(row.name(), row.miner(), row.immature(), row.payable(), row.paying(), row.paid()));
     }
 
     private void workers(List<StoredWorker> rows) throws SQLException {
-        try (PreparedStatement insert =
-                connection.prepareStatement("INSERT INTO worker (id, name, account_id) VALUES (?, ?, ?)"
-                        + " ON CONFLICT (id) DO UPDATE SET name = excluded.name, account_id = excluded.account_id")) {
-            for (StoredWorker row : rows) {
-                add(insert, row.id(), row.name(), account(row.account()));
-            }
-            insert.executeBatch();
-        }
+        sql.batch(
+                "INSERT INTO worker (id, name, account_id) VALUES (?, ?, ?)"
+                        + " ON CONFLICT (id) DO UPDATE SET name = excluded.name, account_id = excluded.account_id",
+                rows,
+                (row, insert) -> insert.add(row.id(), row.name(), account(row.account())));
     }
 
     private void blocks(List<StoredBlock> rows) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
+        sql.batch(
                 "INSERT INTO block (sequence, hash, height, status, value, finder, status_millis)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (hash) DO UPDATE SET height = excluded.height,"
                         + " status = excluded.status, value = excluded.value, finder = excluded.finder,"
-                        + " status_millis = excluded.status_millis")) {
-            for (StoredBlock row : rows) {
-                add(
-                        insert,
+                        + " status_millis = excluded.status_millis",
+                rows,
+                (row, insert) -> insert.add(
                         row.sequence(),
                         row.hash().toBytes(),
                         row.height(),
                         row.status().name(),
                         row.value(),
                         row.finder(),
-                        row.statusMillis());
-            }
-            insert.executeBatch();
-        }
+                        row.statusMillis()));
     }
 
     private void credits(List<StoredCredits> rows) throws SQLException {
-        try (PreparedStatement delete = connection.prepareStatement("DELETE FROM credit WHERE block_sequence = ?");
-                PreparedStatement insert = connection.prepareStatement(
-                        "INSERT INTO credit (block_sequence, account_id, owed, direct) VALUES (?, ?, ?, ?)")) {
-            for (StoredCredits row : rows) {
-                long block = sequenceOf(row.block());
-                add(delete, block);
-                for (StoredCredits.Credit credit : row.credits()) {
-                    add(insert, block, account(credit.account()), credit.owed(), credit.direct());
-                }
-            }
-            delete.executeBatch();
-            insert.executeBatch();
+        Map<Long, StoredCredits> byBlock = new LinkedHashMap<>();
+        for (StoredCredits row : rows) {
+            byBlock.put(sequenceOf(row.block()), row);
         }
+        sql.batch(
+                "DELETE FROM credit WHERE block_sequence = ?", byBlock.keySet(), (block, delete) -> delete.add(block));
+        sql.batch(
+                "INSERT INTO credit (block_sequence, account_id, owed, direct) VALUES (?, ?, ?, ?)",
+                byBlock.entrySet(),
+                (block, insert) -> {
+                    for (StoredCredits.Credit credit : block.getValue().credits()) {
+                        insert.add(block.getKey(), account(credit.account()), credit.owed(), credit.direct());
+                    }
+                });
     }
 
     private void payments(List<StoredPayment> rows) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
-                        "INSERT INTO payment (id, decided_millis, status, txid, fee, payees, sent)"
-                                + " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET"
-                                + " decided_millis = excluded.decided_millis, status = excluded.status, txid = excluded.txid,"
-                                + " fee = excluded.fee, payees = excluded.payees, sent = excluded.sent");
-                PreparedStatement delete =
-                        connection.prepareStatement("DELETE FROM payment_output WHERE payment_id = ?");
-                PreparedStatement output = connection.prepareStatement(
-                        "INSERT INTO payment_output (payment_id, place, account_id, debited, sent)"
-                                + " VALUES (?, ?, ?, ?, ?)")) {
-            for (StoredPayment row : rows) {
-                StoredPaymentTotal all = StoredPaymentTotal.of(row);
-                byte[] txid = row.txid().toBytes();
-                add(
-                        insert,
-                        row.id(),
-                        row.decidedMillis(),
-                        row.status().name(),
-                        txid,
-                        row.fee(),
-                        all.payees(),
-                        all.sent());
-                add(delete, row.id());
-                int place = 0;
-                for (StoredPayment.Output o : row.outputs()) {
-                    add(output, row.id(), place++, account(o.account()), o.debited(), o.sent());
-                }
-            }
-            insert.executeBatch();
-            delete.executeBatch();
-            output.executeBatch();
-        }
+        sql.batch(
+                "INSERT INTO payment (id, decided_millis, status, txid, fee, payees, sent)"
+                        + " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET"
+                        + " decided_millis = excluded.decided_millis, status = excluded.status, txid = excluded.txid,"
+                        + " fee = excluded.fee, payees = excluded.payees, sent = excluded.sent",
+                rows,
+                (row, insert) -> {
+                    StoredPaymentTotal all = StoredPaymentTotal.of(row);
+                    byte[] txid = row.txid().toBytes();
+                    insert.add(
+                            row.id(),
+                            row.decidedMillis(),
+                            row.status().name(),
+                            txid,
+                            row.fee(),
+                            all.payees(),
+                            all.sent());
+                });
+        sql.batch("DELETE FROM payment_output WHERE payment_id = ?", rows, (row, delete) -> delete.add(row.id()));
+        sql.batch(
+                "INSERT INTO payment_output (payment_id, place, account_id, debited, sent) VALUES (?, ?, ?, ?, ?)",
+                rows,
+                (row, insert) -> {
+                    int place = 0;
+                    for (StoredPayment.Output o : row.outputs()) {
+                        insert.add(row.id(), place++, account(o.account()), o.debited(), o.sent());
+                    }
+                });
     }
 
     private void rounds(List<StoredRound> rows) throws SQLException {
         if (rows.isEmpty()) {
             return;
         }
-        try (PreparedStatement delete = connection.prepareStatement("DELETE FROM round WHERE first_sequence >= ?");
-                PreparedStatement insert = connection.prepareStatement(
-                        "INSERT INTO round (first_sequence, last_sequence, block_hash, start_millis, end_millis,"
-                                + " shares, work_hi, work_lo, network_work_hi, network_work_lo) VALUES (?, ?, ?, ?, ?, ?,"
-                                + " ?, ?, ?, ?)")) {
-            add(delete, rows.get(0).firstSequence());
-            for (StoredRound row : rows) {
-                Hash256 block = row.block();
-                add(
-                        insert,
+        sql.update("DELETE FROM round WHERE first_sequence >= ?", rows.get(0).firstSequence());
+        sql.batch(
+                "INSERT INTO round (first_sequence, last_sequence, block_hash, start_millis, end_millis, shares,"
+                        + " work_hi, work_lo, network_work_hi, network_work_lo) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                rows,
+                (row, insert) -> insert.add(
                         row.firstSequence(),
                         row.lastSequence(),
-                        block == null ? null : block.toBytes(),
+                        row.block() == null ? null : row.block().toBytes(),
                         row.startMillis(),
                         row.endMillis(),
                         row.shares(),
                         row.work().hi(),
                         row.work().lo(),
                         row.networkWork().hi(),
-                        row.networkWork().lo());
-            }
-            delete.executeBatch();
-            insert.executeBatch();
-        }
+                        row.networkWork().lo()));
     }
 
     private void position(StorePosition position) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
+        sql.update(
                 "INSERT INTO position (only_row, sequence, digest) VALUES (1, ?, ?) ON CONFLICT (only_row) DO UPDATE SET"
-                        + " sequence = excluded.sequence, digest = excluded.digest")) {
-            add(insert, position.sequence(), position.digest().toBytes());
-            insert.executeBatch();
-        }
+                        + " sequence = excluded.sequence, digest = excluded.digest",
+                position.sequence(),
+                position.digest().toBytes());
     }
 
     void keep(byte[] state) throws SQLException {
-        try (PreparedStatement insert =
-                connection.prepareStatement("INSERT INTO projection (only_row, state) VALUES (1, ?)"
-                        + " ON CONFLICT (only_row) DO UPDATE SET state = excluded.state")) {
-            add(insert, state);
-            insert.executeBatch();
-        }
+        sql.update(
+                "INSERT INTO projection (only_row, state) VALUES (1, ?)"
+                        + " ON CONFLICT (only_row) DO UPDATE SET state = excluded.state",
+                state);
     }
 
     private void learnIds(StoreBatch batch) throws SQLException {
@@ -214,12 +190,11 @@ final class BatchWriter {
         batch.credits().forEach(row -> row.credits().forEach(credit -> names.add(credit.account())));
         batch.payments().forEach(row -> row.outputs().forEach(output -> names.add(output.account())));
         batch.work().forEach(row -> names.add(row.account()));
-        ManyKeys.ask(
-                connection,
-                "SELECT name, id FROM account WHERE name IN",
-                null,
-                names,
-                row -> accountIds.put(row.getString(1), row.getLong(2)));
+        sql.listByKeys(
+                        "SELECT name, id FROM account WHERE name IN",
+                        names,
+                        row -> Map.entry(row.getString(1), row.getLong(2)))
+                .forEach(id -> accountIds.put(id.getKey(), id.getValue()));
     }
 
     private long account(String name) {
@@ -231,25 +206,11 @@ final class BatchWriter {
     }
 
     private long sequenceOf(Hash256 block) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement("SELECT sequence FROM block WHERE hash = ?")) {
-            select.setBytes(1, block.toBytes());
-            try (ResultSet found = select.executeQuery()) {
-                if (!found.next()) {
-                    throw unknown("block " + block);
-                }
-                return found.getLong(1);
-            }
-        }
+        return sql.first("SELECT sequence FROM block WHERE hash = ?", row -> row.getLong(1), block.toBytes())
+                .orElseThrow(() -> unknown("block " + block));
     }
 
     private static StoreException unknown(String what) {
         return new StoreException("a row names the " + what + ", which no batch has brought");
-    }
-
-    private static void add(PreparedStatement statement, @Nullable Object... values) throws SQLException {
-        for (int i = 0; i < values.length; i++) {
-            statement.setObject(i + 1, values[i]);
-        }
-        statement.addBatch();
     }
 }

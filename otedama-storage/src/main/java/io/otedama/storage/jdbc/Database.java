@@ -1,20 +1,28 @@
 package io.otedama.storage.jdbc;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 
 /** Runs transactions where the tables are. They are made when they are missing or of an older version. Any thread. */
-interface Database extends AutoCloseable {
+interface Database extends JdbcQuery.Reader, AutoCloseable {
     /** What a transaction does. */
     interface Transaction<T> {
-        T in(Connection connection) throws SQLException;
+        T in(Sql sql) throws SQLException;
     }
 
-    /** Sees one moment. */
-    <T> T read(Transaction<T> transaction);
+    /** What a transaction does that has no result. */
+    interface Change {
+        void in(Sql sql) throws SQLException;
+
+        default Transaction<Boolean> asTransaction() {
+            return sql -> {
+                in(sql);
+                return true;
+            };
+        }
+    }
 
     /** All of it or nothing, and nobody else writes meanwhile. */
-    <T> T write(Transaction<T> transaction);
+    void write(Change change);
 
     /** What was committed survives a power loss from here on. */
     void force();

@@ -1,11 +1,10 @@
 package io.otedama.storage.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.otedama.error.StoreException;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.PoolQuery;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -59,29 +58,30 @@ final class PostgresDatabase implements Database {
     }
 
     @Override
-    public <T> T write(Transaction<T> transaction) {
-        return run(LOCK, transaction);
+    public void write(Change change) {
+        run(LOCK, change.asTransaction());
     }
 
     /** Beside whoever writes; what was committed last may be gone after a power loss. */
-    void replace(Transaction<Boolean> transaction) {
-        run("SET LOCAL synchronous_commit TO off", transaction);
+    void replace(Change change) {
+        run("SET LOCAL synchronous_commit TO off", change.asTransaction());
     }
 
     private <T> T run(String begin, Transaction<T> transaction) {
         try (Connection connection = connections.getConnection()) { // its close takes back what was not committed
+            Sql sql = new Sql(connection);
             if (!ready) {
-                execute(connection, searchPath());
+                sql.execute(searchPath());
                 if (readOnly) {
-                    schema.requireReadable(connection);
+                    schema.requireReadable(sql);
                 } else {
-                    schema.prepare(connection);
+                    schema.prepare(sql);
                 }
                 connection.commit();
                 ready = true;
             }
-            begin(connection, begin);
-            T result = transaction.in(connection);
+            begin(sql, begin);
+            T result = transaction.in(sql);
             connection.commit();
             return result;
         } catch (SQLException e) {
@@ -94,17 +94,26 @@ final class PostgresDatabase implements Database {
         return "SET LOCAL search_path TO " + address.quotedSchema();
     }
 
-    private void begin(Connection connection, String sql) throws SQLException {
-        execute(connection, searchPath() + "; " + sql);
+    private void begin(Sql sql, String first) throws SQLException {
+        sql.execute(searchPath() + "; " + first);
         SchemaOwner mine = owner;
         if (mine != null) {
-            mine.require(connection);
+            mine.require(sql);
         }
     }
 
     /** Answers any number of questions from one moment. */
-    <T> T atOneMoment(Function<Database, T> questions) {
-        return read(connection -> questions.apply(new OneTransaction(connection, address)));
+    <T> T atOneMoment(Function<PoolQuery, T> questions) {
+        return read(moment -> questions.apply(new JdbcQuery(new JdbcQuery.Reader() {
+            @Override
+            public <R> R read(Transaction<R> question) {
+                try {
+                    return question.in(moment);
+                } catch (SQLException e) {
+                    throw address.explain(e);
+                }
+            }
+        })));
     }
 
     /** Whether somebody has made the tables. */
@@ -114,9 +123,9 @@ final class PostgresDatabase implements Database {
 
     /** Fails as {@link #write} would, and leaves nothing behind. */
     void tryToWrite() {
-        attempt(connection -> {
-            schema.prepare(connection);
-            begin(connection, LOCK);
+        attempt(sql -> {
+            schema.prepare(sql);
+            begin(sql, LOCK);
             return true;
         });
     }
@@ -124,16 +133,11 @@ final class PostgresDatabase implements Database {
     /** Takes back whatever it has done. */
     private <T> T attempt(Transaction<T> transaction) {
         try (Connection connection = connections.getConnection()) {
-            execute(connection, searchPath());
-            return transaction.in(connection);
+            Sql sql = new Sql(connection);
+            sql.execute(searchPath());
+            return transaction.in(sql);
         } catch (SQLException e) {
             throw address.explain(e);
-        }
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
         }
     }
 
@@ -149,33 +153,5 @@ final class PostgresDatabase implements Database {
     @Override
     public void close() {
         connections.close();
-    }
-
-    /** What is read within one transaction of somebody else's, who ends it. One thread. */
-    private record OneTransaction(Connection connection, PostgresAddress address) implements Database {
-        @Override
-        public <T> T read(Transaction<T> transaction) {
-            try {
-                return transaction.in(connection);
-            } catch (SQLException e) {
-                throw address.explain(e);
-            }
-        }
-
-        @Override
-        public <T> T write(Transaction<T> transaction) {
-            throw new StoreException(address + " is only read here");
-        }
-
-        @Override
-        public void force() {}
-
-        @Override
-        public Database ofCoin(String chain) {
-            return new OneTransaction(connection, address.ofCoin(chain));
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -2,10 +2,7 @@ package io.otedama.storage.jdbc;
 
 import io.otedama.error.StoreException;
 import io.otedama.internal.StoreFailure;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 
 /** Brings a schema of a PostgreSQL server to the newest tables: numbered scripts, forward only. Its caller ends the transaction. */
@@ -15,8 +12,8 @@ record PostgresSchema(PostgresAddress address) {
 
     private static final List<String> SCRIPTS = List.of("postgresql/V006__journal_copy.sql");
 
-    boolean exists(Connection connection) throws SQLException {
-        return version(connection) > 0;
+    boolean exists(Sql sql) throws SQLException {
+        return version(sql) > 0;
     }
 
     /**
@@ -24,9 +21,9 @@ record PostgresSchema(PostgresAddress address) {
      *
      * @throws StoreException for tables of a newer version, or of another program
      */
-    void prepare(Connection connection) throws SQLException {
-        if (isBehind(connection)) {
-            migrate(connection);
+    void prepare(Sql sql) throws SQLException {
+        if (isBehind(sql)) {
+            migrate(sql);
         }
     }
 
@@ -35,15 +32,15 @@ record PostgresSchema(PostgresAddress address) {
      *
      * @throws StoreException also for tables that are missing, or of an older version
      */
-    void requireReadable(Connection connection) throws SQLException {
-        if (isBehind(connection)) {
+    void requireReadable(Sql sql) throws SQLException {
+        if (isBehind(sql)) {
             throw new StoreException(address + " has no tables of this version yet: start the pool that fills them");
         }
     }
 
-    private boolean isBehind(Connection connection) throws SQLException {
+    private boolean isBehind(Sql sql) throws SQLException {
         int newest = NUMBERS.get(NUMBERS.size() - 1);
-        int version = version(connection);
+        int version = version(sql);
         if (version > newest) {
             throw new StoreException(address + " has schema " + version + " of a newer Otedama, this one knows up to "
                     + newest + ": use the newer one, or another schema");
@@ -52,58 +49,46 @@ record PostgresSchema(PostgresAddress address) {
     }
 
     /** Zero without tables. */
-    private int version(Connection connection) throws SQLException {
-        if (number(
-                        connection,
-                        "SELECT count(*) FROM pg_namespace WHERE nspname = '" + address.schema()
-                                + "' AND NOT has_schema_privilege(oid, 'USAGE')")
+    private int version(Sql sql) throws SQLException {
+        if (sql.number("SELECT count(*) FROM pg_namespace WHERE nspname = '" + address.schema()
+                        + "' AND NOT has_schema_privilege(oid, 'USAGE')")
                 > 0) { // else it would seem to be empty
             throw new StoreException(address + " is closed to this user: its owner opens it with GRANT USAGE ON SCHEMA "
                     + address.quotedSchema() + " TO that user, and GRANT SELECT ON ALL TABLES IN it");
         }
-        if (number(connection, "SELECT count(*) FROM pg_tables WHERE schemaname = current_schema()") == 0) {
+        if (sql.number("SELECT count(*) FROM pg_tables WHERE schemaname = current_schema()") == 0) {
             return 0;
         }
-        if (number(connection, "SELECT count(to_regclass('schema_version'))") == 0) {
+        if (sql.number("SELECT count(to_regclass('schema_version'))") == 0) {
             throw new StoreFailure(
                     address,
                     "has tables of another program",
                     "give the store a schema of its own with currentSchema=NAME in the address");
         }
-        return number(connection, "SELECT number FROM schema_version");
+        return sql.number("SELECT number FROM schema_version");
     }
 
-    private void migrate(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            String schema = address.quotedSchema();
-            statement.executeQuery("SELECT pg_advisory_xact_lock(hashtext('" + address.schema() + "'))");
-            if (number(connection, "SELECT count(to_regnamespace('" + schema + "'))")
-                    == 0) { // only then a right is needed
-                statement.executeUpdate("CREATE SCHEMA " + schema);
-            }
-            int version = version(connection); // another process may have been quicker
-            if (version == 0) {
-                statement.executeUpdate("CREATE TABLE schema_version (number INTEGER NOT NULL)");
-                statement.executeUpdate("INSERT INTO schema_version VALUES (0)");
-            }
-            for (int i = 0; i < SCRIPTS.size(); i++) {
-                if (NUMBERS.get(i) > version) {
-                    SchemaScript.run(statement, SCRIPTS.get(i));
-                    statement.executeUpdate("UPDATE schema_version SET number = " + NUMBERS.get(i));
-                }
+    private void migrate(Sql sql) throws SQLException {
+
+        String schema = address.quotedSchema();
+        sql.execute("SELECT pg_advisory_xact_lock(hashtext('" + address.schema() + "'))");
+        if (sql.number("SELECT count(to_regnamespace('" + schema + "'))") == 0) { // only then a right is needed
+            sql.execute("CREATE SCHEMA " + schema);
+        }
+        int version = version(sql); // another process may have been quicker
+        if (version == 0) {
+            sql.execute("CREATE TABLE schema_version (number INTEGER NOT NULL)");
+            sql.execute("INSERT INTO schema_version VALUES (0)");
+        }
+        for (int i = 0; i < SCRIPTS.size(); i++) {
+            if (NUMBERS.get(i) > version) {
+                sql.script(SCRIPTS.get(i));
+                sql.execute("UPDATE schema_version SET number = " + NUMBERS.get(i));
             }
         }
     }
 
-    static boolean mayWrite(Connection connection) throws SQLException {
-        return number(connection, "SELECT has_table_privilege('account', 'INSERT')::INTEGER") > 0;
-    }
-
-    private static int number(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(sql)) {
-            rows.next();
-            return rows.getInt(1);
-        }
+    static boolean mayWrite(Sql sql) throws SQLException {
+        return sql.number("SELECT has_table_privilege('account', 'INSERT')::INTEGER") > 0;
     }
 }

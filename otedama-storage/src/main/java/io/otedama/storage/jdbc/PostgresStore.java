@@ -8,10 +8,7 @@ import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ReportStore;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,11 +74,7 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
 
     /** Answers any number of questions from one moment, whoever writes meanwhile; what it is given is good for nothing afterwards. */
     public <T> T atOneMoment(Function<PoolQuery, T> questions) {
-        return database.atOneMoment(moment -> {
-            try (JdbcStore store = new JdbcStore(moment)) {
-                return questions.apply(store);
-            }
-        });
+        return database.atOneMoment(questions);
     }
 
     /** Whether a pool has made its tables; makes none. */
@@ -115,32 +108,25 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
 
     @Override
     public void report(String name, byte[] content) {
-        database.replace(connection -> {
-            try (PreparedStatement write = connection.prepareStatement(
-                            "INSERT INTO report (name, number, content) VALUES (?, ?, ?) ON CONFLICT (name) DO UPDATE SET"
-                                    + " number = greatest(excluded.number, report.number + 1), content = excluded.content");
-                    Statement tell = connection.createStatement()) {
-                write.setString(1, name);
-                write.setLong(2, System.currentTimeMillis()); // also larger when the table was made anew
-                write.setBytes(3, content);
-                write.executeUpdate();
-                return tell.execute(ListenNotify.tell(address));
-            }
+        database.replace(sql -> {
+            long number = System.currentTimeMillis(); // also larger when the table was made anew
+            sql.update(
+                    "INSERT INTO report (name, number, content) VALUES (?, ?, ?) ON CONFLICT (name) DO UPDATE SET"
+                            + " number = greatest(excluded.number, report.number + 1), content = excluded.content",
+                    name,
+                    number,
+                    content);
+            sql.execute("NOTIFY " + address.quotedSchema()); // all who listen hear it at the commit
         });
     }
 
     @Override
     public Optional<Report> newest(String name, long after) {
-        return database.read(connection -> {
-            try (PreparedStatement select =
-                    connection.prepareStatement("SELECT number, content FROM report WHERE name = ? AND number > ?")) {
-                select.setString(1, name);
-                select.setLong(2, after);
-                try (ResultSet row = select.executeQuery()) {
-                    return row.next() ? Optional.of(new Report(row.getLong(1), row.getBytes(2))) : Optional.empty();
-                }
-            }
-        });
+        return database.read(sql -> sql.first(
+                "SELECT number, content FROM report WHERE name = ? AND number > ?",
+                row -> new Report(row.getLong(1), row.getBytes(2)),
+                name,
+                after));
     }
 
     /** One thread at a time. */
@@ -188,17 +174,12 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
             this.address = address;
         }
 
-        /** Says to all who listen that there is a report; within the transaction that has left it. */
-        static String tell(PostgresAddress address) {
-            return "NOTIFY " + address.quotedSchema();
-        }
-
         void await(int millis) throws InterruptedException {
             long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
             try {
                 Connection open = connection == null ? listen() : connection;
                 if (open.unwrap(PGConnection.class).getNotifications(millis).length == 0) {
-                    execute(open, "SELECT 1"); // a line that is dead says nothing either
+                    new Sql(open).execute("SELECT 1"); // a line that is dead says nothing either
                 }
             } catch (SQLException e) {
                 LOG.debug("{}: news are asked for, not heard", address, e);
@@ -213,14 +194,8 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
         private Connection listen() throws SQLException {
             Connection opened = address.connect();
             connection = opened;
-            execute(opened, "LISTEN " + address.quotedSchema());
+            new Sql(opened).execute("LISTEN " + address.quotedSchema());
             return opened;
-        }
-
-        private static void execute(Connection connection, String sql) throws SQLException {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute(sql);
-            }
         }
 
         @Override

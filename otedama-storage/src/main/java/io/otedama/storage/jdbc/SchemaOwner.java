@@ -3,10 +3,8 @@ package io.otedama.storage.jdbc;
 import io.otedama.internal.StoreFailure;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.StoredRound;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +31,15 @@ final class SchemaOwner {
     /**
      * @throws StoreFailure when another journal has filled the tables
      */
-    void require(Connection connection) throws SQLException {
-        List<StoredRound> first = new QueryReader(connection).rounds(2, 1);
-        if (first.isEmpty()) {
+    void require(Sql sql) throws SQLException {
+        Optional<Long> began = sql.first(
+                "SELECT start_millis FROM round WHERE first_sequence < 2 ORDER BY first_sequence DESC",
+                row -> row.getLong(1));
+        if (began.isEmpty()) {
             return;
         }
         Oldest record = oldest();
-        if (record == null || !record.fits(first.get(0).startMillis())) {
+        if (record == null || !record.fits(began.get())) {
             throw new StoreFailure(
                     address,
                     "has the history of another pool",

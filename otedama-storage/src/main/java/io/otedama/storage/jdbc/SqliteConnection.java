@@ -5,7 +5,6 @@ import io.otedama.internal.StoreFailure;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
@@ -24,13 +23,13 @@ final class SqliteConnection implements AutoCloseable {
     private static final int LOG_BYTES = 64 << 20;
 
     private final Path file;
-    private final Connection connection;
+    private final Sql sql;
     private final String begin;
     private volatile boolean failed;
 
     private SqliteConnection(Path file, Connection connection, String begin) {
         this.file = file;
-        this.connection = connection;
+        this.sql = new Sql(connection);
         this.begin = begin;
     }
 
@@ -50,7 +49,7 @@ final class SqliteConnection implements AutoCloseable {
         config.setReadOnly(true);
         SqliteConnection opened = open(file, busyTimeout, NO_TRANSACTION, config);
         try {
-            opened.execute("BEGIN");
+            opened.sql.execute("BEGIN");
             return opened;
         } catch (SQLException e) {
             opened.close();
@@ -81,13 +80,14 @@ final class SqliteConnection implements AutoCloseable {
     synchronized <T> T run(Database.Transaction<T> transaction) {
         try {
             if (begin.equals(NO_TRANSACTION)) {
-                return transaction.in(connection);
+                return transaction.in(sql);
             }
-            execute(begin);
+            sql.execute(begin);
             boolean committed = false;
             try {
-                T result = transaction.in(connection);
-                execute("COMMIT");
+                T result = transaction.in(sql);
+                // not the driver's own commit: that begins the next transaction at once, and so keeps the lock for ever
+                sql.execute("COMMIT");
                 committed = true;
                 return result;
             } finally {
@@ -101,10 +101,14 @@ final class SqliteConnection implements AutoCloseable {
         }
     }
 
+    void change(Database.Change change) {
+        run(change.asTransaction());
+    }
+
     /** What was committed survives a power loss from here on: it is moved from the log of changes to the file. */
     synchronized void force() {
         try {
-            execute("PRAGMA wal_checkpoint");
+            sql.execute("PRAGMA wal_checkpoint");
         } catch (SQLException e) {
             throw explain(file, e);
         }
@@ -127,16 +131,9 @@ final class SqliteConnection implements AutoCloseable {
         return SQLiteErrorCode.getErrorCode(e.getErrorCode() & 0xff);
     }
 
-    /** Not the driver's own commit: that begins the next transaction at once, and so keeps the lock for ever. */
-    private void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
     private void rollback() {
         try {
-            execute("ROLLBACK");
+            sql.execute("ROLLBACK");
         } catch (SQLException e) {
             LOG.debug("{}: nothing to roll back", file, e);
         }
@@ -166,7 +163,7 @@ final class SqliteConnection implements AutoCloseable {
     @Override
     public synchronized void close() {
         try {
-            connection.close();
+            sql.connection().close();
         } catch (SQLException e) {
             LOG.warn("{} did not close cleanly", file, e);
         }

@@ -69,8 +69,8 @@ final class SqliteFile implements Database {
     }
 
     @Override
-    public <T> T write(Transaction<T> transaction) {
-        return current().writing.run(transaction);
+    public void write(Change change) {
+        current().writing.change(change);
     }
 
     /** As {@link SqliteConnection#force}. */
@@ -112,11 +112,8 @@ final class SqliteFile implements Database {
         SqliteConnection reading = null;
         try {
             reading = SqliteConnection.reader(file, busyTimeout);
-            if (reading.run(connection -> schema.isBehind(connection, file.toString()))) {
-                writing.run(connection -> {
-                    schema.migrate(connection);
-                    return true;
-                });
+            if (reading.run(sql -> schema.isBehind(sql, file.toString()))) {
+                writing.change(schema::migrate);
             }
             return new Connections(writing, reading, identity(file), identity(wal()));
         } catch (StoreException e) {
@@ -153,10 +150,7 @@ final class SqliteFile implements Database {
     private Connections openSnapshot() {
         SqliteConnection reading = SqliteConnection.snapshot(file, busyTimeout);
         try {
-            reading.run(connection -> {
-                schema.makeReadable(connection, file.toString());
-                return true;
-            });
+            reading.change(sql -> schema.makeReadable(sql, file.toString()));
             return new Connections(reading, reading, null, null);
         } catch (StoreException e) {
             reading.close();

@@ -2,10 +2,7 @@ package io.otedama.storage.jdbc;
 
 import io.otedama.error.StoreException;
 import io.otedama.internal.StoreFailure;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 
@@ -13,7 +10,12 @@ import java.util.Map;
  * Brings a database to the newest schema: numbered scripts, forward only, with the number in one transaction. The number
  * is SQLite's {@code user_version}; {@code application_id} tells a store from the database of another program.
  */
-final class SqliteSchema {
+enum SqliteSchema {
+    /** A store of the pool's own coin. */
+    OWN,
+    /** One of a coin that is mined along. */
+    MERGED;
+
     /** ASCII {@code OTED}. */
     static final int APPLICATION_ID = 0x4F544544;
 
@@ -41,27 +43,15 @@ final class SqliteSchema {
                     + " FROM main.payment p",
             6);
 
-    /** A store of the pool's own coin. */
-    static final SqliteSchema OWN = new SqliteSchema(false);
-
-    /** One of a coin that is mined along. */
-    static final SqliteSchema MERGED = new SqliteSchema(true);
-
-    private final boolean merged;
-
-    private SqliteSchema(boolean merged) {
-        this.merged = merged;
-    }
-
     /**
      * True when scripts are still to be run.
      *
      * @throws StoreException for a database of a newer version, or of another program
      */
-    boolean isBehind(Connection connection, String file) throws SQLException {
-        int version = number(connection, "PRAGMA user_version");
-        int application = number(connection, "PRAGMA application_id");
-        boolean used = number(connection, "SELECT count(*) FROM sqlite_master") > 0;
+    boolean isBehind(Sql sql, String file) throws SQLException {
+        int version = sql.number("PRAGMA user_version");
+        int application = sql.number("PRAGMA application_id");
+        boolean used = sql.number("SELECT count(*) FROM sqlite_master") > 0;
         if (version > SCRIPTS.size() && (application == APPLICATION_ID || !used)) {
             throw new StoreException(file + " has schema " + version + " of a newer Otedama, this one knows up to "
                     + SCRIPTS.size() + ": use the newer one, or delete the file to have it filled again");
@@ -77,45 +67,35 @@ final class SqliteSchema {
      *
      * @throws StoreException for a database without tables that can be read here, or of another program
      */
-    void makeReadable(Connection connection, String file) throws SQLException {
-        boolean isBehind = isBehind(connection, file);
-        int version = number(connection, "PRAGMA user_version");
+    void makeReadable(Sql sql, String file) throws SQLException {
+        boolean isBehind = isBehind(sql, file);
+        int version = sql.number("PRAGMA user_version");
         if (isBehind && version == 0) {
             throw new StoreException(file + " has no tables yet: start the pool, or use `store rebuild`");
         }
-        try (Statement statement = connection.createStatement()) {
-            for (Map.Entry<String, Integer> view : AS_NOW.entrySet()) {
-                if (version < view.getValue()) {
-                    statement.executeUpdate(view.getKey());
-                }
+
+        for (Map.Entry<String, Integer> view : AS_NOW.entrySet()) {
+            if (version < view.getValue()) {
+                sql.execute(view.getKey());
             }
         }
     }
 
     /** Runs what is still to be run; within a transaction. */
-    void migrate(Connection connection) throws SQLException {
-        migrate(connection, SCRIPTS.size());
+    void migrate(Sql sql) throws SQLException {
+        migrate(sql, SCRIPTS.size());
     }
 
     /** As the version did that knew so many scripts. */
-    void migrate(Connection connection, int newest) throws SQLException {
-        int version = number(connection, "PRAGMA user_version");
-        try (Statement statement = connection.createStatement()) {
-            for (String name : SCRIPTS.subList(Math.min(version, newest), newest)) {
-                if (merged || !name.equals(MERGED_ONLY)) {
-                    SchemaScript.run(statement, "sqlite/" + name);
-                }
-            }
-            statement.executeUpdate("PRAGMA application_id = " + APPLICATION_ID);
-            statement.executeUpdate("PRAGMA user_version = " + newest);
-        }
-    }
+    void migrate(Sql sql, int newest) throws SQLException {
+        int version = sql.number("PRAGMA user_version");
 
-    private static int number(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(sql)) {
-            rows.next();
-            return rows.getInt(1);
+        for (String name : SCRIPTS.subList(Math.min(version, newest), newest)) {
+            if (this == MERGED || !name.equals(MERGED_ONLY)) {
+                sql.script("sqlite/" + name);
+            }
         }
+        sql.execute("PRAGMA application_id = " + APPLICATION_ID);
+        sql.execute("PRAGMA user_version = " + newest);
     }
 }

@@ -2,16 +2,13 @@ package io.otedama.storage.jdbc;
 
 import io.otedama.chain.Work;
 import io.otedama.spi.StoredWork;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
@@ -28,20 +25,23 @@ final class WorkHistory {
     /** In the place of an account: all of them together. No account has it. */
     static final long WHOLE_POOL = 0;
 
+    private static final String CELLS = "SELECT account_id, bucket, work_hi, work_lo, shares FROM work";
+
     /** Work to be added to a row. */
     private record Cell(long account, StoredWork work) {}
 
-    private final Connection connection;
+    private final Sql sql;
     private final ToLongFunction<String> accounts;
 
     /** @param accounts their ids */
-    WorkHistory(Connection connection, ToLongFunction<String> accounts) {
-        this.connection = connection;
+    WorkHistory(Sql sql, ToLongFunction<String> accounts) {
+        this.sql = sql;
         this.accounts = accounts;
     }
 
     void add(List<StoredWork> rows) throws SQLException {
-        long before = newest();
+        long before = sql.first("SELECT newest_millis FROM history", row -> row.getLong(1))
+                .orElse(0L);
         long newest = before;
         for (StoredWork row : rows) {
             newest = Math.max(newest, row.bucketMillis());
@@ -88,65 +88,42 @@ final class WorkHistory {
         return new StoredWork("", a.bucketMillis(), a.lengthMillis(), a.work().plus(b.work()), shares);
     }
 
-    private long newest() throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet found = statement.executeQuery("SELECT newest_millis FROM history")) {
-            return found.next() ? found.getLong(1) : 0;
-        }
-    }
-
     private void age(long before, long newest) throws SQLException {
-        change(
+        sql.update(
                 "INSERT INTO history (only_row, newest_millis) VALUES (1, ?)"
                         + " ON CONFLICT (only_row) DO UPDATE SET newest_millis = excluded.newest_millis",
                 newest);
-        change("DELETE FROM work WHERE bucket < ?", bucket(StoredWork.keptFrom(newest)));
+        sql.update("DELETE FROM work WHERE bucket < ?", bucket(StoredWork.keptFrom(newest)));
         long end = StoredWork.hourlyBefore(newest);
-        OptionalLong next = firstBucket(StoredWork.hourlyBefore(before), end);
+        Optional<Long> next = firstBucket(StoredWork.hourlyBefore(before), end);
         while (next.isPresent()) {
-            long hour = StoredWork.hourOf(next.getAsLong());
+            long hour = StoredWork.hourOf(next.get());
             mergeHour(hour);
             next = firstBucket(hour + StoredWork.HOUR_MILLIS, end);
         }
     }
 
-    private OptionalLong firstBucket(long from, long end) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(
-                "SELECT bucket FROM work WHERE bucket >= ? AND bucket < ? ORDER BY bucket LIMIT 1")) {
-            select.setLong(1, bucket(from));
-            select.setLong(2, bucket(end));
-            try (ResultSet found = select.executeQuery()) {
-                return found.next() ? OptionalLong.of(millis(found.getLong(1))) : OptionalLong.empty();
-            }
-        }
+    private Optional<Long> firstBucket(long from, long end) throws SQLException {
+        return sql.first(
+                "SELECT bucket FROM work WHERE bucket >= ? AND bucket < ? ORDER BY bucket LIMIT 1",
+                row -> millis(row.getLong(1)),
+                bucket(from),
+                bucket(end));
     }
 
     private void mergeHour(long hour) throws SQLException {
-        List<Cell> cells = new ArrayList<>();
-        long end = hour + StoredWork.HOUR_MILLIS;
-        try (PreparedStatement select = connection.prepareStatement(
-                "SELECT account_id, bucket, work_hi, work_lo, shares FROM work WHERE bucket >= ? AND bucket < ?")) {
-            select.setLong(1, bucket(hour));
-            select.setLong(2, bucket(end));
-            try (ResultSet rows = select.executeQuery()) {
-                while (rows.next()) {
-                    Work work = new Work(rows.getLong(3), rows.getLong(4));
-                    StoredWork row = new StoredWork("", millis(rows.getLong(2)), work, rows.getLong(5));
-                    cells.add(new Cell(rows.getLong(1), row.inItsHour()));
-                }
-            }
-        }
-        change("DELETE FROM work WHERE bucket >= ? AND bucket < ?", bucket(hour), bucket(end));
-        write(cells);
+        long from = bucket(hour);
+        long end = bucket(hour + StoredWork.HOUR_MILLIS);
+        List<Cell> cells = sql.list(CELLS + " WHERE bucket >= ? AND bucket < ?", WorkHistory::cell, from, end);
+        sql.update("DELETE FROM work WHERE bucket >= ? AND bucket < ?", from, end);
+        write(cells.stream()
+                .map(cell -> new Cell(cell.account, cell.work.inItsHour()))
+                .toList());
     }
 
-    private void change(String sql, long... values) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                statement.setLong(i + 1, values[i]);
-            }
-            statement.executeUpdate();
-        }
+    private static Cell cell(ResultSet row) throws SQLException {
+        Work work = new Work(row.getLong(3), row.getLong(4));
+        return new Cell(row.getLong(1), new StoredWork("", millis(row.getLong(2)), work, row.getLong(5)));
     }
 
     /** No database has 128-bit sums: reads what is there and writes the sum. */
@@ -156,37 +133,22 @@ final class WorkHistory {
             buckets.computeIfAbsent(cell.work.bucketMillis(), millis -> new TreeMap<>())
                     .merge(cell.account, cell.work, WorkHistory::together);
         }
-        try (PreparedStatement insert = connection.prepareStatement(
+        sql.batch(
                 "INSERT INTO work (bucket, account_id, work_hi, work_lo, shares) VALUES (?, ?, ?, ?, ?)"
                         + " ON CONFLICT (bucket, account_id) DO UPDATE SET work_hi = excluded.work_hi,"
-                        + " work_lo = excluded.work_lo, shares = excluded.shares")) {
-            for (Map.Entry<Long, Map<Long, StoredWork>> entry : buckets.entrySet()) {
-                long bucket = bucket(entry.getKey());
-                Map<Long, StoredWork> accounts = entry.getValue();
-                ManyKeys.ask(
-                        connection,
-                        "SELECT account_id, work_hi, work_lo, shares FROM work WHERE bucket = ? AND account_id IN",
-                        bucket,
-                        accounts.keySet(),
-                        row -> {
-                            Work there = new Work(row.getLong(2), row.getLong(3));
-                            accounts.merge(
-                                    row.getLong(1),
-                                    new StoredWork("", entry.getKey(), there, row.getLong(4)),
-                                    WorkHistory::together);
-                        });
-                for (Map.Entry<Long, StoredWork> sum : accounts.entrySet()) {
-                    StoredWork all = sum.getValue();
-                    long[] values = {
-                        bucket, sum.getKey(), all.work().hi(), all.work().lo(), all.shares()
-                    };
-                    for (int i = 0; i < values.length; i++) {
-                        insert.setLong(i + 1, values[i]);
-                    }
-                    insert.addBatch();
-                }
-            }
-            insert.executeBatch();
+                        + " work_lo = excluded.work_lo, shares = excluded.shares",
+                buckets.entrySet(),
+                (added, insert) -> writeSums(bucket(added.getKey()), added.getValue(), insert));
+    }
+
+    private void writeSums(long bucket, Map<Long, StoredWork> byAccount, Sql.Batch insert) throws SQLException {
+        String question = CELLS + " WHERE bucket = ? AND account_id IN";
+        for (Cell there : sql.listByKeys(question, byAccount.keySet(), WorkHistory::cell, bucket)) {
+            byAccount.merge(there.account, there.work, WorkHistory::together);
+        }
+        for (Map.Entry<Long, StoredWork> sum : byAccount.entrySet()) {
+            StoredWork all = sum.getValue();
+            insert.add(bucket, sum.getKey(), all.work().hi(), all.work().lo(), all.shares());
         }
     }
 }

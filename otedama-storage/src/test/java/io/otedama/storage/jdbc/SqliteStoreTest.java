@@ -101,10 +101,9 @@ class SqliteStoreTest extends QueryStoreContract {
                 List.of(),
                 List.of());
         SqliteConnection killed = SqliteConnection.writer(file(), Duration.ZERO);
-        assertThatThrownBy(() -> killed.run(connection -> {
-                    new BatchWriter(connection).write(batch);
-                    connection.close();
-                    return true;
+        assertThatThrownBy(() -> killed.change(sql -> {
+                    new BatchWriter(sql).write(batch);
+                    sql.connection().close();
                 }))
                 .isInstanceOf(StoreException.class);
         store = reopen();
@@ -138,10 +137,7 @@ class SqliteStoreTest extends QueryStoreContract {
     /** The same rows as an earlier version wrote them; the first one had none for the work of the whole pool. */
     private void writeAs(int schema, Path older) throws Exception {
         try (SqliteConnection writer = SqliteConnection.writer(older, Duration.ZERO)) {
-            writer.run(connection -> {
-                SqliteSchema.OWN.migrate(connection, schema);
-                return true;
-            });
+            writer.change(sql -> SqliteSchema.OWN.migrate(sql, schema));
         }
         sql(
                 older,
@@ -256,11 +252,7 @@ class SqliteStoreTest extends QueryStoreContract {
     @Test
     void theLogOfChangesShrinksAgain() {
         try (SqliteConnection writer = SqliteConnection.writer(file(), Duration.ZERO)) {
-            long limit = writer.run(connection -> {
-                try (Statement statement = connection.createStatement()) {
-                    return statement.executeQuery("PRAGMA journal_size_limit").getLong(1);
-                }
-            });
+            long limit = writer.run(sql -> sql.number("PRAGMA journal_size_limit"));
             assertThat(limit).isEqualTo(64 << 20);
         }
     }

@@ -3,6 +3,7 @@ package io.otedama.storage.jdbc;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
 import io.otedama.spi.BlockRecord;
+import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StorePosition;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredBlock;
@@ -13,8 +14,6 @@ import io.otedama.spi.StoredPaymentTotal;
 import io.otedama.spi.StoredRound;
 import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -23,43 +22,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Asks the tables. Begins and ends no transaction; arguments are checked before. */
-final class QueryReader {
-    /** A row of a result as an object. */
-    private interface RowMapper<T> {
-        T map(ResultSet row) throws SQLException;
+/** Answers questions from the tables of a database, whichever it is. Any thread. */
+class JdbcQuery implements PoolQuery {
+    private static final String ACCOUNTS = "SELECT name, miner, immature, payable, paying, paid FROM account";
+    private static final String BLOCKS =
+            "SELECT sequence, hash, height, status, value, finder, status_millis FROM block";
+
+    /** Where the transaction of a question comes from. */
+    interface Reader {
+        /** Sees one moment. */
+        <T> T read(Database.Transaction<T> transaction);
     }
 
-    private final Connection connection;
+    private final Reader reader;
 
-    QueryReader(Connection connection) {
-        this.connection = connection;
+    JdbcQuery(Reader reader) {
+        this.reader = reader;
     }
 
-    Optional<byte[]> kept() throws SQLException {
-        return list("SELECT state FROM projection", row -> row.getBytes(1)).stream()
-                .findFirst();
+    @Override
+    public StorePosition position() {
+        return reader.read(JdbcQuery::position);
     }
 
-    StorePosition position() throws SQLException {
-        List<StorePosition> found =
-                list("SELECT sequence, digest FROM position", row -> new StorePosition(row.getLong(1), hash(row, 2)));
-        return found.isEmpty() ? StorePosition.NONE : found.get(0);
+    static StorePosition position(Sql sql) throws SQLException {
+        return sql.first(
+                        "SELECT sequence, digest FROM position", row -> new StorePosition(row.getLong(1), hash(row, 2)))
+                .orElse(StorePosition.NONE);
     }
 
-    List<StoredAccount> account(String name) throws SQLException {
-        return list(
-                "SELECT name, miner, immature, payable, paying, paid FROM account WHERE name = ?",
-                QueryReader::account,
-                name);
+    @Override
+    public Optional<StoredAccount> account(String name) {
+        return reader.read(sql -> sql.first(ACCOUNTS + " WHERE name = ?", JdbcQuery::account, name));
     }
 
-    List<StoredAccount> accounts(String after, int limit) throws SQLException {
-        return list(
-                "SELECT name, miner, immature, payable, paying, paid FROM account WHERE name > ? ORDER BY name LIMIT ?",
-                QueryReader::account,
-                after,
-                limit);
+    @Override
+    public List<StoredAccount> accounts(String after, int limit) {
+        return list(ACCOUNTS + " WHERE name > ? ORDER BY name LIMIT ?", JdbcQuery::account, after, page(limit));
     }
 
     private static StoredAccount account(ResultSet row) throws SQLException {
@@ -67,31 +66,26 @@ final class QueryReader {
                 row.getString(1), row.getBoolean(2), row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6));
     }
 
-    List<StoredWorker> workers(String account, int afterId, int limit) throws SQLException {
+    @Override
+    public List<StoredWorker> workers(String account, int afterId, int limit) {
         return list(
                 "SELECT w.id, w.name FROM worker w JOIN account a ON a.id = w.account_id"
                         + " WHERE a.name = ? AND w.id > ? ORDER BY w.id LIMIT ?",
                 row -> new StoredWorker(row.getInt(1), row.getString(2), account),
                 account,
                 afterId,
-                limit);
+                page(limit));
     }
 
-    /** One or none. */
-    List<StoredBlock> block(Hash256 hash) throws SQLException {
-        return list(
-                "SELECT sequence, hash, height, status, value, finder, status_millis FROM block WHERE hash = ?",
-                QueryReader::block,
-                hash.toBytes());
+    @Override
+    public Optional<StoredBlock> block(Hash256 hash) {
+        return reader.read(sql -> sql.first(BLOCKS + " WHERE hash = ?", JdbcQuery::block, hash.toBytes()));
     }
 
-    List<StoredBlock> blocks(long before, int limit) throws SQLException {
+    @Override
+    public List<StoredBlock> blocks(long before, int limit) {
         return list(
-                "SELECT sequence, hash, height, status, value, finder, status_millis FROM block"
-                        + " WHERE sequence < ? ORDER BY sequence DESC LIMIT ?",
-                QueryReader::block,
-                before,
-                limit);
+                BLOCKS + " WHERE sequence < ? ORDER BY sequence DESC LIMIT ?", JdbcQuery::block, before, page(limit));
     }
 
     private static StoredBlock block(ResultSet row) throws SQLException {
@@ -105,7 +99,8 @@ final class QueryReader {
                 row.getLong(7));
     }
 
-    List<StoredBlockCredit> credits(String account, long before, int limit) throws SQLException {
+    @Override
+    public List<StoredBlockCredit> credits(String account, long before, int limit) {
         return list(
                 "SELECT b.sequence, b.hash, b.height, b.status, b.value, b.finder, b.status_millis, c.owed, c.direct"
                         + " FROM block b CROSS JOIN credit c WHERE c.block_sequence = b.sequence"
@@ -114,10 +109,11 @@ final class QueryReader {
                 row -> new StoredBlockCredit(block(row), row.getLong(8), row.getLong(9)),
                 account,
                 before,
-                limit);
+                page(limit));
     }
 
-    List<StoredRound> rounds(long before, int limit) throws SQLException {
+    @Override
+    public List<StoredRound> rounds(long before, int limit) {
         return list(
                 "SELECT block_hash, first_sequence, last_sequence, start_millis, end_millis, shares, work_hi, work_lo,"
                         + " network_work_hi, network_work_lo FROM round"
@@ -132,10 +128,11 @@ final class QueryReader {
                         new Work(row.getLong(7), row.getLong(8)),
                         new Work(row.getLong(9), row.getLong(10))),
                 before,
-                limit);
+                page(limit));
     }
 
-    StoredCredits credits(Hash256 block) throws SQLException {
+    @Override
+    public StoredCredits credits(Hash256 block) {
         return new StoredCredits(
                 block,
                 list(
@@ -145,7 +142,8 @@ final class QueryReader {
                         block.toBytes()));
     }
 
-    List<StoredPayment> payments(String account, long before, int limit) throws SQLException {
+    @Override
+    public List<StoredPayment> payments(String account, long before, int limit) {
         return whole(list(
                 "SELECT p.id, p.decided_millis, p.status, p.txid, p.fee, o.debited, o.sent FROM payment_output o"
                         + " JOIN payment p ON p.id = o.payment_id WHERE o.account_id ="
@@ -153,36 +151,26 @@ final class QueryReader {
                         + " (SELECT DISTINCT payment_id FROM payment_output WHERE account_id ="
                         + " (SELECT id FROM account WHERE name = ?) AND payment_id < ?"
                         + " ORDER BY payment_id DESC LIMIT ?) ORDER BY p.id DESC, o.place",
-                row -> new StoredPayment(
-                        row.getLong(1),
-                        row.getLong(2),
-                        StoredPayment.Status.valueOf(row.getString(3)),
-                        hash(row, 4),
-                        row.getLong(5),
-                        List.of(new StoredPayment.Output(account, row.getLong(6), row.getLong(7)))),
+                row -> part(row, new StoredPayment.Output(account, row.getLong(6), row.getLong(7))),
                 account,
                 account,
                 before,
-                limit));
+                page(limit)));
     }
 
-    List<StoredPayment> payments(long before, int limit) throws SQLException {
+    @Override
+    public List<StoredPayment> payments(long before, int limit) {
         return whole(list(
                 "SELECT p.id, p.decided_millis, p.status, p.txid, p.fee, a.name, o.debited, o.sent FROM payment_output"
                         + " o JOIN payment p ON p.id = o.payment_id JOIN account a ON a.id = o.account_id WHERE p.id IN"
                         + " (SELECT id FROM payment WHERE id < ? ORDER BY id DESC LIMIT ?) ORDER BY p.id DESC, o.place",
-                row -> new StoredPayment(
-                        row.getLong(1),
-                        row.getLong(2),
-                        StoredPayment.Status.valueOf(row.getString(3)),
-                        hash(row, 4),
-                        row.getLong(5),
-                        List.of(new StoredPayment.Output(row.getString(6), row.getLong(7), row.getLong(8)))),
+                row -> part(row, new StoredPayment.Output(row.getString(6), row.getLong(7), row.getLong(8))),
                 before,
-                limit));
+                page(limit)));
     }
 
-    List<StoredPaymentTotal> paymentTotals(long before, int limit) throws SQLException {
+    @Override
+    public List<StoredPaymentTotal> paymentTotals(long before, int limit) {
         return list(
                 "SELECT id, decided_millis, status, txid, fee, payees, sent FROM payment WHERE id < ? ORDER BY id DESC"
                         + " LIMIT ?",
@@ -195,7 +183,12 @@ final class QueryReader {
                         row.getInt(6),
                         row.getLong(7)),
                 before,
-                limit);
+                page(limit));
+    }
+
+    private static StoredPayment part(ResultSet row, StoredPayment.Output output) throws SQLException {
+        StoredPayment.Status status = StoredPayment.Status.valueOf(row.getString(3));
+        return new StoredPayment(row.getLong(1), row.getLong(2), status, hash(row, 4), row.getLong(5), List.of(output));
     }
 
     /**
@@ -205,7 +198,7 @@ final class QueryReader {
         Map<Long, List<StoredPayment>> byId = new LinkedHashMap<>();
         parts.forEach(
                 part -> byId.computeIfAbsent(part.id(), id -> new ArrayList<>()).add(part));
-        return byId.values().stream().map(QueryReader::together).toList();
+        return byId.values().stream().map(JdbcQuery::together).toList();
     }
 
     private static StoredPayment together(List<StoredPayment> parts) {
@@ -215,20 +208,35 @@ final class QueryReader {
         return new StoredPayment(any.id(), any.decidedMillis(), any.status(), any.txid(), any.fee(), outputs);
     }
 
-    List<StoredWork> work(String account, long fromMillis, long toMillis) throws SQLException {
-        List<Long> id = list("SELECT id FROM account WHERE name = ?", row -> row.getLong(1), account);
-        return id.isEmpty() ? List.of() : work(account, id.get(0), fromMillis, toMillis);
+    @Override
+    public List<StoredWork> work(String account, long fromMillis, long toMillis) {
+        long from = firstBucket(fromMillis, toMillis);
+        return reader.read(sql -> {
+            Optional<Long> id = sql.first("SELECT id FROM account WHERE name = ?", row -> row.getLong(1), account);
+            return id.isEmpty() ? List.of() : work(sql, account, id.get(), from, toMillis);
+        });
     }
 
-    /** Of all accounts together. */
-    List<StoredWork> work(long fromMillis, long toMillis) throws SQLException {
-        return work("", WorkHistory.WHOLE_POOL, fromMillis, toMillis);
+    @Override
+    public List<StoredWork> work(long fromMillis, long toMillis) {
+        long from = firstBucket(fromMillis, toMillis);
+        return reader.read(sql -> work(sql, "", WorkHistory.WHOLE_POOL, from, toMillis));
+    }
+
+    private static long firstBucket(long fromMillis, long toMillis) {
+        long from = StoredWork.bucketOf(fromMillis);
+        if (toMillis < fromMillis || Math.subtractExact(toMillis, from) > MAX_BUCKETS * StoredWork.BUCKET_MILLIS) {
+            throw new IllegalArgumentException("a series has at most " + MAX_BUCKETS + " buckets of "
+                    + StoredWork.BUCKET_MILLIS + " ms, asked for " + fromMillis + " to " + toMillis);
+        }
+        return from;
     }
 
     /** Rows lie by time: each bucket is looked up, as those of other accounts lie between. */
-    private List<StoredWork> work(String name, long account, long fromMillis, long toMillis) throws SQLException {
+    private static List<StoredWork> work(Sql sql, String name, long account, long fromMillis, long toMillis)
+            throws SQLException {
         long last = Math.floorDiv(toMillis - 1, StoredWork.BUCKET_MILLIS);
-        return list(
+        return sql.list(
                 "WITH RECURSIVE time (bucket) AS (SELECT CAST(? AS BIGINT) UNION ALL"
                         + " SELECT bucket + 1 FROM time WHERE bucket < ?)"
                         + " SELECT w.bucket, (SELECT newest_millis FROM history), w.work_hi, w.work_lo, w.shares"
@@ -246,18 +254,15 @@ final class QueryReader {
         return Hash256.ofInternal(row.getBytes(column));
     }
 
-    private <T> List<T> list(String sql, RowMapper<T> mapper, Object... values) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                statement.setObject(i + 1, values[i]);
-            }
-            List<T> all = new ArrayList<>();
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    all.add(mapper.map(rows));
-                }
-            }
-            return List.copyOf(all);
+    private <T> List<T> list(String question, Sql.RowMapper<T> mapper, Object... values) {
+        return reader.read(sql -> sql.list(question, mapper, values));
+    }
+
+    /** The rows of a page, once that is a number that may be asked for. */
+    private static int page(int limit) {
+        if (limit < 1 || limit > MAX_PAGE) {
+            throw new IllegalArgumentException("a page has 1 to " + MAX_PAGE + " rows, asked for " + limit);
         }
+        return limit;
     }
 }

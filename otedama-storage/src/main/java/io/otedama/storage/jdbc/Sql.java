@@ -1,0 +1,123 @@
+package io.otedama.storage.jdbc;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs statements on one connection, of either database. Begins and ends no transaction. */
+record Sql(Connection connection) {
+    /** In one question. */
+    private static final int MAX_KEYS = 500;
+
+    /** A row of a result as an object. */
+    interface RowMapper<T> {
+        T map(ResultSet row) throws SQLException;
+    }
+
+    /** Takes the values of one run of a statement. */
+    interface Batch {
+        void add(@Nullable Object... values) throws SQLException;
+    }
+
+    /** Adds what belongs to an object to a batch. */
+    interface RowWriter<T> {
+        void write(T row, Batch batch) throws SQLException;
+    }
+
+    void execute(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    void update(String sql, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            set(statement, values).executeUpdate();
+        }
+    }
+
+    /** One statement for many rows, which are sent together. */
+    <T> void batch(String sql, Collection<T> rows, RowWriter<T> writer) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (T row : rows) {
+                writer.write(row, values -> set(statement, values).addBatch());
+            }
+            statement.executeBatch();
+        }
+    }
+
+    <T> List<T> list(String sql, RowMapper<T> mapper, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql);
+                ResultSet rows = set(statement, values).executeQuery()) {
+            List<T> all = new ArrayList<>();
+            while (rows.next()) {
+                all.add(mapper.map(rows));
+            }
+            return List.copyOf(all);
+        }
+    }
+
+    <T> Optional<T> first(String sql, RowMapper<T> mapper, Object... values) throws SQLException {
+        return list(sql, mapper, values).stream().findFirst();
+    }
+
+    /** Of a question that always has one row with one number. */
+    int number(String sql) throws SQLException {
+        return list(sql, row -> row.getInt(1)).get(0);
+    }
+
+    /**
+     * Rows for many keys by few questions: the database may be on another machine.
+     *
+     * @param question ends before the list of keys, with {@code IN}
+     * @param before its values that come before them
+     */
+    <T> List<T> listByKeys(String question, Collection<?> keys, RowMapper<T> mapper, Object... before)
+            throws SQLException {
+        List<?> all = List.copyOf(keys);
+        List<T> found = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += MAX_KEYS) {
+            List<?> some = all.subList(from, Math.min(all.size(), from + MAX_KEYS));
+            String places = String.join(", ", Collections.nCopies(some.size(), "?"));
+            Object[] values = Stream.concat(Stream.of(before), some.stream()).toArray();
+            found.addAll(list(question + " (" + places + ")", mapper, values));
+        }
+        return found;
+    }
+
+    /** A step of a schema, from this package's resources, which have a folder for each database. No text in a script has a semicolon. */
+    void script(String name) throws SQLException {
+        try (InputStream in = Sql.class.getResourceAsStream(name);
+                Statement statement = connection.createStatement()) {
+            if (in == null) {
+                throw new IllegalStateException("the script " + name + " is missing from the jar");
+            }
+            for (String sql : new String(in.readAllBytes(), StandardCharsets.UTF_8).split(";", -1)) {
+                if (!sql.isBlank()) {
+                    statement.executeUpdate(sql);
+                }
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException("the script " + name + " cannot be read", e);
+        }
+    }
+
+    private static PreparedStatement set(PreparedStatement statement, @Nullable Object... values) throws SQLException {
+        for (int i = 0; i < values.length; i++) {
+            statement.setObject(i + 1, values[i]);
+        }
+        return statement;
+    }
+}
