@@ -72,7 +72,8 @@ public record CheckedFile(String magic, int newestFormat, int leastContent) {
         return file.getInt(FORMAT);
     }
 
-    private static int crc(ByteBuffer bytes) {
+    /** CRC-32C of what remains in {@code bytes}, which are used up. */
+    public static int crc(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes);
         return (int) crc.getValue();

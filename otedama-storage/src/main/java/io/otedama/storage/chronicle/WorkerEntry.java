@@ -1,9 +1,9 @@
 package io.otedama.storage.chronicle;
 
+import io.otedama.internal.CheckedFile;
 import io.otedama.spi.WorkerState;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The value of one worker, as the package draws it. */
@@ -38,9 +38,7 @@ final class WorkerEntry {
     }
 
     private int checksum(int copy) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.array(), copy * COPY_BYTES, CRC);
-        return (int) crc.getValue();
+        return CheckedFile.crc(bytes.slice(copy * COPY_BYTES, CRC));
     }
 
     /** The newest state, or null when no copy is whole. */

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Takes the records of one block of an archive apart into columns, each of which has much in common with itself. {@link ArchiveRecords}
+ * Takes the records of one block of an archive apart into columns, each of which has much in common with itself. {@link Reader}
  * puts them together again. Not thread-safe.
  *
  * <pre>
@@ -45,28 +45,31 @@ final class ArchiveColumns {
     /** What a block begins with: the length of each column. */
     static final int LENGTHS_BYTES = Integer.BYTES * COUNT;
 
-    static final int JOB = 1;
-    static final int BITS = 2;
-    static final int FLAGS = 4;
-    static final int TARGET = 8;
+    private static final int JOB = 1;
+    private static final int BITS = 2;
+    private static final int FLAGS = 4;
+    private static final int TARGET = 8;
 
-    static final int TIME_AT = 16;
-    static final int JOB_AT = 24;
-    static final int WORKER_AT = 32;
-    static final int FLAGS_AT = 36;
-    static final int HASH_AT = 40;
-    static final int HASH_BYTES = 32;
-    static final int TARGET_AT = 72;
-    static final int TARGET_BYTES = 28;
-    static final int BITS_AT = 100;
+    private static final int TIME_AT = 16;
+    private static final int JOB_AT = 24;
+    private static final int WORKER_AT = 32;
+    private static final int FLAGS_AT = 36;
+    private static final int HASH_AT = 40;
+    private static final int HASH_BYTES = 32;
+    private static final int TARGET_AT = 72;
+    private static final int TARGET_BYTES = 28;
+    private static final int BITS_AT = 100;
 
     /** Length, type and format of a share, read as one number. */
-    static final long SHARE = ShareRecord.BYTES | (long) RecordType.SHARE.code() << 32 | 1L << 40;
+    private static final long SHARE = ShareRecord.BYTES | (long) RecordType.SHARE.code() << 32 | 1L << 40;
 
     private static final int WORKERS = 1 << 16;
 
     private final Column[] columns = new Column[COUNT];
-    private final int[] lastTargets = lastTargets();
+
+    /** The target that each worker had last, 0: none. Workers whose numbers end alike share a place. */
+    private final int[] lastTargets = new int[WORKERS];
+
     private final Map<ByteBuffer, Integer> targets = new HashMap<>();
     private final RecordView other = new RecordView();
     private long run;
@@ -78,12 +81,7 @@ final class ArchiveColumns {
         Arrays.setAll(columns, i -> new Column());
     }
 
-    /** The target that each worker had last, 0: none. Workers whose numbers end alike share a place. */
-    static int[] lastTargets() {
-        return new int[WORKERS];
-    }
-
-    static int placeOf(int worker) {
+    private static int placeOf(int worker) {
         return worker & WORKERS - 1;
     }
 
@@ -186,5 +184,123 @@ final class ArchiveColumns {
         lastJob = 0;
         lastBits = 0;
         return all.array();
+    }
+
+    /**
+     * Puts the records of one block together again. Not thread-safe. Bytes that it did not write end
+     * in an unchecked exception.
+     */
+    static final class Reader {
+        private final ByteBuffer all;
+        private final ByteBuffer[] columns = new ByteBuffer[COUNT];
+        private final int[] lastTargets = new int[WORKERS];
+        private final ByteBuffer share = ByteBuffer.allocate(ShareRecord.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(0, SHARE);
+        private final RecordView other = new RecordView();
+        private final int recordsAt;
+        private long run;
+        private long sequence;
+
+        private ByteBuffer bytes = share;
+        private int offset;
+
+        /**
+         * @param block what {@link ArchiveColumns#take} gave
+         * @param first sequence of its first record
+         */
+        Reader(byte[] block, long first) {
+            all = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);
+            int at = LENGTHS_BYTES;
+            for (int i = 0; i < columns.length; i++) {
+                int length = all.getInt(Integer.BYTES * i);
+                columns[i] = all.slice(at, length).order(ByteOrder.LITTLE_ENDIAN);
+                at += length;
+            }
+            recordsAt = LENGTHS_BYTES + columns[RUNS].capacity();
+            sequence = first - 1;
+            run = Column.number(columns[RUNS]);
+        }
+
+        /** Moves to the next one; the caller knows how many there are. */
+        void next() {
+            sequence++;
+            if (run > 0) {
+                run--;
+                nextShare();
+                bytes = share;
+                offset = 0;
+            } else {
+                run = Column.number(columns[RUNS]);
+                ByteBuffer records = columns[RECORDS];
+                bytes = all;
+                offset = recordsAt + records.position();
+                records.position(records.position() + other.wrap(all, offset).length());
+            }
+        }
+
+        /**
+         * Passes over the shares before the next other record; those behind them cannot be read any more.
+         *
+         * @param most as many records are left
+         * @return how many
+         */
+        int passShares(int most) {
+            int passed = (int) Math.min(run, most);
+            run -= passed;
+            sequence += passed;
+            return passed;
+        }
+
+        private void nextShare() {
+            share.putLong(Long.BYTES, sequence);
+            share.putLong(TIME_AT, share.getLong(TIME_AT) + Column.difference(columns[TIME]));
+            int worker = (columns[WORKER].get() & 0xff) | ((int) Column.number(columns[WORKER_HIGH]) << Byte.SIZE);
+            share.putInt(WORKER_AT, worker);
+            for (int at = HASH_AT; at < HASH_AT + HASH_BYTES; at += Long.BYTES) {
+                share.putLong(at, 0);
+            }
+            ByteBuffer hash = columns[HASH];
+            int length = columns[HASH_LENGTH].get();
+            share.put(HASH_AT, hash, hash.position(), length);
+            hash.position(hash.position() + length);
+            int changes = columns[CHANGES].get();
+            if (changes != 0) {
+                change(changes);
+            } else {
+                share.putInt(FLAGS_AT, 0);
+            }
+            int target = lastTargets[placeOf(worker)];
+            if ((changes & TARGET) != 0) {
+                target = (int) Column.number(columns[CHANGED]);
+                lastTargets[placeOf(worker)] = target;
+            }
+            share.put(TARGET_AT, columns[TARGETS], TARGET_BYTES * (target - 1), TARGET_BYTES);
+        }
+
+        private void change(int changes) {
+            ByteBuffer changed = columns[CHANGED];
+            if ((changes & JOB) != 0) {
+                share.putLong(JOB_AT, share.getLong(JOB_AT) + Column.difference(changed));
+            }
+            if ((changes & BITS) != 0) {
+                share.putInt(BITS_AT, (int) Column.number(changed));
+            }
+            share.putInt(FLAGS_AT, (changes & FLAGS) != 0 ? (int) Column.number(changed) : 0);
+        }
+
+        long sequence() {
+            return sequence;
+        }
+
+        /** What the current record lies in. */
+        ByteBuffer bytes() {
+            return bytes;
+        }
+
+        /** Of the current record in {@link #bytes()}. */
+        int offset() {
+            return offset;
+        }
     }
 }

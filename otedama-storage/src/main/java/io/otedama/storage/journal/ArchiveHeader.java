@@ -1,10 +1,10 @@
 package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.CheckedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.zip.CRC32C;
 
 /**
  * The first 96 bytes of an archive; drawn in this package's description.
@@ -42,7 +42,7 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
         bytes.putLong(VOID_FROM, segment.voidFrom()).putLong(CREATED, segment.createdMillis());
         bytes.putLong(FIRST_MILLIS, firstMillis).putLong(LAST_MILLIS, lastMillis);
         bytes.putLong(SHARES, shares).putLong(OTHERS, others);
-        return bytes.putInt(CRC, crc(bytes));
+        return bytes.putInt(CRC, CheckedFile.crc(bytes.slice(0, CRC)));
     }
 
     /** Of an archive of which only the name is known. */
@@ -59,7 +59,9 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
      */
     static ArchiveHeader read(JournalFile file, String name) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        if (file.read(bytes, 0) < BYTES || bytes.getLong(0) != MAGIC || bytes.getInt(CRC) != crc(bytes)) {
+        if (file.read(bytes, 0) < BYTES
+                || bytes.getLong(0) != MAGIC
+                || bytes.getInt(CRC) != CheckedFile.crc(bytes.slice(0, CRC))) {
             throw new JournalDamagedException(name, 0, "the header of the archive is not what was written");
         }
         int version = bytes.getInt(VERSION);
@@ -76,11 +78,5 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
                 bytes.getLong(LAST_MILLIS),
                 bytes.getLong(SHARES),
                 bytes.getLong(OTHERS));
-    }
-
-    private static int crc(ByteBuffer bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.slice(0, CRC));
-        return (int) crc.getValue();
     }
 }

@@ -15,7 +15,7 @@ final class ArchiveReader implements RecordFile {
     private final ArchiveHeader header;
     private final ByteBuffer block =
             ByteBuffer.allocate(ArchiveWriter.BLOCK_HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    private @Nullable ArchiveRecords records;
+    private ArchiveColumns.@Nullable Reader records;
     private long position = ArchiveHeader.BYTES;
     private long blockOffset = position;
     private long next;
@@ -29,10 +29,6 @@ final class ArchiveReader implements RecordFile {
         this.name = name;
         header = ArchiveHeader.read(file, name);
         next = header.segment().first();
-    }
-
-    ArchiveHeader header() {
-        return header;
     }
 
     @Override
@@ -52,7 +48,7 @@ final class ArchiveReader implements RecordFile {
     public long passShares() throws IOException {
         long before = next;
         while (next <= header.last()) {
-            ArchiveRecords now = records;
+            ArchiveColumns.Reader now = records;
             if (left == 0 || now == null) {
                 now = readBlock(false);
             }
@@ -71,7 +67,7 @@ final class ArchiveReader implements RecordFile {
         if (next > header.last()) {
             return false;
         }
-        ArchiveRecords now = records;
+        ArchiveColumns.Reader now = records;
         if (left == 0 || now == null) {
             now = readBlock(true);
         }
@@ -117,7 +113,7 @@ final class ArchiveReader implements RecordFile {
     /**
      * @param withShares else only what comes before them is unpacked
      */
-    private ArchiveRecords readBlock(boolean withShares) throws IOException {
+    private ArchiveColumns.Reader readBlock(boolean withShares) throws IOException {
         readBlockHeader();
         ByteBuffer packed = ByteBuffer.allocate(packedBytes());
         int read = file.read(packed, position + ArchiveWriter.BLOCK_HEADER_BYTES);
@@ -127,7 +123,7 @@ final class ArchiveReader implements RecordFile {
         if (read < packedBytes() || block.getInt(0) != (int) crc.getValue()) {
             throw damaged("the checksum of the block does not match");
         }
-        ArchiveRecords now = new ArchiveRecords(unpack(packed.array(), withShares), next);
+        ArchiveColumns.Reader now = new ArchiveColumns.Reader(unpack(packed.array(), withShares), next);
         position += ArchiveWriter.BLOCK_HEADER_BYTES + packedBytes();
         left = records();
         records = now;
@@ -168,8 +164,8 @@ final class ArchiveReader implements RecordFile {
         return new JournalDamagedException(name, blockOffset, what);
     }
 
-    private ArchiveRecords current() {
-        ArchiveRecords now = records;
+    private ArchiveColumns.Reader current() {
+        ArchiveColumns.Reader now = records;
         if (now == null) {
             throw new IllegalStateException("before the first record");
         }

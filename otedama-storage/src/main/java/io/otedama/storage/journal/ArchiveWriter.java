@@ -1,11 +1,11 @@
 package io.otedama.storage.journal;
 
+import io.otedama.internal.CheckedFile;
 import io.otedama.spi.RecordView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 import java.util.zip.Deflater;
 
 /** Writes the records of a segment into an archive, block by block. Not thread-safe. */
@@ -26,7 +26,7 @@ final class ArchiveWriter implements AutoCloseable {
     private final ArchiveColumns columns = new ArchiveColumns();
     private final RecordView record = new RecordView();
     private final Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
-    private final CRC32C crc = new CRC32C();
+
     private byte[] packed = new byte[FIRST_BYTES];
     private long position = ArchiveHeader.BYTES;
     private long next;
@@ -59,9 +59,7 @@ final class ArchiveWriter implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.wrap(packed, 0, length).order(ByteOrder.LITTLE_ENDIAN);
         bytes.putInt(4, length - BLOCK_HEADER_BYTES).putInt(8, block.length).putInt(12, inBlock);
         bytes.putLong(16, next - inBlock);
-        crc.reset();
-        crc.update(packed, Integer.BYTES, length - Integer.BYTES);
-        bytes.putInt(0, (int) crc.getValue());
+        bytes.putInt(0, CheckedFile.crc(bytes.slice(Integer.BYTES, length - Integer.BYTES)));
         file.write(bytes, position);
         position += length;
         inBlock = 0;

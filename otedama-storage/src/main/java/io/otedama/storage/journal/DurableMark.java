@@ -1,5 +1,6 @@
 package io.otedama.storage.journal;
 
+import io.otedama.internal.CheckedFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,9 +50,8 @@ final class DurableMark implements Closeable {
         } catch (NoSuchFileException e) {
             return null;
         }
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.slice(0, CRC));
-        return length == BYTES && bytes.getInt(CRC) == (int) crc.getValue()
+
+        return length == BYTES && bytes.getInt(CRC) == CheckedFile.crc(bytes.slice(0, CRC))
                 ? new Position(bytes.getLong(0), bytes.getLong(8), bytes.getInt(16))
                 : null;
     }

@@ -1,6 +1,7 @@
 package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.metrics.FreeSpace;
 import io.otedama.security.RepeatLog;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -31,7 +31,6 @@ import org.slf4j.LoggerFactory;
  * flush. All else: any thread, at once.
  */
 public final class FileJournal implements ShareJournal {
-    private static final Logger LOG = LoggerFactory.getLogger(FileJournal.class);
 
     private final JournalDisk disk;
     private final Durability durability;
@@ -46,23 +45,6 @@ public final class FileJournal implements ShareJournal {
     private final @Nullable BackgroundForce background;
     private boolean closed;
     private volatile long retained = 1;
-
-    private final SegmentCursor.Source source = new SegmentCursor.Source() {
-        @Override
-        public JournalDisk disk() {
-            return disk;
-        }
-
-        @Override
-        public long limit() {
-            return commit.acknowledged();
-        }
-
-        @Override
-        public SegmentCatalog catalog() {
-            return chain.catalog();
-        }
-    };
 
     /**
      * Opens the journal in a directory, which is made if it is missing; recovers it first if need be.
@@ -99,7 +81,7 @@ public final class FileJournal implements ShareJournal {
             try {
                 return new FileJournal(disk, config, clock, lock);
             } catch (IOException | RuntimeException e) {
-                closeQuietly(lock);
+                SafeClose.close(lock);
                 throw e;
             }
         } catch (IOException e) {
@@ -207,20 +189,12 @@ public final class FileJournal implements ShareJournal {
 
     @Override
     public JournalCursor readFrom(long sequence) {
-        return read(sequence, true);
+        return new SegmentCursor(disk, commit::acknowledged, chain::catalog, sequence, true);
     }
 
     @Override
     public JournalCursor readWithoutShares(long sequence) {
-        return read(sequence, false);
-    }
-
-    private JournalCursor read(long sequence, boolean withShares) {
-        if (sequence < firstSequence() || sequence > durableSequence() + 1) {
-            throw new JournalException("sequence " + sequence + " is not in journal " + disk.describe("")
-                    + ": it holds " + firstSequence() + " to " + durableSequence());
-        }
-        return new SegmentCursor(source, sequence, withShares);
+        return new SegmentCursor(disk, commit::acknowledged, chain::catalog, sequence, false);
     }
 
     /** UP; DEGRADED while its disk has less than {@link FreeSpace#LOW_BYTES} left; DOWN with the reason while appends are refused. */
@@ -260,8 +234,8 @@ public final class FileJournal implements ShareJournal {
                 commit.finish();
             } finally {
                 chain.end();
-                closeQuietly(mark);
-                closeQuietly(lock);
+                SafeClose.close(mark);
+                SafeClose.close(lock);
             }
         }
     }
@@ -271,14 +245,6 @@ public final class FileJournal implements ShareJournal {
         archiver.close();
         if (background != null) {
             background.close();
-        }
-    }
-
-    private static void closeQuietly(AutoCloseable resource) {
-        try {
-            resource.close();
-        } catch (Exception e) {
-            LOG.warn("closing the journal: {}", e.getMessage());
         }
     }
 

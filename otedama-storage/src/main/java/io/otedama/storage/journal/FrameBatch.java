@@ -33,15 +33,15 @@ final class FrameBatch {
     /** False when there is no room for it; nothing was added. */
     boolean add(RecordView record, long sequence) {
         int length = record.length();
-        int frame = FrameFormatV1.bytes(length);
+        int frame = FrameFormat.bytes(length);
         if (end > MAX_BYTES - frame) {
             return false;
         }
         if (end + frame > bytes.capacity()) {
             resize(Math.min(MAX_BYTES, Math.max(2 * bytes.capacity(), end + frame)));
         }
-        bytes.putLong(end + frame - FrameFormatV1.ALIGNMENT, 0); // the padding
-        record.copyTo(bytes, end + FrameFormatV1.PREFIX_BYTES, sequence);
+        bytes.putLong(end + frame - FrameFormat.ALIGNMENT, 0); // the padding
+        record.copyTo(bytes, end + FrameFormat.PREFIX_BYTES, sequence);
         end += frame;
         return true;
     }
@@ -66,16 +66,16 @@ final class FrameBatch {
     }
 
     /** The pending frames, completed for a segment; valid until the next call. */
-    ByteBuffer pending(FrameFormatV1 format, long forced) {
+    ByteBuffer pending(FrameFormat format, long forced) {
         return sealed(format, kept, end, forced);
     }
 
     /** The kept frames, completed for a segment; valid until the next call. */
-    ByteBuffer kept(FrameFormatV1 format, long forced) {
+    ByteBuffer kept(FrameFormat format, long forced) {
         return sealed(format, 0, kept, forced);
     }
 
-    private ByteBuffer sealed(FrameFormatV1 format, int from, int to, long forced) {
+    private ByteBuffer sealed(FrameFormat format, int from, int to, long forced) {
         format.seal(bytes, view, from, to, forced);
         return view.limit(to).position(from);
     }

@@ -1,31 +1,46 @@
 package io.otedama.storage.journal;
 
+import io.otedama.spi.RecordView;
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 
 /**
- * How frames lie in a segment, by the format version of the segment's header. Each version that was ever released stays
- * here. An instance belongs to one reader or writer.
+ * Reads and writes the frames of a segment, as drawn in this package's description. The segment's header says the
+ * format version. An instance belongs to one reader or writer.
  *
  * <p>Version 2 has the frames of version 1. It says that older segments may be archives, which version 1 would take for deleted.
  *
  * <p>Version 3 has them too. It says that the books may go by rules which the versions before it do not know: they cannot all tell that
  * from a record. So no record is ever added to a segment of an older version.
  */
-interface FrameFormat {
-    int NEWEST = 3;
+final class FrameFormat {
+    static final int NEWEST = 3;
 
     /** Answer of {@link #check} for bytes that are no frame. */
-    int BROKEN = 0;
+    static final int BROKEN = 0;
 
-    static boolean isKnown(int version) {
-        return version >= 1 && version <= NEWEST;
+    static final int PREFIX_BYTES = 8;
+    static final int ALIGNMENT = 8;
+    static final int CLOSE_BYTES = PREFIX_BYTES + RecordView.HEADER_BYTES;
+    static final int MAX_BYTES = bytes(RecordView.MAX_BYTES);
+
+    /** The lag of a frame so far ahead that 32 bits do not hold it. */
+    private static final int PROVES_NOTHING = -1;
+
+    private static final int LAG = 4;
+    private static final int LENGTH = PREFIX_BYTES;
+    private static final int SEQUENCE = PREFIX_BYTES + 8;
+
+    private final int salt;
+    private final CRC32C crc = new CRC32C();
+
+    FrameFormat(int salt) {
+        this.salt = salt;
     }
 
-    static FrameFormat of(Segment segment) {
-        if (isKnown(segment.version())) {
-            return new FrameFormatV1(segment.salt());
-        }
-        throw new IllegalArgumentException("no journal format " + segment.version());
+    /** Bytes of the frame of a record. */
+    static int bytes(int recordLength) {
+        return PREFIX_BYTES + (recordLength + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     }
 
     /**
@@ -37,16 +52,67 @@ interface FrameFormat {
      * @param end where what was read of the file ends
      * @return length of the whole, valid frame; or {@link #BROKEN}; or the negative number of bytes that it takes to say
      */
-    int check(ByteBuffer bytes, ByteBuffer view, int at, int end);
+    int check(ByteBuffer bytes, ByteBuffer view, int at, int end) {
+        if (end - at < CLOSE_BYTES) {
+            return -CLOSE_BYTES;
+        }
+        int length = bytes.getInt(at + LENGTH);
+        if (length < RecordView.HEADER_BYTES || length > RecordView.MAX_BYTES) {
+            return BROKEN;
+        }
+        int frame = bytes(length);
+        if (end - at < frame) {
+            return -frame;
+        }
+        return bytes.getInt(at) == crc(view, at, frame) ? frame : BROKEN;
+    }
 
-    /** Distance of the record from the beginning of its frame. */
-    int recordOffset();
+    private int crc(ByteBuffer view, int at, int frame) {
+        view.limit(at + frame).position(at + LAG);
+        crc.reset();
+        crc.update(view);
+        return (int) crc.getValue() ^ salt;
+    }
 
-    long sequence(ByteBuffer bytes, int at);
+    long sequence(ByteBuffer bytes, int at) {
+        return bytes.getLong(at + SEQUENCE);
+    }
 
     /** Sequence up to which everything was forced when the frame was written; at least the frame's own for a close. */
-    long forced(ByteBuffer bytes, int at);
+    long forced(ByteBuffer bytes, int at) {
+        int lag = bytes.getInt(at + LAG);
+        return lag == PROVES_NOTHING ? 0 : sequence(bytes, at) - Integer.toUnsignedLong(lag);
+    }
 
     /** A frame that marks a clean close and is no record. */
-    boolean isClose(ByteBuffer bytes, int at);
+    boolean isClose(ByteBuffer bytes, int at) {
+        return bytes.getInt(at + LAG) == 0;
+    }
+
+    /**
+     * Completes the frames between two offsets, whose records are there already.
+     *
+     * @param forced sequence up to which everything is forced at this moment
+     */
+    void seal(ByteBuffer bytes, ByteBuffer view, int from, int to, long forced) {
+        for (int at = from; at < to; ) {
+            int frame = bytes(bytes.getInt(at + LENGTH));
+            bytes.putInt(at + LAG, lag(sequence(bytes, at), forced));
+            bytes.putInt(at, crc(view, at, frame));
+            at += frame;
+        }
+    }
+
+    private static int lag(long sequence, long forced) {
+        long lag = sequence - forced;
+        return lag < Integer.toUnsignedLong(PROVES_NOTHING) ? (int) lag : PROVES_NOTHING;
+    }
+
+    /** The frame of a clean close. */
+    void close(ByteBuffer bytes, ByteBuffer view, long lastSequence) {
+        bytes.putInt(LENGTH, RecordView.HEADER_BYTES);
+        bytes.putLong(SEQUENCE, lastSequence);
+        bytes.putInt(LAG, 0);
+        bytes.putInt(0, crc(view, 0, CLOSE_BYTES));
+    }
 }

@@ -30,7 +30,7 @@ final class FrameReader implements RecordFile {
 
     FrameReader(JournalFile file, Segment segment) {
         this.file = file;
-        this.format = FrameFormat.of(segment);
+        this.format = new FrameFormat(segment.salt());
         this.first = segment.first();
     }
 
@@ -137,7 +137,7 @@ final class FrameReader implements RecordFile {
 
     @Override
     public int recordOffset() {
-        return at + format.recordOffset();
+        return at + FrameFormat.PREFIX_BYTES;
     }
 
     @Override

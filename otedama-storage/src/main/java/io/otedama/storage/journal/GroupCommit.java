@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *   batch:  [      kept      ][  pending  ]
  * </pre>
  *
- * <p>A batch with a record that decides about money ({@link MoneyRecords}) is forced in every mode, and all before it.
+ * <p>A batch with a record that decides about money ({@link #isMoney}) is forced in every mode, and all before it.
  */
 final class GroupCommit {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
@@ -34,7 +34,7 @@ final class GroupCommit {
     private final DurableMark mark;
     private final DiskTrouble trouble;
     private final FrameBatch batch = new FrameBatch();
-    private final MoneyRecords money = new MoneyRecords();
+    private final ShareRecord share = new ShareRecord();
     private boolean pendingIsMoney;
     private long lastAppended;
     private long forced;
@@ -64,7 +64,7 @@ final class GroupCommit {
         if (!batch.add(record, lastAppended + 1)) {
             throw new JournalException("a batch holds at most " + FrameBatch.MAX_BYTES + " bytes; flush first");
         }
-        pendingIsMoney |= money.has(record);
+        pendingIsMoney |= isMoney(record);
         return ++lastAppended;
     }
 
@@ -236,7 +236,7 @@ final class GroupCommit {
     }
 
     private void markClose(SegmentWriter writer) {
-        ByteBuffer frame = ByteBuffer.allocate(FrameFormatV1.CLOSE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer frame = ByteBuffer.allocate(FrameFormat.CLOSE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         writer.format().close(frame, frame.duplicate(), acknowledged);
         try {
             writer.write(frame);
@@ -249,17 +249,13 @@ final class GroupCommit {
 
     /**
      * Tells records that decide about money from those of which a power loss may cost the last ones, if the operator chose so.
-     * What follows from them is out in the world at once: a transaction, a coinbase. Not thread-safe.
+     * What follows from them is out in the world at once: a transaction, a coinbase.
      */
-    private static final class MoneyRecords {
-        private final ShareRecord share = new ShareRecord();
-
-        boolean has(RecordView record) {
-            return switch (record.type()) {
-                case SHARE -> ((ShareRecord) share.wrap(record)).isBlock();
-                case WORKER, JOB, BEST_SHARE -> false;
-                default -> true;
-            };
-        }
+    private boolean isMoney(RecordView record) {
+        return switch (record.type()) {
+            case SHARE -> ((ShareRecord) share.wrap(record)).isBlock();
+            case WORKER, JOB, BEST_SHARE -> false;
+            default -> true;
+        };
     }
 }

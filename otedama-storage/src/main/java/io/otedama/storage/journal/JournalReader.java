@@ -31,23 +31,6 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     private long limit;
     private SegmentCatalog catalog;
 
-    private final SegmentCursor.Source source = new SegmentCursor.Source() {
-        @Override
-        public JournalDisk disk() {
-            return disk;
-        }
-
-        @Override
-        public long limit() {
-            return follow();
-        }
-
-        @Override
-        public SegmentCatalog catalog() {
-            return current();
-        }
-    };
-
     /**
      * @throws JournalException when there is no journal in the directory, or a newer Otedama wrote it
      * @throws JournalDamagedException when a segment's header cannot be read
@@ -61,7 +44,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         try {
             return new JournalReader(disk);
         } catch (IOException e) {
-            throw new JournalException("cannot read journal " + disk.describe("") + ": " + e, e);
+            throw unreadable(disk, e);
         }
     }
 
@@ -86,7 +69,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         } catch (NoSuchFileException e) {
             return false;
         } catch (IOException e) {
-            throw new JournalException("cannot read journal " + disk.describe("") + ": " + e, e);
+            throw unreadable(disk, e);
         }
     }
 
@@ -167,21 +150,12 @@ public final class JournalReader implements JournalSource, AutoCloseable {
      */
     @Override
     public JournalCursor readFrom(long sequence) {
-        return read(sequence, true);
+        return new SegmentCursor(disk, this::follow, this::current, sequence, true);
     }
 
     @Override
     public JournalCursor readWithoutShares(long sequence) {
-        return read(sequence, false);
-    }
-
-    private JournalCursor read(long sequence, boolean withShares) {
-        long last = follow();
-        if (sequence < firstSequence() || sequence > last + 1) {
-            throw new JournalException("sequence " + sequence + " is not in journal " + disk.describe("")
-                    + ": it holds " + firstSequence() + " to " + last);
-        }
-        return new SegmentCursor(source, sequence, withShares);
+        return new SegmentCursor(disk, this::follow, this::current, sequence, false);
     }
 
     /** Whether a pool writes at the moment, or did when this reader last looked. */
@@ -219,7 +193,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
                     known.voidFrom(),
                     Instant.ofEpochMilli(known.createdMillis()));
         } catch (IOException e) {
-            throw unreadable(e);
+            throw unreadable(disk, e);
         }
     }
 
@@ -237,11 +211,11 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         try (JournalFile file = disk.open(present(segment).name(), false)) {
             return file.size();
         } catch (IOException e) {
-            throw unreadable(e);
+            throw unreadable(disk, e);
         }
     }
 
-    private JournalException unreadable(IOException cause) {
+    private static JournalException unreadable(JournalDisk disk, IOException cause) {
         return new JournalException("cannot read journal " + disk.describe("") + ": " + cause, cause);
     }
 
@@ -269,7 +243,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
             } catch (JournalDamagedException e) {
                 found.add(e);
             } catch (IOException e) {
-                throw unreadable(e);
+                throw unreadable(disk, e);
             }
             done += sizeOf(segment);
             progress.accept(done);

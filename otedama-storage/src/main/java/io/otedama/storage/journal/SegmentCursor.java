@@ -6,22 +6,16 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads records in order across segments, up to what its source calls readable, and follows it. One thread. */
+/** Reads records in order across segments, up to the last readable one, and follows the writer. One thread. */
 final class SegmentCursor implements JournalCursor {
-    /** What a cursor reads from. Any thread. */
-    interface Source {
-        JournalDisk disk();
 
-        /** The last sequence that may be read; never falls. */
-        long limit();
-
-        /** Asked after the limit: says where everything up to that limit is. */
-        SegmentCatalog catalog();
-    }
-
-    private final Source source;
+    private final JournalDisk disk;
+    private final LongSupplier readable;
+    private final Supplier<SegmentCatalog> catalogs;
     private final boolean withShares;
     private final RecordView record = new RecordView();
     private long next;
@@ -31,10 +25,22 @@ final class SegmentCursor implements JournalCursor {
     private @Nullable RecordFile reader;
 
     /**
+     * @param readable the last sequence that may be read; never falls
+     * @param catalogs asked after that: says where everything up to it is
      * @param withShares else it passes over them, which in archives is quick
+     * @throws JournalException when the journal does not hold {@code from}, and it is not the next one
      */
-    SegmentCursor(Source source, long from, boolean withShares) {
-        this.source = source;
+    SegmentCursor(
+            JournalDisk disk, LongSupplier readable, Supplier<SegmentCatalog> catalogs, long from, boolean withShares) {
+        long last = readable.getAsLong();
+        long first = catalogs.get().firstSequence();
+        if (from < first || from > last + 1) {
+            throw new JournalException("sequence " + from + " is not in journal " + disk.describe("") + ": it holds "
+                    + first + " to " + last);
+        }
+        this.disk = disk;
+        this.readable = readable;
+        this.catalogs = catalogs;
         this.withShares = withShares;
         this.next = from;
     }
@@ -49,9 +55,7 @@ final class SegmentCursor implements JournalCursor {
             return found;
         } catch (IOException e) {
             throw new JournalException(
-                    "cannot read sequence " + next + " of journal "
-                            + source.disk().describe("") + ": " + e.getMessage(),
-                    e);
+                    "cannot read sequence " + next + " of journal " + disk.describe("") + ": " + e.getMessage(), e);
         }
     }
 
@@ -63,7 +67,7 @@ final class SegmentCursor implements JournalCursor {
             }
             records = reader;
             if (records == null || next > segmentEnd) {
-                records = open(source.catalog());
+                records = open(catalogs.get());
             }
             next += withShares ? 0 : records.passShares();
         } while (next > segmentEnd);
@@ -77,12 +81,12 @@ final class SegmentCursor implements JournalCursor {
 
     /** False when there is nothing new. */
     private boolean refresh() throws IOException {
-        long readable = source.limit();
-        if (readable < next) {
+        long last = readable.getAsLong();
+        if (last < next) {
             return false;
         }
-        limit = readable;
-        SegmentCatalog catalog = source.catalog();
+        limit = last;
+        SegmentCatalog catalog = catalogs.get();
         if (reader != null && catalog.holding(next).equals(segment)) {
             reader.forgetAhead();
             segmentEnd = catalog.lastOf(catalog.holding(next));
@@ -97,7 +101,7 @@ final class SegmentCursor implements JournalCursor {
         Segment found = catalog.holding(next);
         RecordFile records;
         try {
-            records = RecordFile.open(source.disk(), found);
+            records = RecordFile.open(disk, found);
         } catch (NoSuchFileException e) {
             throw new JournalException("sequence " + next + " was deleted while it was to be read", e);
         }
@@ -114,8 +118,8 @@ final class SegmentCursor implements JournalCursor {
 
     /** A segment that ended by a failed force may lose what it held; all that counts was written again into the next one. */
     private RecordFile openMoved(RecordFile broken) throws IOException {
-        limit = source.limit(); // the catalog is as new as the limit asked for last
-        SegmentCatalog catalog = source.catalog();
+        limit = readable.getAsLong(); // the catalog is as new as the limit asked for last
+        SegmentCatalog catalog = catalogs.get();
         if (catalog.holding(next).equals(segment)) {
             throw damaged(broken, next);
         }
@@ -135,7 +139,7 @@ final class SegmentCursor implements JournalCursor {
     private JournalDamagedException damaged(RecordFile records, long expected) {
         String name = segment == null ? "" : segment.name();
         return new JournalDamagedException(
-                source.disk().describe(name), records.offset(), "record " + expected + " is not there or not readable");
+                disk.describe(name), records.offset(), "record " + expected + " is not there or not readable");
     }
 
     @Override

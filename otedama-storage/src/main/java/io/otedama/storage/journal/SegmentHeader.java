@@ -1,10 +1,10 @@
 package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.CheckedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.zip.CRC32C;
 
 /** The first 64 bytes of a segment file; drawn in this package's description. The same in every format version. */
 final class SegmentHeader {
@@ -28,7 +28,7 @@ final class SegmentHeader {
         bytes.putLong(0, MAGIC).putInt(VERSION, segment.version()).putInt(SALT, segment.salt());
         bytes.putLong(FIRST, segment.first()).putLong(VOID_FROM, segment.voidFrom());
         bytes.putLong(CREATED, segment.createdMillis()).putInt(CUTS_HASHES, segment.cutsHashes() ? 1 : 0);
-        return bytes.putInt(CRC, crc(bytes));
+        return bytes.putInt(CRC, CheckedFile.crc(bytes.slice(0, CRC)));
     }
 
     /**
@@ -47,7 +47,7 @@ final class SegmentHeader {
         if (bytes.getLong(0) != MAGIC) {
             throw new JournalDamagedException(disk.describe(name), 0, "the header does not begin as a segment does");
         }
-        if (bytes.getInt(CRC) != crc(bytes)) {
+        if (bytes.getInt(CRC) != CheckedFile.crc(bytes.slice(0, CRC))) {
             throw new JournalDamagedException(disk.describe(name), VERSION, "the header's checksum does not match");
         }
         Segment segment = new Segment(
@@ -57,7 +57,7 @@ final class SegmentHeader {
                 bytes.getLong(VOID_FROM),
                 bytes.getLong(CREATED),
                 bytes.getInt(CUTS_HASHES) != 0);
-        if (!FrameFormat.isKnown(segment.version())) {
+        if (segment.version() < 1 || segment.version() > FrameFormat.NEWEST) {
             throw new JournalException(disk.describe(name) + " has journal format " + segment.version()
                     + ", this Otedama reads up to " + FrameFormat.NEWEST + "; use the version that wrote it");
         }
@@ -68,11 +68,5 @@ final class SegmentHeader {
                     "the file is not what its name says, its first sequence is " + segment.first());
         }
         return segment;
-    }
-
-    private static int crc(ByteBuffer bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.slice(0, CRC));
-        return (int) crc.getValue();
     }
 }

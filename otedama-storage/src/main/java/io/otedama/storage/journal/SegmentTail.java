@@ -11,7 +11,7 @@ import java.nio.file.NoSuchFileException;
  * @param tornBytes length of what lies from there on and is not zero: frames of a batch that nobody was promised
  */
 record SegmentTail(long lastSequence, long endOffset, long tornBytes) {
-    private static final int ALIGNMENT = FrameFormatV1.ALIGNMENT;
+    private static final int ALIGNMENT = FrameFormat.ALIGNMENT;
 
     /**
      * Reads a whole segment, or its archive.

@@ -13,7 +13,7 @@ final class SegmentWriter implements Closeable {
 
     private final JournalFile file;
     private final Segment segment;
-    private final FrameFormatV1 format;
+    private final FrameFormat format;
     private final JournalConfig config;
     private long position;
     private long allocated;
@@ -24,7 +24,7 @@ final class SegmentWriter implements Closeable {
     SegmentWriter(JournalFile file, Segment segment, JournalConfig config, long position) throws IOException {
         this.file = file;
         this.segment = segment;
-        this.format = new FrameFormatV1(segment.salt());
+        this.format = new FrameFormat(segment.salt());
         this.config = config;
         this.position = position;
         this.allocated = file.size();
@@ -34,7 +34,7 @@ final class SegmentWriter implements Closeable {
         return segment;
     }
 
-    FrameFormatV1 format() {
+    FrameFormat format() {
         return format;
     }
 

@@ -5,13 +5,16 @@ import static io.otedama.internal.CheckedFile.require;
 import io.otedama.internal.CheckedFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 
 /** Bytes of the file of workers, as the package draws them. */
 final class WorkerFileFormat {
@@ -26,33 +29,19 @@ final class WorkerFileFormat {
 
     /** Writes all of it in pieces of about {@value #CHUNK_BYTES} bytes. */
     static void write(Map<String, WorkerState> workers, WritableByteChannel channel) throws IOException {
-        CRC32C crc = new CRC32C();
-        ByteBuffer chunk = FILE.begin(FILE.newestFormat(), CHUNK_BYTES).putInt(workers.size());
+        CheckedOutputStream stream = new CheckedOutputStream(
+                new BufferedOutputStream(Channels.newOutputStream(channel), CHUNK_BYTES), new CRC32C());
+        WritableByteChannel out = Channels.newChannel(stream);
+        ByteBuffer bytes = FILE.begin(FILE.newestFormat(), MAX_ENTRY_BYTES).putInt(workers.size());
+        out.write(bytes.flip());
         for (Map.Entry<String, WorkerState> entry : workers.entrySet()) {
-            if (chunk.remaining() < MAX_ENTRY_BYTES) {
-                drain(chunk, crc, channel);
-            }
             byte[] name = entry.getKey().getBytes(StandardCharsets.US_ASCII);
-            chunk.put((byte) name.length).put(name);
-            entry.getValue().encode(chunk, chunk.position());
-            chunk.position(chunk.position() + WorkerState.BYTES);
+            bytes.clear().put((byte) name.length).put(name);
+            entry.getValue().encode(bytes, bytes.position());
+            out.write(bytes.limit(bytes.position() + WorkerState.BYTES).rewind());
         }
-        drain(chunk, crc, channel);
-        chunk.putInt((int) crc.getValue()).flip();
-        writeFully(chunk, channel);
-    }
-
-    private static void drain(ByteBuffer chunk, CRC32C crc, WritableByteChannel channel) throws IOException {
-        chunk.flip();
-        crc.update(chunk.duplicate());
-        writeFully(chunk, channel);
-        chunk.clear();
-    }
-
-    private static void writeFully(ByteBuffer bytes, WritableByteChannel channel) throws IOException {
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
-        }
+        out.write(bytes.clear().putInt((int) stream.getChecksum().getValue()).flip());
+        stream.flush();
     }
 
     /**

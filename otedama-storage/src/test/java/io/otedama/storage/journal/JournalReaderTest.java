@@ -196,7 +196,7 @@ class JournalReaderTest {
         Path file = directory.resolve(Segment.name(1));
         long end;
         try (JournalReader reader = JournalReader.open(directory)) {
-            end = SegmentHeader.BYTES + 5L * FrameFormatV1.bytes(100) + FrameFormatV1.CLOSE_BYTES;
+            end = SegmentHeader.BYTES + 5L * FrameFormat.bytes(100) + FrameFormat.CLOSE_BYTES;
             assertThat(reader.tornTail()).isEmpty();
         }
         byte[] content = Files.readAllBytes(file);
@@ -223,7 +223,7 @@ class JournalReaderTest {
         }
         Path file = directory.resolve(Segment.name(1));
         byte[] content = Files.readAllBytes(file);
-        int third = SegmentHeader.BYTES + 2 * FrameFormatV1.bytes(100);
+        int third = SegmentHeader.BYTES + 2 * FrameFormat.bytes(100);
         content[third + 50] ^= 4;
         Files.write(file, content, StandardOpenOption.WRITE);
         try (JournalReader reader = JournalReader.open(directory);

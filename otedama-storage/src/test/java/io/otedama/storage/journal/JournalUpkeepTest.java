@@ -165,7 +165,7 @@ class JournalUpkeepTest {
     void aBatchWithoutEndIsRefusedAndTheRestOfItIsTaken() {
         try (FileJournal journal = FileJournal.open(directory, JournalConfig.defaults())) {
             TestRecord large = TestRecord.of(1, TestRecord.HEADER_BYTES + 500_000);
-            int fits = FrameBatch.MAX_BYTES / FrameFormatV1.bytes(large.length());
+            int fits = FrameBatch.MAX_BYTES / FrameFormat.bytes(large.length());
             for (int i = 0; i < fits; i++) {
                 journal.append(large);
             }
