@@ -5,6 +5,8 @@ import io.otedama.spi.RecordView;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What members agree on at once: the begin of a leadership, or records that follow each other in the journal.
@@ -101,19 +103,26 @@ final class BatchEntry {
         return bytes.limit() == HEADER_BYTES;
     }
 
-    /** What to do with each record. */
-    interface Reader {
-        void read(RecordView record);
-    }
-
     /** The records from a sequence on. */
-    void readFrom(long sequence, Reader reader) {
+    void readFrom(long sequence, Consumer<RecordView> reader) {
         RecordView record = new RecordView();
         for (int at = HEADER_BYTES; at < bytes.limit(); at += record.length()) {
             record.wrap(bytes, at);
             if (record.sequence() >= sequence) {
-                reader.read(record);
+                reader.accept(record);
             }
         }
+    }
+
+    /** The record with this sequence; null when it is not here. */
+    @Nullable
+    RecordView find(long sequence) {
+        RecordView record = new RecordView();
+        for (int at = HEADER_BYTES; at < bytes.limit(); at += record.length()) {
+            if (record.wrap(bytes, at).sequence() == sequence) {
+                return record;
+            }
+        }
+        return null;
     }
 }

@@ -27,19 +27,16 @@ final class CommonRecord {
      * @param theirs the other's records from there on
      */
     static boolean isLost(ShareJournal journal, long sequence, BatchEntry theirs) {
-        boolean[] hasOne = {false};
-        theirs.readFrom(sequence, record -> hasOne[0] |= record.sequence() == sequence);
+
         return sequence >= Math.max(1, journal.firstSequence())
-                && (theirs.isBegin() || (hasOne[0] && !isCommon(journal, sequence, theirs)));
+                && (theirs.isBegin() || (theirs.find(sequence) != null && !isCommon(journal, sequence, theirs)));
     }
 
     private static boolean isCommon(ShareJournal journal, long sequence, BatchEntry theirs) {
-        boolean[] isSame = {false};
+        RecordView other = theirs.find(sequence);
         try (JournalCursor own = journal.readFrom(sequence)) {
-            boolean isThere = own.next();
-            theirs.readFrom(sequence, record -> isSame[0] |= isThere && isSame(own.record(), record));
+            return own.next() && other != null && isSame(own.record(), other);
         }
-        return isSame[0];
     }
 
     /** An archive may have cut a hash. */

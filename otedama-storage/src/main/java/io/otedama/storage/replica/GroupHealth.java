@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * How the group is, as one member sees it: in health, and in the log when it changes. The leader knows from Ratis who answers; all else it
- * has from the {@link MemberReport}s. Any thread.
+ * has from the {@link ReplicaReport}s. Any thread.
  */
 final class GroupHealth {
     static final String NAME = "replica";
@@ -59,7 +59,7 @@ final class GroupHealth {
     /**
      * @param lag entries that the one of the two that follows lacked then
      */
-    private record Heard(MemberReport report, long lag, long atNs) {}
+    private record Heard(ReplicaReport report, long lag, long atNs) {}
 
     /**
      * @param trouble null: none
@@ -88,16 +88,16 @@ final class GroupHealth {
     /**
      * @param own trouble of this member's journal; null: none
      */
-    MemberReport report(long applied, @Nullable Case own) {
+    ReplicaReport report(long applied, @Nullable Case own) {
         Case trouble = own == null && isBehind ? GroupTrouble.BEHIND.with(self + " catches up with the leader") : own;
-        return new MemberReport(self, applied, trouble == null ? unfit : trouble, settings);
+        return new ReplicaReport(self, applied, trouble == null ? unfit : trouble, settings);
     }
 
-    void hearFollower(MemberReport follower, long applied) {
+    void hearFollower(ReplicaReport follower, long applied) {
         heard.put(follower.name(), new Heard(follower, Math.max(0, applied - follower.applied()), System.nanoTime()));
     }
 
-    synchronized void hearLeader(MemberReport leader, long applied) {
+    synchronized void hearLeader(ReplicaReport leader, long applied) {
         long now = System.nanoTime();
         long lag = Math.max(0, leader.applied() - applied);
         heard.put(leader.name(), new Heard(leader, lag, now));
@@ -165,7 +165,7 @@ final class GroupHealth {
         return last == null ? unfit : troubleOf(report(0, null), last.report);
     }
 
-    private static @Nullable Case troubleOf(MemberReport follower, MemberReport leader) {
+    private static @Nullable Case troubleOf(ReplicaReport follower, ReplicaReport leader) {
         return follower.trouble() == null ? follower.differenceTo(leader) : follower.trouble();
     }
 
@@ -223,7 +223,7 @@ final class GroupHealth {
      */
     private Seen other(Member member, long silentMs, long lag) {
         if (silentMs > AWAY_MS) {
-            String who = member.name() + "@" + member.host() + ":" + member.port();
+            String who = member.name() + "@" + member.address();
             return new Seen(member, Role.AWAY, lag, silentMs, GroupTrouble.AWAY.with(who + " does not answer"));
         }
         Heard last = heard(member.name());

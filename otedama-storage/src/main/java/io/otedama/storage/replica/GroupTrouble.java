@@ -3,7 +3,7 @@ package io.otedama.storage.replica;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 
-/** What can be wrong with a member, and what its operator does about it. The names travel in a {@link MemberReport}. */
+/** What can be wrong with a member, and what its operator does about it. The names travel in a {@link ReplicaReport}. */
 enum GroupTrouble {
     AWAY(
             Status.DOWN,

@@ -17,7 +17,7 @@ import java.util.Arrays;
  *   BYTES      of the file from the position on, up to {@link #MOST_BYTES}
  *   RECORDS    {@link AppliedMark} 24 | {@link BatchEntry} with the records from that sequence on; without any at the end
  *   NOTE       nothing more; the name is the note
- *   REPORT     the {@link MemberReport} of the one that answers, from byte 0 on; the name is that of the one that asks
+ *   REPORT     the {@link ReplicaReport} of the one that answers, from byte 0 on; the name is that of the one that asks
  * </pre>
  */
 record JournalQuestion(Kind kind, long position, String name) {

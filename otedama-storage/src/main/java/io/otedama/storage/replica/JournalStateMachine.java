@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Is given what the members agreed on, in its order, for the {@link AgreedEntries}; after a start, again from the last {@link AppliedMark}
+ * Is given what the members agreed on, in its order, for the {@link AgreedWriter}; after a start, again from the last {@link AppliedMark}
  * on. One thread applies; another one forces the journal once a second, so that no acknowledgement waits for that, and copies what the
  * members' log no longer has.
  */
@@ -42,8 +42,8 @@ final class JournalStateMachine extends BaseStateMachine {
 
     private final ReplicaConfig config;
     private final @Nullable FileJournal journal;
-    private final AgreedEntries entries;
-    private final MemberFormats formats;
+    private final AgreedWriter entries;
+    private final ReplicaFormats formats;
     private final JournalAnswers answers;
     private final Path markFile;
     private final Leadership leadership;
@@ -58,9 +58,9 @@ final class JournalStateMachine extends BaseStateMachine {
 
     /** Is told when this member has begun to lead, and has all that was agreed on before, and when it no longer does. */
     interface Leadership {
-        void begins();
+        default void begins() {}
 
-        void ends();
+        default void ends() {}
 
         /** Reads what a machine has noted that led before. Completes when the journal has it. */
         default CompletableFuture<?> note(String text) {
@@ -76,7 +76,7 @@ final class JournalStateMachine extends BaseStateMachine {
             ReplicaConfig config,
             @Nullable FileJournal journal,
             Path markFile,
-            MemberFormats formats,
+            ReplicaFormats formats,
             Leadership leadership,
             GroupHealth health)
             throws IOException {
@@ -88,9 +88,7 @@ final class JournalStateMachine extends BaseStateMachine {
         this.health = health;
         this.forced = AppliedMark.read(markFile);
         this.applied = forced;
-        this.entries = journal == null
-                ? new AgreedEntries(forced.leadership())
-                : new AgreedWriter(journal, forced.leadership(), formats);
+        this.entries = new AgreedWriter(journal, forced.leadership(), formats);
         this.answers = new JournalAnswers(journal, () -> applied);
     }
 
@@ -105,7 +103,7 @@ final class JournalStateMachine extends BaseStateMachine {
         return disk.isEmpty() ? copying : GroupTrouble.DISK.with(disk);
     }
 
-    MemberReport report() {
+    ReplicaReport report() {
         return health.report(applied.index(), trouble());
     }
 
@@ -207,7 +205,7 @@ final class JournalStateMachine extends BaseStateMachine {
             return switch (asked.kind()) {
                 case NOTE -> leadership.note(asked.name()).thenApply(kept -> Message.EMPTY);
                 case REPORT -> {
-                    health.hearFollower(MemberReport.parse(asked.name()), applied.index());
+                    health.hearFollower(ReplicaReport.parse(asked.name()), applied.index());
                     yield CompletableFuture.completedFuture(Message.valueOf(report().toText()));
                 }
                 default ->
@@ -237,17 +235,17 @@ final class JournalStateMachine extends BaseStateMachine {
             return TermIndex.valueOf(copied.term(), copied.index());
         } catch (IOException | RuntimeException e) {
             copying = GroupTrouble.NOT_COPIED.with(
-                    "the journal of " + leader.getId() + " cannot be copied: " + MemberClient.reason(e));
+                    "the journal of " + leader.getId() + " cannot be copied: " + ReplicaClient.reason(e));
             throw new JournalException("not copied: " + e.getMessage(), e);
         }
     }
 
     /** Returns what the other member had applied; the journal has that much then. */
     private AppliedMark copyFrom(RaftPeer other) throws IOException {
-        try (MemberClient client = new MemberClient(config, List.of(other), null)) {
+        try (ReplicaClient client = new ReplicaClient(config, List.of(other), null)) {
             while (true) {
                 long last = journal == null ? Long.MAX_VALUE : journal.durableSequence();
-                MemberClient.Records theirs = client.records(other.getId().toString(), Math.max(1, last));
+                ReplicaClient.Records theirs = client.records(other.getId().toString(), Math.max(1, last));
                 if (journal != null) {
                     CommonRecord.require(journal, last, theirs.entry());
                     entries.write(theirs.entry());
@@ -277,7 +275,7 @@ final class JournalStateMachine extends BaseStateMachine {
                     var unused = copyFrom(other);
                 }
             } catch (IOException | RuntimeException e) {
-                LOG.info("{} does not give its journal: {}", other.getId(), MemberClient.reason(e));
+                LOG.info("{} does not give its journal: {}", other.getId(), ReplicaClient.reason(e));
             }
         }
         if (journal.durableSequence() < had) {

@@ -30,9 +30,9 @@ final class LeaderReport implements AutoCloseable {
     private static final int MOST_REFUSALS = 5;
 
     private final ReplicaConfig config;
-    private final MemberFormats formats;
+    private final ReplicaFormats formats;
     private final @Nullable FileJournal journal;
-    private final Group group;
+    private final ReplicaServer server;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-replica-report");
     private volatile Supplier<List<String>> notes = List::of;
 
@@ -45,30 +45,18 @@ final class LeaderReport implements AutoCloseable {
     private long uncompared;
 
     private int refusals;
-    private @Nullable MemberClient client;
+    private @Nullable ReplicaClient client;
     private final Set<String> told = new HashSet<>();
-
-    /** As this member sees it now. */
-    interface Group {
-        RaftServer.Division get() throws IOException;
-
-        MemberReport report();
-
-        void hearLeader(MemberReport leader);
-
-        /** This member can follow no more. */
-        void end(GroupTrouble.Case why);
-    }
 
     /**
      * @param journal null on a witness
      */
-    LeaderReport(ReplicaConfig config, MemberFormats formats, @Nullable FileJournal journal, Group group) {
+    LeaderReport(ReplicaConfig config, ReplicaFormats formats, @Nullable FileJournal journal, ReplicaServer server) {
         this.journal = journal;
         this.uncompared = journal == null ? 0 : journal.durableSequence();
         this.config = config;
         this.formats = formats;
-        this.group = group;
+        this.server = server;
     }
 
     void start() {
@@ -82,7 +70,7 @@ final class LeaderReport implements AutoCloseable {
 
     private void look() {
         try {
-            RaftServer.Division division = group.get();
+            RaftServer.Division division = server.division();
             RaftPeerId leader = division.getInfo().getLeaderId();
             if (division.getInfo().getCurrentTerm() != term) {
                 term = division.getInfo().getCurrentTerm();
@@ -105,9 +93,9 @@ final class LeaderReport implements AutoCloseable {
 
     private void tell(List<RaftPeer> peers, String leader) throws IOException {
         if (client == null) {
-            client = new MemberClient(config, peers, leader);
+            client = new ReplicaClient(config, peers, leader);
         }
-        MemberClient open = client;
+        ReplicaClient open = client;
         if (journal != null && !hasStated) {
             formats.write(open.say(BatchEntry.statement(config.self(), formats.own())));
             hasStated = true;
@@ -118,18 +106,19 @@ final class LeaderReport implements AutoCloseable {
         }
         notes.get().stream().filter(note -> !told.contains(note)).forEach(note -> tellNote(open, leader, note));
         compare(open, leader);
-        group.hearLeader(open.exchange(leader, group.report())); // last: an earlier version refuses it
+        ReplicaReport answer = open.exchange(leader, server.report()); // last: an earlier version refuses it
+        server.group().hearLeader(answer, server.division().getInfo().getLastAppliedIndex());
     }
 
     /** The leader has answered a statement, so it has applied all that was agreed on before. */
-    private void compare(MemberClient open, String leader) throws IOException {
+    private void compare(ReplicaClient open, String leader) throws IOException {
         if (journal == null || uncompared == 0) {
             return;
         }
         try {
             if (CommonRecord.isLost(
                     journal, uncompared, open.records(leader, uncompared).entry())) {
-                group.end(GroupTrouble.OTHER_JOURNAL.with(leader + " leads without record " + uncompared + " of "
+                server.endSoon(GroupTrouble.OTHER_JOURNAL.with(leader + " leads without record " + uncompared + " of "
                         + config.self() + ", as after a restore from an older copy"));
             }
             uncompared = 0;
@@ -145,7 +134,7 @@ final class LeaderReport implements AutoCloseable {
     }
 
     /** One that is not taken comes again later, and holds back no other. */
-    private void tellNote(MemberClient client, String leader, String note) {
+    private void tellNote(ReplicaClient client, String leader, String note) {
         try {
             var unused = client.ask(leader, new JournalQuestion(JournalQuestion.Kind.NOTE, 0, note));
             told.add(note);

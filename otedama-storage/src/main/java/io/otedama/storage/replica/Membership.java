@@ -64,7 +64,7 @@ public final class Membership {
      * @throws PoolException when nobody answers
      */
     public List<MemberState> members() {
-        try (MemberClient client = new MemberClient(config, RaftSettings.peers(config), null)) {
+        try (ReplicaClient client = new ReplicaClient(config, RaftSettings.peers(config), null)) {
             Map<String, Optional<GroupInfoReply>> answers = new LinkedHashMap<>();
             RaftSettings.peers(config).forEach(peer -> ask(client, peer, answers));
             GroupInfoReply newest = newest(answers);
@@ -73,15 +73,14 @@ public final class Membership {
                 ask(client, peer, answers);
                 members.add(stateOf(peer, answers.getOrDefault(peer.getId().toString(), Optional.empty())));
             }
-            members.sort(
-                    (one, other) -> one.member().name().compareTo(other.member().name()));
+            members.sort(Comparator.comparing(one -> one.member().name()));
             return members;
         } catch (IOException e) {
             throw new PoolException("the members cannot be asked: " + e.getMessage(), e);
         }
     }
 
-    private static void ask(MemberClient client, RaftPeer peer, Map<String, Optional<GroupInfoReply>> answers) {
+    private static void ask(ReplicaClient client, RaftPeer peer, Map<String, Optional<GroupInfoReply>> answers) {
         String name = peer.getId().toString();
         if (!answers.containsKey(name)) {
             try {
@@ -98,12 +97,11 @@ public final class Membership {
         return answers.values().stream()
                 .flatMap(Optional::stream)
                 .filter(answer -> !peersOf(answer).isEmpty())
-                .max((one, other) -> roleOf(one) == roleOf(other)
-                        ? Long.compare(appliedOf(one), appliedOf(other))
-                        : roleOf(one) == Role.LEADS ? 1 : roleOf(other) == Role.LEADS ? -1 : 0)
+                .max(Comparator.comparing((GroupInfoReply answer) -> roleOf(answer) == Role.LEADS)
+                        .thenComparingLong(Membership::appliedOf))
                 .orElseThrow(() -> new PoolException("no member answers, of "
                         + config.members().stream()
-                                .map(member -> member.name() + "@" + member.host() + ":" + member.port())
+                                .map(member -> member.name() + "@" + member.address())
                                 .collect(Collectors.joining(", "))));
     }
 
@@ -211,7 +209,7 @@ public final class Membership {
         if (with != null) {
             after.add(RaftSettings.peer(with));
         }
-        try (MemberClient client = new MemberClient(config, before, leader)) {
+        try (ReplicaClient client = new ReplicaClient(config, before, leader)) {
             client.change(before, after);
         }
     }
@@ -249,9 +247,9 @@ public final class Membership {
                 .map(one -> one.member().name())
                 .orElseThrow(() -> new PoolException("no member that has the journal answers"));
         LOG.info("the journal of {} is copied to {}", source, directory);
-        try (MemberClient client = new MemberClient(config, peers(members()), null)) {
+        try (ReplicaClient client = new ReplicaClient(config, peers(members()), null)) {
             JournalCopy copy = new JournalCopy(
-                    new MemberJournal(source, question -> client.ask(source, question)), new NioDisk(directory), null);
+                    new RemoteJournal(source, question -> client.ask(source, question)), new NioDisk(directory), null);
             copy.copyClosed(progress);
             copy.copyAll(progress);
         } catch (IOException e) {

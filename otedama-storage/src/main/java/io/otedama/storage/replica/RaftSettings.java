@@ -56,7 +56,7 @@ final class RaftSettings {
     static RaftProperties of(ReplicaConfig config) {
         RaftProperties p = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(p, List.of(config.directory().toFile()));
-        RaftConfigKeys.Rpc.setType(p, new MemberTransport());
+        RaftConfigKeys.Rpc.setType(p, new RaftTransport());
         GrpcConfigKeys.Server.setHost(p, config.own().host());
         GrpcConfigKeys.Server.setPort(p, config.own().port());
         Rpc.setTimeoutMin(p, ms(ELECTION_MIN_MS));
@@ -103,7 +103,7 @@ final class RaftSettings {
     static RaftPeer peer(Member member) {
         return RaftPeer.newBuilder()
                 .setId(member.name())
-                .setAddress(member.host() + ":" + member.port())
+                .setAddress(member.address())
                 .setPriority(member.isWitness() ? WITNESS : MACHINE)
                 .setStartupRole(member.kind() == Kind.OBSERVER ? RaftPeerRole.LISTENER : RaftPeerRole.FOLLOWER)
                 .build();

@@ -46,33 +46,13 @@ public final class Replica implements AutoCloseable {
      */
     Replica(ReplicaConfig config, FileJournal journal, ReplicaServer.Start start, int bootFormat) {
         this.journal = journal;
-        this.server = new ReplicaServer(
-                config,
-                journal,
-                new JournalStateMachine.Leadership() {
-                    @Override
-                    public void begins() {
-                        beginLeadership();
-                    }
-
-                    @Override
-                    public void ends() {
-                        endLeadership();
-                    }
-
-                    @Override
-                    public CompletableFuture<?> note(String text) {
-                        return readNote(text);
-                    }
-                },
-                start,
-                bootFormat);
+        this.server = new ReplicaServer(config, journal, new LeadershipEvents(), start, bootFormat);
         this.ended = server.ended();
     }
 
     /** Whether this machine is a member already, which has to {@link #start}; false for a new one, or one whose disk was emptied. */
     public static boolean isMember(ReplicaConfig config) {
-        return new MemberDirectory(config).isMember();
+        return new ReplicaDirectory(config).isMember();
     }
 
     /**
@@ -94,7 +74,7 @@ public final class Replica implements AutoCloseable {
      * @throws PoolException when another journal is there, or no machine gives this one
      */
     public static void copyJournal(ReplicaConfig config, Path directory, LongConsumer progress) {
-        new MemberDirectory(config).copyJournal(directory, progress);
+        new ReplicaDirectory(config).copyJournal(directory, progress);
     }
 
     /**
@@ -164,20 +144,6 @@ public final class Replica implements AutoCloseable {
         notifyAll();
     }
 
-    private CompletableFuture<?> readNote(String text) {
-        ReplicatedJournal now;
-        synchronized (this) {
-            now = leading;
-        }
-        return now == null
-                ? CompletableFuture.failedFuture(new JournalException("this machine does not lead"))
-                : now.readNote(text);
-    }
-
-    private synchronized void beginLeadership() {
-        notifyAll();
-    }
-
     /**
      * What a pool that ran here has left for the next one, such as a block that no other member has heard of. Each machine that begins to lead
      * is told, also again: its pool reads it by {@link ReplicatedJournal#onNote}.
@@ -227,5 +193,30 @@ public final class Replica implements AutoCloseable {
             notifyAll();
         }
         server.close();
+    }
+
+    private final class LeadershipEvents implements JournalStateMachine.Leadership {
+        @Override
+        public void begins() {
+            synchronized (Replica.this) {
+                Replica.this.notifyAll();
+            }
+        }
+
+        @Override
+        public void ends() {
+            endLeadership();
+        }
+
+        @Override
+        public CompletableFuture<?> note(String text) {
+            ReplicatedJournal now;
+            synchronized (Replica.this) {
+                now = leading;
+            }
+            return now == null
+                    ? CompletableFuture.failedFuture(new JournalException("this machine does not lead"))
+                    : now.readNote(text);
+        }
     }
 }

@@ -46,6 +46,10 @@ public record ReplicaConfig(
             this(name, host, port, Kind.MACHINE);
         }
 
+        String address() {
+            return host + ":" + port;
+        }
+
         boolean isWitness() {
             return kind == Kind.WITNESS;
         }
@@ -76,7 +80,7 @@ public record ReplicaConfig(
                         "replica member " + member.name(), "port " + member.port() + " is none", "Use 1 to 65535."));
             }
             boolean isNew = names.add(member.name());
-            isNew &= addresses.add(member.host() + ":" + member.port());
+            isNew &= addresses.add(member.address());
             if (!isNew) {
                 problems.add(new ConfigProblem(
                         "replica member " + member.name(),

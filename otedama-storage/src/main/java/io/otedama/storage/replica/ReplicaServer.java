@@ -59,7 +59,7 @@ final class ReplicaServer implements AutoCloseable {
     private static final long ROOM_BYTES = 32 << 20;
 
     private final ReplicaConfig config;
-    private final MemberDirectory files;
+    private final ReplicaDirectory files;
     private final GroupHealth health;
     private final @Nullable FileJournal journal;
     private final JournalStateMachine.Leadership leadership;
@@ -68,7 +68,7 @@ final class ReplicaServer implements AutoCloseable {
     private final AtomicLong calls = new AtomicLong();
     private final ScheduledExecutorService watch = Threads.scheduler("otedama-replica-watch");
     private volatile Life life;
-    private final MemberFormats formats;
+    private final ReplicaFormats formats;
     private final LeaderReport report;
     private volatile boolean closed;
 
@@ -106,11 +106,11 @@ final class ReplicaServer implements AutoCloseable {
         this.journal = journal;
         this.leadership = leadership;
         this.group = RaftGroupId.valueOf(config.group());
-        this.files = new MemberDirectory(config);
+        this.files = new ReplicaDirectory(config);
         this.health = new GroupHealth(config.self());
-        this.formats = new MemberFormats(files.formats(), config.self(), bootFormat);
+        this.formats = new ReplicaFormats(files.formats(), config.self(), bootFormat);
         files.requireBegin(journal, start);
-        report = new LeaderReport(config, formats, journal, new Reporting());
+        report = new LeaderReport(config, formats, journal, this);
         try {
             WholeFile.makeDirectory(config.directory());
             this.life = switch (start) {
@@ -126,26 +126,14 @@ final class ReplicaServer implements AutoCloseable {
         report.start();
     }
 
-    private final class Reporting implements LeaderReport.Group {
-        @Override
-        public RaftServer.Division get() throws IOException {
-            return life.server().getDivision(group);
-        }
+    /** How this member is now. */
+    ReplicaReport report() {
+        return life.machine().report();
+    }
 
-        @Override
-        public MemberReport report() {
-            return life.machine().report();
-        }
-
-        @Override
-        public void hearLeader(MemberReport leader) {
-            health.hearLeader(leader, info().getLastAppliedIndex());
-        }
-
-        @Override
-        public void end(Case why) {
-            watch.execute(() -> followNoMore(why));
-        }
+    /** This member can follow no more. */
+    void endSoon(Case why) {
+        watch.execute(() -> followNoMore(why));
     }
 
     private Life begin(Start start, List<RaftPeer> peers) throws IOException {
@@ -217,7 +205,7 @@ final class ReplicaServer implements AutoCloseable {
     /** What the others write and this version does not know; empty when it knows all. */
     private String unknown() {
         return formats.written() > formats.own()
-                ? AgreedEntries.older("the pool's journal has what this version does not know")
+                ? AgreedWriter.older("the pool's journal has what this version does not know")
                 : life.machine().unknown();
     }
 
@@ -366,7 +354,7 @@ final class ReplicaServer implements AutoCloseable {
         return division().getInfo();
     }
 
-    private RaftServer.Division division() {
+    RaftServer.Division division() {
         try {
             return life.server().getDivision(group);
         } catch (IOException e) {

@@ -14,17 +14,7 @@ public final class Witness implements AutoCloseable {
 
     private Witness(ReplicaConfig config, ReplicaServer.Start start) {
         server = new ReplicaServer(
-                config,
-                null,
-                new JournalStateMachine.Leadership() {
-                    @Override
-                    public void begins() {}
-
-                    @Override
-                    public void ends() {}
-                },
-                start,
-                BootRecord.newestFormat());
+                config, null, new JournalStateMachine.Leadership() {}, start, BootRecord.newestFormat());
     }
 
     /** As {@link Replica#found}. */

@@ -26,8 +26,8 @@ class ReplicatedJournalTest extends ShareJournalContract {
     private static Path directory;
 
     private final ShareJournal local = new InMemoryJournal();
-    private final MemberFormats formats =
-            new MemberFormats(directory.resolve(UUID.randomUUID().toString()), "a", FORMAT);
+    private final ReplicaFormats formats =
+            new ReplicaFormats(directory.resolve(UUID.randomUUID().toString()), "a", FORMAT);
     private final AgreedWriter writer = new AgreedWriter(local, 0, formats);
     private final List<ByteBuffer> agreed = new ArrayList<>();
     private boolean isCutOff;
@@ -162,7 +162,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
     void theNewestRecordsAreThoseThatAllMachinesRead() {
         List<String> all = List.of("a", "b", "c");
         Path file = directory.resolve("formats");
-        MemberFormats next = new MemberFormats(file, "a", FORMAT + 1);
+        ReplicaFormats next = new ReplicaFormats(file, "a", FORMAT + 1);
         assertThat(next.common(List.of("a"))).isEqualTo(FORMAT + 1);
         assertThat(next.common(all)).as("one has never said it").isEqualTo(3);
         AgreedWriter hears = new AgreedWriter(local, 0, next);
@@ -172,7 +172,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
                     .isTrue();
         }
         assertThat(next.common(all)).isEqualTo(FORMAT + 1);
-        MemberFormats later = new MemberFormats(file, "a", FORMAT + 2);
+        ReplicaFormats later = new ReplicaFormats(file, "a", FORMAT + 2);
         assertThat(later.common(all)).as("as they have said last").isEqualTo(FORMAT + 1);
         later.write(FORMAT + 2);
         assertThat(later.common(all)).as("what is written stays in force").isEqualTo(FORMAT + 2);

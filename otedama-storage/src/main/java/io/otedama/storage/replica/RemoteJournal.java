@@ -10,7 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /** The journal directory of another member, to read only. */
-final class MemberJournal implements JournalDisk {
+final class RemoteJournal implements JournalDisk {
     private final String member;
     private final Answers answers;
 
@@ -19,7 +19,7 @@ final class MemberJournal implements JournalDisk {
         ByteBuffer answer(JournalQuestion question) throws IOException;
     }
 
-    MemberJournal(String member, Answers answers) {
+    RemoteJournal(String member, Answers answers) {
         this.member = member;
         this.answers = answers;
     }

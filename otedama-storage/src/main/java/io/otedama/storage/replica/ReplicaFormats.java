@@ -19,14 +19,14 @@ import org.slf4j.LoggerFactory;
  * Which records each machine reads, as it has said last: machines are upgraded one after the other, and the one that leads writes what all of
  * them read. It is counted in formats of {@link BootRecord}, which announce every other new record. Any thread.
  */
-final class MemberFormats {
+final class ReplicaFormats {
     /** What a machine reads that has never said it: the first version that could follow another one read this. */
     private static final int UNSAID = 3;
 
     /** No machine has this name. */
     private static final String WRITTEN = "*";
 
-    private static final Logger LOG = LoggerFactory.getLogger(MemberFormats.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaFormats.class);
 
     private final Path file;
     private final String self;
@@ -38,7 +38,7 @@ final class MemberFormats {
      * @param own newest format that this machine reads
      * @throws PoolException when the file cannot be read
      */
-    MemberFormats(Path file, String self, int own) {
+    ReplicaFormats(Path file, String self, int own) {
         this.file = file;
         this.self = self;
         this.own = own;

@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a member beside its journal, and how it may begin with them. */
-record MemberDirectory(ReplicaConfig config) {
+record ReplicaDirectory(ReplicaConfig config) {
     /** For the {@link AppliedMark}. */
     Path mark() {
         return config.directory().resolve("applied");
     }
 
-    /** For the {@link MemberFormats}. */
+    /** For the {@link ReplicaFormats}. */
     Path formats() {
         return config.directory().resolve("formats");
     }

@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
  * @param trouble null: none
  * @param settings that have to be the same on all machines; empty on a witness
  */
-record MemberReport(String name, long applied, GroupTrouble.@Nullable Case trouble, Map<String, String> settings) {
+record ReplicaReport(String name, long applied, GroupTrouble.@Nullable Case trouble, Map<String, String> settings) {
     private static final String SETTING = "setting.";
     private static final String UNSET = "not set";
 
-    static MemberReport parse(String text) throws IOException {
+    static ReplicaReport parse(String text) throws IOException {
         Properties said = new Properties();
         said.load(new StringReader(text));
         Map<String, String> settings = new HashMap<>();
         said.stringPropertyNames().stream()
                 .filter(key -> key.startsWith(SETTING))
                 .forEach(key -> settings.put(key.substring(SETTING.length()), said.getProperty(key)));
-        return new MemberReport(
+        return new ReplicaReport(
                 said.getProperty("name", ""),
                 Long.parseLong(said.getProperty("applied", "-1")),
                 Arrays.stream(GroupTrouble.values())
@@ -55,7 +55,7 @@ record MemberReport(String name, long applied, GroupTrouble.@Nullable Case troub
     }
 
     /** In which settings this member differs from the leader; null when in none. A key that only one of them has does not count. */
-    GroupTrouble.@Nullable Case differenceTo(MemberReport leader) {
+    GroupTrouble.@Nullable Case differenceTo(ReplicaReport leader) {
         String differences = settings.keySet().stream()
                 .sorted()
                 .filter(key -> leader.settings.containsKey(key) && !setting(key).equals(leader.setting(key)))

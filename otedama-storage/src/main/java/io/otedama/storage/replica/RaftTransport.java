@@ -15,10 +15,10 @@ import org.apache.ratis.server.leader.LogAppender;
  * Ratis' gRPC, with a leader that believes a member that has less than before. Ratis never lowers what it has noted of a member, so one that
  * was restored from an older copy would be offered only entries that it cannot take, and never the journal. Ratis makes this by its name.
  */
-final class MemberTransport implements RpcType {
+final class RaftTransport implements RpcType {
     @Override
     public String name() {
-        return MemberTransport.class.getName();
+        return RaftTransport.class.getName();
     }
 
     @Override

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Another member's journal, without the network in between. */
-class MemberJournalTest {
+class RemoteJournalTest {
     private static final int RECORDS = 4_000;
 
     @TempDir
@@ -49,7 +49,7 @@ class MemberJournalTest {
             old.archiveBefore(RECORDS / 2);
             await().until(() -> old.disk().list().stream().anyMatch(name -> name.endsWith(".archive")));
             JournalAnswers answers = new JournalAnswers(old, () -> AppliedMark.NONE);
-            MemberJournal remote = new MemberJournal("a", answers::answer);
+            RemoteJournal remote = new RemoteJournal("a", answers::answer);
             NioDisk place = new NioDisk(directory.resolve("new"));
             new JournalCopy(remote, place, null).copyAll(sequence -> {});
             assertThat(place.list()).anyMatch(name -> name.endsWith(".archive"));
@@ -70,7 +70,7 @@ class MemberJournalTest {
     @Test
     void onlyFilesOfTheJournalAreGiven() {
         try (FileJournal journal = FileJournal.open(directory.resolve("a"), JournalConfig.defaults())) {
-            MemberJournal remote = new MemberJournal("a", new JournalAnswers(journal, () -> AppliedMark.NONE)::answer);
+            RemoteJournal remote = new RemoteJournal("a", new JournalAnswers(journal, () -> AppliedMark.NONE)::answer);
             assertThatThrownBy(() -> remote.open("../b", false)).isInstanceOf(NoSuchFileException.class);
             JournalAnswers witness = new JournalAnswers(null, () -> AppliedMark.NONE);
             assertThatThrownBy(() -> witness.answer(new JournalQuestion(Kind.FILES, 0, "")))

@@ -23,14 +23,14 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
 /** Asks members, over the same port and with the same certificates as they ask each other. Nothing is tried again here. */
-final class MemberClient implements AutoCloseable {
+final class ReplicaClient implements AutoCloseable {
     private final RaftGroupId group;
     private final RaftClient client;
 
     /**
      * @param leader who is to change the group; null: nobody
      */
-    MemberClient(ReplicaConfig config, Collection<RaftPeer> members, @Nullable String leader) {
+    ReplicaClient(ReplicaConfig config, Collection<RaftPeer> members, @Nullable String leader) {
         this.group = RaftGroupId.valueOf(config.group());
         RaftClient.Builder builder = RaftClient.newBuilder()
                 .setRaftGroup(RaftGroup.valueOf(group, members))
@@ -68,9 +68,9 @@ final class MemberClient implements AutoCloseable {
     }
 
     /** Returns the report of the other one. */
-    MemberReport exchange(String member, MemberReport own) throws IOException {
+    ReplicaReport exchange(String member, ReplicaReport own) throws IOException {
         ByteBuffer answer = ask(member, new JournalQuestion(JournalQuestion.Kind.REPORT, 0, own.toText()));
-        return MemberReport.parse(StandardCharsets.UTF_8.decode(answer).toString());
+        return ReplicaReport.parse(StandardCharsets.UTF_8.decode(answer).toString());
     }
 
     /**
