@@ -7,7 +7,6 @@ import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.AddressRequestLimit;
-import io.otedama.gateway.http.Addresses;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ApiRouter;
@@ -20,7 +19,6 @@ import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.http.RequestPools;
-import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.http.StaticPages;
 import io.otedama.gateway.route.BalanceRoutes;
 import io.otedama.gateway.route.ControlRoutes;
@@ -40,7 +38,6 @@ import io.otedama.gateway.view.EventTimes;
 import io.otedama.gateway.view.HashrateSamples;
 import io.otedama.gateway.view.HistoryViews;
 import io.otedama.gateway.view.PictureCache;
-import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.gateway.ws.LiveHub;
@@ -71,11 +68,9 @@ final class GatewayAssembly implements AutoCloseable {
     private final PoolSource pool;
     private final PoolClock clock;
     private final Authenticator authenticator;
-    private final PoolCard card;
-    private final long startedAt;
+    private final PoolSource.About own;
     private final RequestPools pools;
-    private final RequestLimit limit;
-    private final Addresses addresses;
+
     private final PictureCache pictures;
     private final HashrateSamples samples = new HashrateSamples();
     private final EventTimes memory = new EventTimes();
@@ -84,7 +79,7 @@ final class GatewayAssembly implements AutoCloseable {
     private final ApiRouter api;
     private final LiveHub hub;
     private final LiveRoute live;
-    private final RepeatLog log;
+    private final RepeatLog log = new RepeatLog(LOG);
     private final AtomicBoolean ticking = new AtomicBoolean();
     private final long timer;
 
@@ -98,22 +93,18 @@ final class GatewayAssembly implements AutoCloseable {
         this.vertx = vertx;
         this.pool = parts.pool();
         this.clock = parts.clock();
-        this.log = new RepeatLog(LOG);
+
         this.authenticator =
                 new Authenticator(config.dataDirectory(), clock, parts.card().name());
         this.pools = new RequestPools(config.limits().maxWaitingRequests());
-        RequestLimit own =
-                parts.requestLimit() == null ? new AddressRequestLimit(config.limits(), clock) : parts.requestLimit();
-        this.limit = new GuardedRequests(pool).with(own);
-        this.addresses = config.addresses();
+
         this.pictures = new PictureCache(pool, clock);
         this.events = new EventRing(clock.epochMillis());
         CoinList coins = new CoinList(pool, pictures, memory, clock);
-        this.startedAt = clock.epochMillis();
-        this.card = parts.card();
+        this.own = new PoolSource.About(parts.card(), clock.epochMillis(), "", null);
         PoolViews views = new PoolViews(coins.own(), memory, this::about);
-        ApiTerms terms = terms(config, coins);
-        this.api = new ApiRouter(routes(config, parts, views, coins), terms, config.origins(), clock);
+        ApiTerms terms = terms(config, parts, coins);
+        this.api = new ApiRouter(routes(config, parts, views, coins), terms, config.origins());
         this.hub = new LiveHub(terms, views, events, clock, config.limits().maxLiveClients());
         this.live = new LiveRoute(hub, terms, clock, watch);
         listeners = List.of(pictures, memory, events); // who is told last shows what the others know
@@ -121,35 +112,38 @@ final class GatewayAssembly implements AutoCloseable {
         this.timer = vertx.setPeriodic(TICK_MILLIS, id -> tick());
     }
 
-    private ApiTerms terms(GatewayConfig config, CoinList coins) {
+    private ApiTerms terms(GatewayConfig config, GatewayParts parts, CoinList coins) {
+        RequestLimit limit =
+                parts.requestLimit() == null ? new AddressRequestLimit(config.limits(), clock) : parts.requestLimit();
         return new ApiTerms(
                 new AccessRule(config.access(), new AccountNames(coins)::known),
                 authenticator,
                 new CredentialCheck(
                         authenticator,
                         new FailureThrottle(clock, config.limits().refusedCredentials())),
-                limit,
+                new GuardedRequests(pool).with(limit),
                 new OriginRule(config.origins()),
-                addresses,
+                config.addresses(),
                 pools);
     }
 
     private List<ApiRoute> routes(GatewayConfig config, GatewayParts parts, PoolViews views, CoinList coins) {
-        List<RouteFamily> families = List.of(
-                new PoolRoutes(pool, views, coins),
-                new MinerRoutes(coins, views, new HistoryViews(pool, clock, samples)),
-                new MinerCoinRoutes(coins),
-                new OtherPoolsRoutes(views, clock),
-                new ControlRoutes(pool),
-                new PayoutRoutes(coins),
-                new BalanceRoutes(pool),
-                new LedgerRoutes(coins),
-                new KeyRoutes(authenticator, coins, clock),
-                new MetaRoutes(coins, events, new HealthProbe(pool, clock), parts.metrics(), config.access()));
-        Stream<ApiRoute> routes = families.stream().flatMap(family -> family.routes().stream());
+        Stream<ApiRoute> routes = Stream.of(
+                        new PoolRoutes(pool, views, coins).routes(),
+                        new MinerRoutes(coins, views, new HistoryViews(pool, clock, samples)).routes(),
+                        new MinerCoinRoutes(coins).routes(),
+                        new OtherPoolsRoutes(views, clock).routes(),
+                        new ControlRoutes(pool).routes(),
+                        new PayoutRoutes(coins).routes(),
+                        new BalanceRoutes(pool).routes(),
+                        new LedgerRoutes(coins).routes(),
+                        new KeyRoutes(authenticator, coins, clock).routes(),
+                        new MetaRoutes(coins, events, new HealthProbe(pool, clock), parts.metrics(), config.access())
+                                .routes())
+                .flatMap(List::stream);
         return pool.elsewhere().isEmpty()
                 ? routes.toList()
-                : routes.map(route -> route.isOrder() ? route.answeredBy(this::refuse) : route)
+                : routes.map(route -> route.need().isAdmin() ? route.answeredBy(this::refuse) : route)
                         .toList();
     }
 
@@ -184,7 +178,7 @@ final class GatewayAssembly implements AutoCloseable {
 
     /** Of the pool, which may be on another machine; of one in this process without address and credentials. */
     PoolSource.About about() {
-        return pool.elsewhere().orElseGet(() -> new PoolSource.About(card, startedAt, "", null));
+        return pool.elsewhere().orElse(own);
     }
 
     /** For gateways on other machines: all keys and tokens, so not for each request. */

@@ -94,7 +94,10 @@ class ReportedPoolTest {
     void everyRouteThatReadsAnswersTheSame() {
         int compared = 0;
         for (ApiRoute route : own.gateway.routes()) {
-            if (!route.isRead() || route.isOrder() || !route.path().startsWith("/api/") || isOfTheMoment(route)) {
+            if (!route.isRead()
+                    || route.need().isAdmin()
+                    || !route.path().startsWith("/api/")
+                    || isOfTheMoment(route)) {
                 continue;
             }
             await(route.path())

@@ -51,9 +51,4 @@ public record AccessRule(PublicAccess open, UnaryOperator<String> names) {
                 ? new ProblemException(ProblemType.UNAUTHORIZED, "Send an API key or a token: Authorization: Bearer …")
                 : new ProblemException(ProblemType.FORBIDDEN, "The credential has not the scope that this needs");
     }
-
-    /** Names have one spelling. */
-    public AccessRule(PublicAccess open) {
-        this(open, UnaryOperator.identity());
-    }
 }

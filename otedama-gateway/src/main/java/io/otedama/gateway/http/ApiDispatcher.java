@@ -7,7 +7,6 @@ import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.view.HistoryViews.BusyException;
 import io.otedama.gateway.view.PictureCache.NotStartedException;
 import io.otedama.security.RepeatLog;
-import io.otedama.spi.PoolClock;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -40,11 +39,10 @@ final class ApiDispatcher {
     private static final int MAX_ORDER_CHARS = 500;
 
     private final ApiTerms terms;
-    private final RepeatLog log;
+    private final RepeatLog log = new RepeatLog(LOG);
 
-    ApiDispatcher(ApiTerms terms, PoolClock clock) {
+    ApiDispatcher(ApiTerms terms) {
         this.terms = terms;
-        this.log = new RepeatLog(LOG);
     }
 
     /** Event loop. */
@@ -59,7 +57,9 @@ final class ApiDispatcher {
             if (tooOften != null && (credential == null || !terms.credentials().isListed(credential))) {
                 throw tooOften;
             }
-            refuseOtherSites(request, route);
+            if (!route.isRead()) {
+                terms.origins().requireForChange(request);
+            }
             byte[] body = body(context, route);
             Map<String, String> path = new HashMap<>(context.pathParams());
             List<Map.Entry<String, String>> query = context.queryParams().entries();
@@ -98,7 +98,7 @@ final class ApiDispatcher {
      * @throws ProblemException when it is said to be something else than JSON
      */
     private static byte @Nullable [] body(RoutingContext context, ApiRoute route) {
-        if (route.method().equals("GET")) {
+        if (route.isRead()) {
             return null;
         }
         Buffer sent = context.body().buffer();
@@ -123,19 +123,6 @@ final class ApiDispatcher {
                         ProblemType.TOO_MANY_REQUESTS,
                         "This address asks too often",
                         TimeUnit.NANOSECONDS.toSeconds(waitNs) + 1);
-    }
-
-    private void refuseOtherSites(HttpServerRequest request, ApiRoute route) {
-        if (!route.isRead()
-                && !terms.origins()
-                        .allowsChange(
-                                request.getHeader("Origin"),
-                                request.getHeader("Host"),
-                                request.isSSL(),
-                                request.getHeader("Sec-Fetch-Site"))) {
-            throw new ProblemException(
-                    ProblemType.CROSS_ORIGIN, "Use a page of this gateway, or have its origin allowed");
-        }
     }
 
     /** Who asks whether the pool lives is answered, whatever else he sends. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.spi.PoolQuery;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -156,7 +157,7 @@ public record ApiRequest(
         if (node == null || !node.isArray() || node.size() > maxTexts) {
             throw bad("the body needs a list '" + name + "' of at most " + maxTexts + " texts");
         }
-        List<String> texts = new java.util.ArrayList<>();
+        List<String> texts = new ArrayList<>();
         for (JsonNode item : node) {
             if (!item.isTextual()) {
                 throw bad("'" + name + "' is a list of texts");
@@ -174,6 +175,10 @@ public record ApiRequest(
     /** An error about what the client sent. */
     public static ProblemException bad(String detail) {
         return new ProblemException(ProblemType.BAD_REQUEST, detail);
+    }
+
+    public static ProblemException notStarted() {
+        return new ProblemException(ProblemType.UNAVAILABLE, "The pool has not started yet", 2);
     }
 
     public static ProblemException notFound(String detail) {

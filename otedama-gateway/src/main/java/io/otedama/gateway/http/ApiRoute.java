@@ -1,6 +1,8 @@
 package io.otedama.gateway.http;
 
+import io.otedama.gateway.view.Page;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,17 +35,28 @@ public record ApiRoute(
         query = List.copyOf(query);
     }
 
-    public static ApiRoute get(String path, Permission need, Handler handler) {
+    /**
+     * @param view becomes the JSON of the answer
+     */
+    public static ApiRoute get(String path, Permission need, Function<ApiRequest, Object> view) {
+        return read(path, need, request -> Reply.ok(view.apply(request)));
+    }
+
+    /** A list that comes whole. */
+    public static ApiRoute list(String path, Permission need, Function<ApiRequest, List<?>> items) {
+        return get(path, need, request -> Page.whole(items.apply(request)));
+    }
+
+    /** For an answer that is no JSON, or has a status of its own. */
+    public static ApiRoute read(String path, Permission need, Handler handler) {
         return new ApiRoute("GET", path, need, List.of(), List.of(), handler);
     }
 
+    /**
+     * @param keys none: an order without further words
+     */
     public static ApiRoute post(String path, List<String> keys, Handler handler) {
         return new ApiRoute("POST", path, Permission.ADMIN_WRITE, keys, List.of(), handler);
-    }
-
-    /** An order without further words. */
-    public static ApiRoute order(String path, Handler handler) {
-        return new ApiRoute("POST", path, Permission.ADMIN_WRITE, List.of(), List.of(), handler);
     }
 
     public static ApiRoute put(String path, List<String> keys, Handler handler) {
@@ -83,11 +96,6 @@ public record ApiRoute(
     /** Changes nothing. */
     public boolean isRead() {
         return method.equals("GET");
-    }
-
-    /** The operator's business: changes the pool, or looks at what is his alone. */
-    public boolean isOrder() {
-        return need == Permission.ADMIN_READ || need == Permission.ADMIN_WRITE;
     }
 
     /** The same with another answer. */

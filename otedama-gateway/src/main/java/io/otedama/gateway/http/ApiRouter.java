@@ -1,6 +1,5 @@
 package io.otedama.gateway.http;
 
-import io.otedama.spi.PoolClock;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Route;
@@ -24,9 +23,9 @@ public final class ApiRouter {
     /**
      * @param corsOrigins whose pages may read; none: CORS is off
      */
-    public ApiRouter(List<ApiRoute> routes, ApiTerms terms, List<String> corsOrigins, PoolClock clock) {
+    public ApiRouter(List<ApiRoute> routes, ApiTerms terms, List<String> corsOrigins) {
         this.routes = List.copyOf(routes);
-        this.dispatcher = new ApiDispatcher(terms, clock);
+        this.dispatcher = new ApiDispatcher(terms);
         this.corsOrigins = List.copyOf(corsOrigins);
     }
 
@@ -49,7 +48,7 @@ public final class ApiRouter {
         }
         for (ApiRoute route : routes) {
             Route mounted = router.route(HttpMethod.valueOf(route.method()), route.routerPath());
-            if (route.method().equals("GET")) {
+            if (route.isRead()) {
                 mounted.method(HttpMethod.HEAD).handler(ApiRouter::withoutBody);
             } else {
                 mounted.handler(BodyHandler.create(false).setBodyLimit(HttpLimits.MAX_BODY_BYTES));
@@ -88,7 +87,7 @@ public final class ApiRouter {
         String path = context.request().path();
         String methods = routes.stream()
                 .filter(route -> route.matches(path))
-                .map(route -> route.method().equals("GET") ? "GET, HEAD" : route.method())
+                .map(route -> route.isRead() ? "GET, HEAD" : route.method())
                 .collect(Collectors.joining(", "));
         ProblemException problem;
         if (methods.isEmpty()) {

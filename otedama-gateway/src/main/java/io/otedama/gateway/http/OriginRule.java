@@ -1,47 +1,44 @@
 package io.otedama.gateway.http;
 
-import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 
 /**
  * Which pages in browsers may talk to the gateway: its own, and those of configured origins. No cookie opens anything here, so
  * another site's page could do nothing with its visitor's rights; it is refused all the same.
+ *
+ * @param allowed such as {@code https://stats.example.org}
  */
-public final class OriginRule {
-    private final Set<String> allowed = new TreeSet<>();
-
+public record OriginRule(List<String> allowed) {
     /**
-     * @param origins such as {@code https://stats.example.org}
-     */
-    public OriginRule(Iterable<String> origins) {
-        origins.forEach(origin -> allowed.add(origin.toLowerCase(Locale.ROOT)));
-    }
-
-    /**
-     * @param origin header, null when there is none: no browser, or a plain read
-     * @param host header
-     */
-    public boolean allows(@Nullable String origin, @Nullable String host, boolean tls) {
-        if (origin == null) {
-            return true;
-        }
-        String asked = origin.toLowerCase(Locale.ROOT);
-        return allowed.contains(asked)
-                || (host != null && asked.equals((tls ? "https://" : "http://") + host.toLowerCase(Locale.ROOT)));
-    }
-
-    /**
-     * For requests that change something.
+     * A request without an origin is of no browser, or a plain read.
      *
-     * @param fetchSite header {@code Sec-Fetch-Site}, or null
+     * @throws ProblemException when another site's page has sent it
      */
-    public boolean allowsChange(
-            @Nullable String origin, @Nullable String host, boolean tls, @Nullable String fetchSite) {
-        if (!allows(origin, host, tls)) {
-            return false;
+    public void require(HttpServerRequest request) {
+        String origin = request.getHeader("Origin");
+        String host = request.getHeader("Host");
+        if (origin == null || allowed.stream().anyMatch(origin::equalsIgnoreCase)) {
+            return;
         }
-        return origin != null || fetchSite == null || fetchSite.equals("same-origin") || fetchSite.equals("none");
+        if (host == null || !origin.equalsIgnoreCase((request.isSSL() ? "https://" : "http://") + host)) {
+            throw refusal();
+        }
+    }
+
+    /** The same for a request that changes something: without an origin, what the browser says of the site counts. */
+    void requireForChange(HttpServerRequest request) {
+        require(request);
+        String site = request.getHeader("Sec-Fetch-Site");
+        if (request.getHeader("Origin") == null
+                && site != null
+                && !site.equals("same-origin")
+                && !site.equals("none")) {
+            throw refusal();
+        }
+    }
+
+    private static ProblemException refusal() {
+        return new ProblemException(ProblemType.CROSS_ORIGIN, "Use a page of this gateway, or have its origin allowed");
     }
 }

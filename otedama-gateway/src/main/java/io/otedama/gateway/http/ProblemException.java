@@ -30,9 +30,4 @@ public final class ProblemException extends RuntimeException {
     public long retryAfterSeconds() {
         return retryAfterSeconds;
     }
-
-    /** As a client reads it. */
-    public Problem problem(String path) {
-        return new Problem(type.urn(), type.title(), type.status(), String.valueOf(getMessage()), path);
-    }
 }

@@ -13,7 +13,22 @@ import org.jspecify.annotations.Nullable;
 public final class ReplyWriter {
     private static final int ETAG_BYTES = 12;
 
+    /** Own scripts and styles only, nothing inline, no markup out of text, no frames around it, connections home only. */
+    private static final String CONTENT_SECURITY_POLICY = "default-src 'self'; script-src 'self'; style-src 'self';"
+            + " img-src 'self' data:; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self';"
+            + " frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'";
+
     private ReplyWriter() {}
+
+    /**
+     * An error as RFC 9457 writes it.
+     *
+     * @param type a name for programs, {@code urn:otedama:problem:not-found}
+     * @param title what that type is, for people
+     * @param detail what went wrong this time, without secrets
+     * @param instance path of the request
+     */
+    private record Problem(String type, String title, int status, String detail, String instance) {}
 
     /** A reply in bytes. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -26,21 +41,18 @@ public final class ReplyWriter {
             long retryAfter) {}
 
     static Rendered render(ApiRoute route, Reply reply, Caller caller) {
-        byte[] body = reply.bytes() == null ? Json.bytes(reply.json() == null ? "" : reply.json()) : reply.bytes();
-        boolean cacheable = route.method().equals("GET") && !route.need().isAdmin() && reply.status() == 200;
+        byte[] body = reply.body();
+        boolean cacheable = route.isRead() && !route.need().isAdmin() && reply.status() == 200;
         String cacheControl = !cacheable ? "no-store" : caller.isAnybody() ? "no-cache" : "private, no-cache";
-        String etag = route.method().equals("GET") && reply.status() == 200 ? etag(body) : null;
+        String etag = route.isRead() && reply.status() == 200 ? etag(body) : null;
         return new Rendered(reply.status(), body, reply.contentType(), cacheControl, etag, 0);
     }
 
     static Rendered render(ProblemException e, String path) {
-        return new Rendered(
-                e.type().status(),
-                Json.bytes(e.problem(path)),
-                Problem.MEDIA_TYPE,
-                "no-store",
-                null,
-                e.retryAfterSeconds());
+        ProblemType type = e.type();
+        byte[] body =
+                Json.bytes(new Problem(type.urn(), type.title(), type.status(), String.valueOf(e.getMessage()), path));
+        return new Rendered(type.status(), body, "application/problem+json", "no-store", null, e.retryAfterSeconds());
     }
 
     /** Weak: the same JSON may go out compressed or not. */
@@ -56,25 +68,18 @@ public final class ReplyWriter {
 
     static void write(RoutingContext context, Rendered rendered) {
         HttpServerResponse response = context.response();
-        if (response.ended() || response.closed()) {
+        if (response.ended()
+                || response.closed()
+                || !begin(context, rendered.cacheControl, "Authorization, Origin, Accept-Encoding", rendered.etag)) {
             return;
         }
-        SecurityHeaders.put(response, context.request().isSSL());
-        response.putHeader("Cache-Control", rendered.cacheControl);
-        response.putHeader("Vary", "Authorization, Origin, Accept-Encoding");
         if (rendered.retryAfter > 0) {
             response.putHeader("Retry-After", Long.toString(rendered.retryAfter));
         }
         if (rendered.status == ProblemType.UNAUTHORIZED.status()) {
             response.putHeader("WWW-Authenticate", "Bearer");
         }
-        if (rendered.etag != null) {
-            response.putHeader("ETag", rendered.etag);
-            if (isKnown(context.request().getHeader("If-None-Match"), rendered.etag)) {
-                response.setStatusCode(304).end();
-                return;
-            }
-        }
+
         response.setStatusCode(rendered.status);
         if (rendered.status == 204) {
             response.end();
@@ -84,7 +89,34 @@ public final class ReplyWriter {
         response.end(Buffer.buffer(rendered.body));
     }
 
-    static boolean isKnown(@Nullable String ifNoneMatch, String etag) {
+    /**
+     * Puts the headers that every answer has.
+     *
+     * @return false when the client has this version already, and was told so
+     */
+    static boolean begin(RoutingContext context, String cacheControl, String vary, @Nullable String etag) {
+        HttpServerResponse response = context.response();
+        response.putHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY);
+        response.putHeader("X-Content-Type-Options", "nosniff");
+        response.putHeader("X-Frame-Options", "DENY");
+        response.putHeader("Referrer-Policy", "no-referrer");
+        response.putHeader("Cross-Origin-Resource-Policy", "same-origin");
+        if (context.request().isSSL()) {
+            response.putHeader("Strict-Transport-Security", "max-age=31536000");
+        }
+        response.putHeader("Cache-Control", cacheControl);
+        response.putHeader("Vary", vary);
+        if (etag != null) {
+            response.putHeader("ETag", etag);
+            if (isKnown(context.request().getHeader("If-None-Match"), etag)) {
+                response.setStatusCode(304).end();
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isKnown(@Nullable String ifNoneMatch, String etag) {
         return ifNoneMatch != null
                 && (ifNoneMatch.equals("*")
                         || Arrays.stream(ifNoneMatch.split(",", -1))

@@ -1,5 +1,10 @@
 package io.otedama.gateway.http;
 
+import io.otedama.internal.Threads;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+
 /**
  * Threads for each kind of client, so that none of them keeps another waiting: those who ask whether the pool lives, those who
  * measure it, those with a credential, and all others. Any thread.
@@ -8,17 +13,20 @@ public final class RequestPools implements AutoCloseable {
     private static final String METRICS = "/metrics";
     private static final int MAX_WAITING_PROBES = 256;
 
-    private final RequestWorkers probes = new RequestWorkers(1, MAX_WAITING_PROBES);
-    private final RequestWorkers metrics = new RequestWorkers(1, MAX_WAITING_PROBES);
-    private final RequestWorkers known;
-    private final RequestWorkers guests;
+    private static final long CLOSE_WAIT_MS = 5_000;
+    private static final String NAME = "otedama-gateway";
+
+    private final ExecutorService probes = Threads.pool(NAME, 1, MAX_WAITING_PROBES);
+    private final ExecutorService metrics = Threads.pool(NAME, 1, MAX_WAITING_PROBES);
+    private final ExecutorService known;
+    private final ExecutorService guests;
 
     /**
      * @param maxWaiting guests' requests that wait for a thread, and as many of others; one more is refused
      */
     public RequestPools(int maxWaiting) {
-        this.known = new RequestWorkers(HttpLimits.WORKER_THREADS, maxWaiting);
-        this.guests = new RequestWorkers(HttpLimits.WORKER_THREADS, maxWaiting);
+        this.known = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
+        this.guests = Threads.pool(NAME, HttpLimits.WORKER_THREADS, maxWaiting);
     }
 
     /**
@@ -26,10 +34,10 @@ public final class RequestPools implements AutoCloseable {
      * @return false when there is no room for it, or this is closed
      */
     boolean offer(ApiRoute route, boolean hasCredential, Runnable task) {
-        RequestWorkers room = route.need() == Permission.OPEN
+        ExecutorService room = route.need() == Permission.OPEN
                 ? probes
                 : hasCredential ? known : route.path().equals(METRICS) ? metrics : guests;
-        return room.offer(task);
+        return offer(room, task);
     }
 
     /**
@@ -39,15 +47,21 @@ public final class RequestPools implements AutoCloseable {
      * @return false when there is no room for it, or this is closed
      */
     public boolean offer(boolean isKnown, Runnable task) {
-        return (isKnown ? known : guests).offer(task);
+        return offer(isKnown ? known : guests, task);
+    }
+
+    private static boolean offer(ExecutorService room, Runnable task) {
+        try {
+            room.execute(task);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
     }
 
     /** Finishes what is under way. */
     @Override
     public void close() {
-        guests.close();
-        known.close();
-        metrics.close();
-        probes.close();
+        List.of(guests, known, metrics, probes).forEach(room -> Threads.end(room, CLOSE_WAIT_MS));
     }
 }

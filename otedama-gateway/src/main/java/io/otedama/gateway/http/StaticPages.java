@@ -47,14 +47,14 @@ public final class StaticPages {
 
     private final Map<String, StaticFile> files = new ConcurrentHashMap<>();
 
-    public StaticPages() {}
-
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record StaticFile(byte[] plain, byte[] compressed, String type, String etag) {
-        static StaticFile of(byte[] plain, String type) throws IOException {
+        static StaticFile of(byte[] plain, String type) {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             try (GZIPOutputStream gzip = new GZIPOutputStream(out)) {
                 gzip.write(plain);
+            } catch (IOException e) {
+                throw new IllegalStateException("memory takes bytes", e);
             }
             return new StaticFile(plain, out.toByteArray(), type, ReplyWriter.etag(plain));
         }
@@ -69,12 +69,10 @@ public final class StaticPages {
     }
 
     private void serve(RoutingContext context, String name, String resource) {
-        Optional<StaticFile> file = find(name, resource);
-        if (file.isEmpty()) {
-            ReplyWriter.refuse(context, ApiRequest.notFound("There is no such file"));
-            return;
-        }
-        send(context, file.get());
+        find(name, resource)
+                .ifPresentOrElse(
+                        file -> send(context, file),
+                        () -> ReplyWriter.refuse(context, ApiRequest.notFound("There is no such file")));
     }
 
     private Optional<StaticFile> find(String name, String resource) {
@@ -87,26 +85,20 @@ public final class StaticPages {
             return Optional.empty();
         }
         byte[] bytes = name.equals("app.js") ? script() : read(resource);
-        if (bytes == null) {
-            return Optional.empty();
-        }
-        try {
-            StaticFile file = StaticFile.of(bytes, type);
-            files.put(resource, file);
-            return Optional.of(file);
-        } catch (IOException e) {
-            throw new IllegalStateException("memory takes bytes", e);
-        }
+        return Optional.ofNullable(bytes)
+                .map(plain -> files.computeIfAbsent(resource, first -> StaticFile.of(plain, type)));
     }
 
     /** All scripts of the page as one. */
     public static byte[] script() {
-        return JoinedModules.of(
-                        "app",
-                        module -> new String(
-                                Objects.requireNonNull(read(ROOT + "assets/" + module + ".js"), module),
-                                StandardCharsets.UTF_8))
+        return JoinedModules.of("app", module -> text(ROOT + "assets/" + module + ".js"))
                 .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** A file that the jar has to have. */
+    public static String text(String resource) {
+        return new String(
+                Objects.requireNonNull(read(resource), resource + " is missing from the jar"), StandardCharsets.UTF_8);
     }
 
     private static byte @Nullable [] read(String resource) {
@@ -119,12 +111,7 @@ public final class StaticPages {
 
     private static void send(RoutingContext context, StaticFile file) {
         HttpServerResponse response = context.response();
-        SecurityHeaders.put(response, context.request().isSSL());
-        response.putHeader("ETag", file.etag);
-        response.putHeader("Cache-Control", "no-cache");
-        response.putHeader("Vary", "Accept-Encoding");
-        if (ReplyWriter.isKnown(context.request().getHeader("If-None-Match"), file.etag)) {
-            response.setStatusCode(304).end();
+        if (!ReplyWriter.begin(context, "no-cache", "Accept-Encoding", file.etag)) {
             return;
         }
         response.putHeader("Content-Type", file.type);

@@ -7,7 +7,7 @@
  *   request    --> RequestLimit        how often from one address                        429
  *              --> OriginRule          whether another site's page sent it               403
  *              --> FailureThrottle     whether that address is guessing                  429
- *              --> RequestWorkers      bounded; when it is full                          503
+ *              --> RequestPools        bounded; when it is full                          503
  *                    Authenticator --> AccessRule --> ApiRoute's handler --> Reply       401, 403, …
  *              &lt;-- ReplyWriter         JSON, ETag, 304, problem+json, security headers
  * </pre>

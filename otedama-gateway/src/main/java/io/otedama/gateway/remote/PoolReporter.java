@@ -83,9 +83,7 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
                 newest.removeFirst();
             }
         }
-        if (event instanceof PoolEvent.BlockFound
-                || event instanceof PoolEvent.BlockStatusChanged
-                || event instanceof PoolEvent.MergedBlock) {
+        if (EventView.changesBlocks(event)) {
             blockNews = true;
         }
     }

@@ -4,9 +4,6 @@ import io.otedama.CoinOutlook;
 import io.otedama.PoolCoin;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
-import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.http.RouteFamily;
-import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.Prospects;
 import io.otedama.ledger.Bucket;
@@ -19,14 +16,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What the pool owes of each coin, beside what its wallet has. */
-public record BalanceRoutes(PoolSource pool) implements RouteFamily {
+public record BalanceRoutes(PoolSource pool) {
     /** How long a request waits for the wallets, all at once. */
     private static final long WAIT_MS = 3_000;
 
-    @Override
     public List<ApiRoute> routes() {
-        return List.of(
-                ApiRoute.get("/api/v1/admin/balances", Permission.ADMIN_READ, request -> Reply.ok(Page.whole(all()))));
+        return List.of(ApiRoute.list("/api/v1/admin/balances", Permission.ADMIN_READ, request -> all()));
     }
 
     /**

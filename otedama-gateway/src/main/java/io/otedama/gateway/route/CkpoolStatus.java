@@ -11,7 +11,6 @@ import io.otedama.gateway.view.PoolView;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.spi.StoredRound;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
@@ -73,7 +72,7 @@ final class CkpoolStatus {
 
     String text(long nowMillis) {
         return Stream.of(presence(nowMillis), rates(picture.snapshot().hashrate()), shares())
-                .map(line -> new String(Json.bytes(line), StandardCharsets.UTF_8) + "\n")
+                .map(line -> Json.text(line) + "\n")
                 .collect(Collectors.joining());
     }
 

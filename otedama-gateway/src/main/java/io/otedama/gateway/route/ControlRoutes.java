@@ -4,11 +4,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
-import io.otedama.gateway.http.ProblemException;
-import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.http.RouteFamily;
-import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.PoolControl;
 import java.time.Duration;
@@ -16,34 +12,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The operator's hand on the pool: bans, difficulties, draining. */
-public record ControlRoutes(PoolSource pool) implements RouteFamily {
+public record ControlRoutes(PoolSource pool) {
     private static final long MAX_BAN_SECONDS = 365 * 86_400L;
     private static final int MAX_REASON_CHARS = 200;
 
-    @Override
     public List<ApiRoute> routes() {
         String bans = "/api/v1/admin/bans";
         String difficulty = "/api/v1/admin/workers/{name}/difficulty";
         return List.of(
-                ApiRoute.get(
-                        bans,
-                        Permission.ADMIN_READ,
-                        request -> Reply.ok(Page.whole(control().bans()))),
+                ApiRoute.list(bans, Permission.ADMIN_READ, request -> control().bans()),
                 ApiRoute.post(bans, List.of("network", "seconds", "reason"), this::ban),
                 ApiRoute.delete(bans + "/{network}", this::unban),
                 ApiRoute.get("/api/v1/admin/guard/{subject}", Permission.ADMIN_READ, this::standing),
-                ApiRoute.get(
+                ApiRoute.list(
                         "/api/v1/admin/alarms",
                         Permission.ADMIN_READ,
-                        request -> Reply.ok(Page.whole(control().alarms()))),
+                        request -> control().alarms()),
                 ApiRoute.put(difficulty, List.of("difficulty"), this::fixDifficulty),
                 ApiRoute.delete(difficulty, request -> Reply.ok(setDifficulty(request.param("name"), null))),
-                ApiRoute.order("/api/v1/admin/drain", this::drain));
+                ApiRoute.post("/api/v1/admin/drain", List.of(), this::drain));
     }
 
     private PoolControl control() {
-        return pool.control()
-                .orElseThrow(() -> new ProblemException(ProblemType.UNAVAILABLE, "The pool has not started yet", 2));
+        return pool.control().orElseThrow(ApiRequest::notStarted);
     }
 
     private Reply ban(ApiRequest request) {
@@ -59,20 +50,20 @@ public record ControlRoutes(PoolSource pool) implements RouteFamily {
 
     private Reply unban(ApiRequest request) {
         String typed = request.param("network");
-        boolean done = ApiRequest.valid(() -> control().unban(typed))
-                || ApiRequest.valid(() -> control().unban(request.access().known(typed)));
+        boolean done = ApiRequest.valid(
+                () -> control().unban(typed) || control().unban(request.access().known(typed)));
         if (!done) {
             throw ApiRequest.notFound("Exactly that network is not banned");
         }
         return Reply.nothing();
     }
 
-    private Reply standing(ApiRequest request) {
+    private PoolControl.Standing standing(ApiRequest request) {
         String typed = request.param("subject");
-        return Reply.ok(ApiRequest.valid(() -> control().standing(typed))
-                .or(() -> ApiRequest.valid(
-                        () -> control().standing(request.access().known(typed))))
-                .orElseThrow(() -> ApiRequest.notFound("Nothing is known of it")));
+        return ApiRequest.valid(() -> control()
+                        .standing(typed)
+                        .or(() -> control().standing(request.access().known(typed))))
+                .orElseThrow(() -> ApiRequest.notFound("Nothing is known of it"));
     }
 
     private Reply fixDifficulty(ApiRequest request) {

@@ -2,15 +2,15 @@ package io.otedama.gateway.route;
 
 import io.otedama.PoolHealth;
 import io.otedama.Trouble;
+import io.otedama.gateway.view.Cached;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PublicHealth;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.PoolClock;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What an orchestrator asks. Degraded is not dead: a pool with one node of two is ready. Any thread. However many ask, one of
@@ -19,52 +19,26 @@ import org.jspecify.annotations.Nullable;
 public final class HealthProbe {
     private static final long MAX_AGE_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private final PoolSource pool;
-    private final PoolClock clock;
-    private final ReentrantLock looking = new ReentrantLock();
-    private volatile @Nullable Seen newest;
-
-    private record Seen(PoolHealth health, long atNs) {}
+    private final Cached<PoolHealth> newest;
 
     public HealthProbe(PoolSource pool, PoolClock clock) {
-        this.pool = pool;
-        this.clock = clock;
-    }
-
-    private PoolHealth health() {
-        Seen known = newest;
-        if (known != null && clock.nanoTime() - known.atNs < MAX_AGE_NS) {
-            return known.health;
-        }
-        if (known == null) {
-            looking.lock();
-        } else if (!looking.tryLock()) {
-            return known.health;
-        }
-        try {
-            Seen seen = new Seen(pool.health(), clock.nanoTime());
-            newest = seen;
-            return seen.health;
-        } finally {
-            looking.unlock();
-        }
+        this.newest = new Cached<>(pool::health, clock, MAX_AGE_NS, Duration.ZERO);
     }
 
     /**
-     * @param status UP, DEGRADED or DOWN
      * @param reasons why it is DOWN, one sentence each
      * @param components with their parts
      * @param hasWork whether miners have work
      * @param troubles the worst first
      */
     public record Report(
-            String status,
+            Status status,
             List<String> reasons,
             List<ComponentHealth> components,
             boolean hasWork,
             List<Trouble> troubles) {
         boolean isGood() {
-            return !status.equals(Status.DOWN.name());
+            return status != Status.DOWN;
         }
 
         /** For those without a credential: which parts are down, and not the words about it. */
@@ -93,25 +67,25 @@ public final class HealthProbe {
 
     /** DOWN when only a new process helps. */
     public Report live() {
-        PoolHealth health = health();
+        PoolHealth health = newest.get();
         return report(health.live(), Status.UP, health);
     }
 
     /** DOWN until the pool has begun. */
     public Report startup() {
-        PoolHealth health = health();
+        PoolHealth health = newest.get();
         return report(health.started(), Status.UP, health);
     }
 
     /** DOWN while miners should go elsewhere. */
     public Report ready() {
-        PoolHealth health = health();
+        PoolHealth health = newest.get();
         return report(health.ready(), health.status(), health);
     }
 
     private static Report report(boolean good, Status status, PoolHealth health) {
         return new Report(
-                (good ? status : Status.DOWN).name(),
+                good ? status : Status.DOWN,
                 good ? List.of() : health.reasons(),
                 health.components(),
                 health.hasWork(),

@@ -11,10 +11,8 @@ import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.AddressView;
 import io.otedama.gateway.view.CoinList;
-import io.otedama.gateway.view.Page;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.List;
@@ -23,24 +21,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Keys and tokens. A credential gives no more than it has, and for no longer. */
-public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock clock) implements RouteFamily {
+public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock clock) {
     private static final int MAX_SUBJECT_CHARS = 127;
     private static final String KEYS = "/api/v1/admin/keys";
     private static final String TOKENS = "/api/v1/admin/tokens";
 
-    @Override
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.get(
+                ApiRoute.list(
                         KEYS,
                         Permission.ADMIN_READ,
-                        request -> Reply.ok(Page.whole(authenticator.keys().list()))),
+                        request -> authenticator.keys().list()),
                 ApiRoute.post(KEYS, List.of("name", "scopes", "subject", "expiresAt"), this::makeKey),
                 ApiRoute.delete(KEYS + "/{id}", this::deleteKey),
-                ApiRoute.get(
+                ApiRoute.list(
                         TOKENS,
                         Permission.ADMIN_READ,
-                        request -> Reply.ok(Page.whole(authenticator.tokens().list()))),
+                        request -> authenticator.tokens().list()),
                 ApiRoute.post(TOKENS, List.of("scopes", "subject", "seconds"), this::makeToken),
                 ApiRoute.delete(TOKENS + "/{id}", this::revokeToken));
     }

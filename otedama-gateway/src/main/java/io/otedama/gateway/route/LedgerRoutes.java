@@ -4,13 +4,9 @@ import io.otedama.Correction;
 import io.otedama.CorrectionReport;
 import io.otedama.LedgerCorrections;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.PoolException;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
-import io.otedama.gateway.http.ProblemException;
-import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.spi.CorrectionRecord;
 import java.util.List;
@@ -18,8 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The operator's hand on balances. */
-public record LedgerRoutes(CoinList coins) implements RouteFamily {
-    @Override
+public record LedgerRoutes(CoinList coins) {
     public List<ApiRoute> routes() {
         return List.of(ApiRoute.post(
                         "/api/v1/admin/ledger/correct",
@@ -29,9 +24,7 @@ public record LedgerRoutes(CoinList coins) implements RouteFamily {
     }
 
     private Reply correct(ApiRequest request) {
-        LedgerCorrections corrections = Coins.of(coins, request)
-                .corrections()
-                .orElseThrow(() -> new ProblemException(ProblemType.UNAVAILABLE, "The pool has not started yet", 2));
+        LedgerCorrections corrections = Coins.of(coins, request).corrections().orElseThrow(ApiRequest::notStarted);
         String from = request.bodyText("from", ApiRequest.MAX_TEXT_CHARS);
         String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
         Long amount = request.bodyNumber("amount").orElse(null);
@@ -42,8 +35,6 @@ public record LedgerRoutes(CoinList coins) implements RouteFamily {
             return Reply.ok(Answer.of(dryRun ? corrections.preview(wish) : corrections.write(wish)));
         } catch (ConfigurationException e) {
             throw ApiRequest.bad(e.problems().stream().map(String::valueOf).collect(Collectors.joining(". ")));
-        } catch (PoolException e) {
-            throw new ProblemException(ProblemType.CONFLICT, String.valueOf(e.getMessage()));
         }
     }
 

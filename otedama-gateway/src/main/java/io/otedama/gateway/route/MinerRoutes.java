@@ -5,8 +5,6 @@ import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
-import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
@@ -14,12 +12,16 @@ import io.otedama.gateway.view.HistoryViews;
 import io.otedama.gateway.view.MinerDetailView;
 import io.otedama.gateway.view.MinerPages;
 import io.otedama.gateway.view.MinerTotals;
+import io.otedama.gateway.view.MinerView;
+import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PaymentViews;
 import io.otedama.gateway.view.PoolPicture;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.gateway.view.SeriesView;
+import io.otedama.gateway.view.WorkerDetailView;
 import io.otedama.gateway.view.WorkerOrder;
 import io.otedama.gateway.view.WorkerPages;
+import io.otedama.gateway.view.WorkerView;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredPaymentTotal;
@@ -30,18 +32,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Miners and what is theirs; workers; payments; the hash rate over time. */
-public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history) implements RouteFamily {
+public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history) {
     private static final List<String> SORTS =
             Arrays.stream(WorkerOrder.values()).map(WorkerOrder::word).toList();
     private static final List<String> DIRECTIONS = List.of("asc", "desc");
 
-    @Override
     public List<ApiRoute> routes() {
         List<ApiRoute> ofCoins = List.of(
                 ApiRoute.get("/api/v1/miners", Permission.MINERS, this::list)
                         .taking("sort", "search")
                         .inPages(),
-                ApiRoute.get("/api/v1/miners/{account}", Permission.ACCOUNT, request -> Reply.ok(miner(request))),
+                ApiRoute.get("/api/v1/miners/{account}", Permission.ACCOUNT, this::miner),
                 ApiRoute.get("/api/v1/miners/{account}/workers", Permission.ACCOUNT, this::workersOf)
                         .taking("sort", "order", "search")
                         .inPages(),
@@ -51,13 +52,13 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
                         .inPages(),
                 ApiRoute.get("/api/v1/miners/{account}/hashrate", Permission.ACCOUNT, this::hashrateOf)
                         .taking("from", "to"),
-                ApiRoute.get("/api/v1/workers", Permission.MINERS, request -> Reply.ok(workerPage(request, null)))
+                ApiRoute.get("/api/v1/workers", Permission.MINERS, request -> workerPage(request, null))
                         .taking("sort", "order", "search")
                         .inPages(),
                 ApiRoute.get(
                         "/api/v1/addresses/{address}",
                         Permission.POOL,
-                        request -> Reply.ok(coin(request).address(request.param("address")))),
+                        request -> coin(request).address(request.param("address"))),
                 ApiRoute.get("/api/v1/payments", Permission.POOL, this::payments)
                         .inPages(),
                 ApiRoute.get("/api/v1/hashrate", Permission.POOL, this::hashrate)
@@ -73,12 +74,12 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
         return Coins.of(coins, request);
     }
 
-    private Reply list(ApiRequest request) {
+    private Page<MinerView.Row> list(ApiRequest request) {
         PoolPicture picture = coin(request).picture();
         String sort = request.word("sort", MinerPages.SORTS);
         String search = request.text("search").orElse("");
         int limit = request.limit();
-        return Reply.ok(ApiRequest.page(() -> MinerPages.page(picture, sort, search, request.cursor(), limit)));
+        return ApiRequest.page(() -> MinerPages.page(picture, sort, search, request.cursor(), limit));
     }
 
     private MinerDetailView miner(ApiRequest request) {
@@ -89,16 +90,16 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
         return ApiRequest.notFound("No miner of that account is known");
     }
 
-    private Reply workersOf(ApiRequest request) {
+    private Page<WorkerView> workersOf(ApiRequest request) {
         MinerTotals miner = coin(request).picture().miners().get(request.param("account"));
         if (miner == null) {
             miner(request); // it may be in the store, without workers today
         }
-        return Reply.ok(workerPage(request, miner == null ? List.of() : miner.workers()));
+        return workerPage(request, miner == null ? List.of() : miner.workers());
     }
 
     /** @param some of them; null: all, whose sorted lists are shared */
-    private Object workerPage(ApiRequest request, @Nullable List<WorkerSnapshot> some) {
+    private Page<WorkerView> workerPage(ApiRequest request, @Nullable List<WorkerSnapshot> some) {
         WorkerOrder order = WorkerOrder.of(request.word("sort", SORTS)).orElse(WorkerOrder.NAME);
         boolean descending = request.word("order", DIRECTIONS).equals("desc");
         String search = request.text("search").orElse("");
@@ -109,21 +110,16 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
         return ApiRequest.page(() -> WorkerPages.page(ascending, order, descending, search, request.cursor(), limit));
     }
 
-    private Reply worker(ApiRequest request) {
-        String name = request.param("name");
-        PoolPicture picture = views.coin().picture();
-        Optional<WorkerSnapshot> found = picture.worker(name);
-        request.access()
-                .require(
-                        Permission.ACCOUNT,
-                        request.caller(),
-                        found.map(WorkerSnapshot::account).orElse(null));
-        return Reply.ok(views.worker(name).orElseThrow(() -> ApiRequest.notFound("No such worker is known")));
+    private WorkerDetailView worker(ApiRequest request) {
+        Optional<WorkerDetailView> found = views.worker(request.param("name"));
+        String account = found.map(one -> one.worker().account()).orElse(null);
+        request.access().require(Permission.ACCOUNT, request.caller(), account);
+        return found.orElseThrow(() -> ApiRequest.notFound("No such worker is known"));
     }
 
-    private Reply payments(ApiRequest request) {
+    private Page<PaymentViews.OfPool> payments(ApiRequest request) {
         PoolQuery store = Coins.store(coin(request));
-        return Reply.ok(Coins.page(request, store::paymentTotals, StoredPaymentTotal::id, PaymentViews.OfPool::of));
+        return Coins.page(request, store::paymentTotals, StoredPaymentTotal::id, PaymentViews.OfPool::of);
     }
 
     private PoolQuery storeOfMiner(ApiRequest request) {
@@ -132,38 +128,35 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
         return store;
     }
 
-    private Reply paymentsTo(ApiRequest request) {
+    private Page<PaymentViews.OfAccount> paymentsTo(ApiRequest request) {
         PoolQuery store = storeOfMiner(request);
         String account = request.param("account");
-        return Reply.ok(Coins.page(
+        return Coins.page(
                 request,
                 (before, limit) -> store.payments(account, before, limit),
                 StoredPayment::id,
-                PaymentViews.OfAccount::of));
+                PaymentViews.OfAccount::of);
     }
 
-    private Reply creditsOf(ApiRequest request) {
+    private Page<CreditViews.OfAccount> creditsOf(ApiRequest request) {
         PoolQuery store = storeOfMiner(request);
         String account = request.param("account");
-        return Reply.ok(Coins.page(
+        return Coins.page(
                 request,
                 (before, limit) -> store.credits(account, before, limit),
                 credit -> credit.block().sequence(),
-                CreditViews::ofAccount));
+                CreditViews::ofAccount);
     }
 
-    private Reply hashrate(ApiRequest request) {
+    private SeriesView hashrate(ApiRequest request) {
         Optional<String> account = request.text("account");
-        if (account.isPresent()) {
-            request.access().require(Permission.ACCOUNT, request.caller(), account.get());
-            return Reply.ok(series(request, account.get()));
-        }
-        return Reply.ok(series(request, null));
+        account.ifPresent(whose -> request.access().require(Permission.ACCOUNT, request.caller(), whose));
+        return series(request, account.orElse(null));
     }
 
-    private Reply hashrateOf(ApiRequest request) {
+    private SeriesView hashrateOf(ApiRequest request) {
         miner(request);
-        return Reply.ok(series(request, request.param("account")));
+        return series(request, request.param("account"));
     }
 
     private SeriesView series(ApiRequest request, @Nullable String account) {

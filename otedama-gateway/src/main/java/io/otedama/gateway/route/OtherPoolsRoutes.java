@@ -1,10 +1,10 @@
 package io.otedama.gateway.route;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.WorkerSnapshot;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.MinerTotals;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.metrics.HashrateSnapshot;
@@ -12,7 +12,6 @@ import io.otedama.spi.PoolClock;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -22,33 +21,25 @@ import org.jspecify.annotations.Nullable;
  * Pool and miners in the words of ckpool and of public-pool: the apps, displays and home automation of miners read those. When somebody
  * logged in is not known here, and 0. No block resets a best share.
  */
-public record OtherPoolsRoutes(PoolViews views, PoolClock clock) implements RouteFamily {
+public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
     private static final String UNITS = "KMGTPEZY";
     private static final int DIGITS = 3;
 
-    @Override
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.get(
+                ApiRoute.read(
                         "/pool/pool.status",
                         Permission.POOL,
                         request -> Reply.text(
                                 new CkpoolStatus(views).text(clock.epochMillis()), "text/plain; charset=utf-8")),
+                ApiRoute.get("/users/{account}", Permission.ACCOUNT, request -> ckpool(request.param("account"))),
                 ApiRoute.get(
-                        "/users/{account}", Permission.ACCOUNT, request -> Reply.ok(ckpool(request.param("account")))),
-                ApiRoute.get(
-                        "/api/client/{account}",
-                        Permission.ACCOUNT,
-                        request -> Reply.ok(publicPool(request.param("account")))));
+                        "/api/client/{account}", Permission.ACCOUNT, request -> publicPool(request.param("account"))));
     }
 
     /** As ckpool writes it; times are seconds since 1970. */
     record User(
-            String hashrate1m,
-            String hashrate5m,
-            String hashrate1hr,
-            String hashrate1d,
-            String hashrate7d,
+            @JsonUnwrapped Rates rates,
             long lastshare,
             int workers,
             long shares,
@@ -60,36 +51,33 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) implements Rout
     /** One of them. */
     record UserWorker(
             String workername,
-            String hashrate1m,
-            String hashrate5m,
-            String hashrate1hr,
-            String hashrate1d,
-            String hashrate7d,
+            @JsonUnwrapped Rates rates,
             long lastshare,
             long shares,
             double bestshare,
             long bestever) {}
+
+    record Rates(String hashrate1m, String hashrate5m, String hashrate1hr, String hashrate1d, String hashrate7d) {
+        static Rates of(HashrateSnapshot all) {
+            String day = rate(all.oneDay());
+            return new Rates(rate(all.oneMinute()), rate(all.fiveMinutes()), rate(all.oneHour()), day, day);
+        }
+    }
 
     private User ckpool(String account) {
         MinerTotals miner = views.coin().picture().miners().get(account);
         if (miner == null) {
             throw MinerRoutes.unknown();
         }
-        HashrateSnapshot rate = miner.hashrate();
-        List<UserWorker> workers = miner.workers().stream()
-                .sorted(Comparator.comparing(WorkerSnapshot::name))
-                .map(OtherPoolsRoutes::worker)
-                .toList();
+
+        List<UserWorker> workers =
+                miner.workers().stream().map(OtherPoolsRoutes::worker).toList();
         double best = miner.bestShares().ever();
         return new User(
-                rate(rate.oneMinute()),
-                rate(rate.fiveMinutes()),
-                rate(rate.oneHour()),
-                rate(rate.oneDay()),
-                rate(rate.oneDay()),
+                Rates.of(miner.hashrate()),
                 workers.stream().mapToLong(UserWorker::lastshare).max().orElse(0),
-                (int) miner.workers().stream().filter(WorkerSnapshot::connected).count(),
-                workers.stream().mapToLong(UserWorker::shares).sum(),
+                miner.connected(),
+                miner.accepted(),
                 best,
                 (long) best,
                 0,
@@ -97,14 +85,10 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) implements Rout
     }
 
     private static UserWorker worker(WorkerSnapshot worker) {
-        HashrateSnapshot rate = worker.hashrate();
+
         return new UserWorker(
                 worker.name(),
-                rate(rate.oneMinute()),
-                rate(rate.fiveMinutes()),
-                rate(rate.oneHour()),
-                rate(rate.oneDay()),
-                rate(rate.oneDay()),
+                Rates.of(worker.hashrate()),
                 TimeUnit.MILLISECONDS.toSeconds(worker.lastShareMillis()),
                 worker.acceptedShares(),
                 worker.bestShares().ever(),
@@ -149,16 +133,12 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) implements Rout
 
     /** Nobody is unknown there: an address without machines has none. */
     private Client publicPool(String account) {
-        MinerTotals miner = views.coin().picture().miners().get(account);
-        List<WorkerSnapshot> all = miner == null ? List.of() : miner.workers();
-        List<ClientWorker> connected = all.stream()
+        MinerTotals miner = views.coin().picture().miners().getOrDefault(account, MinerTotals.of(account, List.of()));
+        List<ClientWorker> connected = miner.workers().stream()
                 .filter(WorkerSnapshot::connected)
-                .sorted(Comparator.comparing(WorkerSnapshot::name))
                 .map(worker -> client(account, worker))
                 .toList();
-        long shares = all.stream().mapToLong(WorkerSnapshot::acceptedShares).sum();
-        return new Client(
-                miner == null ? 0 : miner.bestShares().ever(), connected.size(), new Accounting(shares), connected);
+        return new Client(miner.bestShares().ever(), connected.size(), new Accounting(miner.accepted()), connected);
     }
 
     private static ClientWorker client(String account, WorkerSnapshot worker) {

@@ -7,7 +7,6 @@ import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.PaymentViews;
 import io.otedama.payment.PayoutRun;
@@ -20,22 +19,21 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /** The operator's hand on payments. */
-public record PayoutRoutes(CoinList coins) implements RouteFamily {
+public record PayoutRoutes(CoinList coins) {
     /** How long a request waits for the round it asked for; it goes on without it. */
     private static final long WAIT_MS = 5_000;
 
     private static final int MAX_REASON_CHARS = 200;
     private static final String PATH = "/api/v1/admin/payout";
 
-    @Override
     public List<ApiRoute> routes() {
         List<String> onePayment = List.of("payment");
         List<ApiRoute> routes = List.of(
-                ApiRoute.get(PATH, Permission.ADMIN_READ, request -> Reply.ok(payout(request))),
-                ApiRoute.order(PATH + "/approve", request -> round(request, PayoutRun::approve)),
-                ApiRoute.order(PATH + "/run", request -> round(request, PayoutRun::runNow)),
+                ApiRoute.get(PATH, Permission.ADMIN_READ, this::payout),
+                ApiRoute.post(PATH + "/approve", List.of(), request -> round(request, PayoutRun::approve)),
+                ApiRoute.post(PATH + "/run", List.of(), request -> round(request, PayoutRun::runNow)),
                 ApiRoute.post(PATH + "/hold", List.of("reason"), this::hold),
-                ApiRoute.order(PATH + "/release", this::release),
+                ApiRoute.post(PATH + "/release", List.of(), this::release),
                 ApiRoute.post(
                         PATH + "/raise", onePayment, request -> round(request, run -> run.raise(payment(request)))),
                 ApiRoute.post(

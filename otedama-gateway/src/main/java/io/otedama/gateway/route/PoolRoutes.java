@@ -5,8 +5,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
-import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.http.RouteFamily;
 import io.otedama.gateway.view.BlockView;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews;
@@ -26,21 +24,16 @@ import java.util.List;
 import java.util.Optional;
 
 /** The pool as a whole: itself, its parts, blocks, rounds, luck. */
-public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) implements RouteFamily {
-    @Override
+public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) {
     public List<ApiRoute> routes() {
         return List.of(
-                ApiRoute.get("/api/v1/pool", Permission.POOL, request -> Reply.ok(views.pool())),
-                ApiRoute.get("/api/v1/nodes", Permission.POOL, request -> Reply.ok(Page.whole(nodes(request)))),
-                ApiRoute.get(
-                        "/api/v1/components", Permission.POOL, request -> Reply.ok(Page.whole(components(request)))),
+                ApiRoute.get("/api/v1/pool", Permission.POOL, request -> views.pool()),
+                ApiRoute.list("/api/v1/nodes", Permission.POOL, this::nodes),
+                ApiRoute.list("/api/v1/components", Permission.POOL, this::components),
                 ApiRoute.get("/api/v1/blocks", Permission.POOL, this::blocks)
                         .inPages()
                         .withCoins(),
-                ApiRoute.get(
-                                "/api/v1/blocks/{hash}",
-                                Permission.POOL,
-                                request -> Reply.ok(shown(request, block(request))))
+                ApiRoute.get("/api/v1/blocks/{hash}", Permission.POOL, request -> shown(request, block(request)))
                         .withCoins(),
                 ApiRoute.get("/api/v1/blocks/{hash}/credits", Permission.MINERS, this::credits)
                         .withCoins(),
@@ -48,9 +41,8 @@ public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) imple
                         .inPages()
                         .withCoins(),
                 ApiRoute.get("/api/v1/luck", Permission.POOL, this::luck).withCoins(),
-                ApiRoute.get("/api/v1/backups", Permission.POOL, request -> Reply.ok(Page.whole(pool.backupPools()))),
-                ApiRoute.get("/api/v1/merged", Permission.POOL, request -> Reply.ok(Page.whole(merged(request))))
-                        .withCoins());
+                ApiRoute.list("/api/v1/backups", Permission.POOL, request -> pool.backupPools()),
+                ApiRoute.list("/api/v1/merged", Permission.POOL, this::merged).withCoins());
     }
 
     private List<MergedView> merged(ApiRequest request) {
@@ -74,12 +66,11 @@ public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) imple
                 : health.stream().map(PublicHealth::of).toList();
     }
 
-    private Reply blocks(ApiRequest request) {
+    private Page<BlockView> blocks(ApiRequest request) {
         int limit = request.limit();
         String cursor = request.cursor();
-        Page<BlockView> page = ApiRequest.page(() -> Coins.of(coins, request).blocks(cursor, limit));
-        return Reply.ok(new Page<>(
-                page.items().stream().map(block -> shown(request, block)).toList(), page.next()));
+        return ApiRequest.page(() -> Coins.of(coins, request).blocks(cursor, limit))
+                .map(block -> shown(request, block));
     }
 
     private static BlockView shown(ApiRequest request, BlockView block) {
@@ -96,26 +87,26 @@ public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) imple
         return ApiRequest.valid(() -> Hash256.ofDisplay(request.param("hash")));
     }
 
-    private Reply credits(ApiRequest request) {
+    private CreditViews.OfBlock credits(ApiRequest request) {
         BlockView block = block(request);
         PoolQuery store = Coins.store(Coins.of(coins, request));
-        return Reply.ok(CreditViews.ofBlock(block, store.credits(hash(request))));
+        return CreditViews.ofBlock(block, store.credits(hash(request)));
     }
 
-    private Reply rounds(ApiRequest request) {
+    private Page<RoundView> rounds(ApiRequest request) {
         CoinViews coin = Coins.of(coins, request);
         PoolPicture picture = coin.picture();
-        return Reply.ok(Coins.page(
+        return Coins.page(
                 request,
                 Coins.store(coin)::rounds,
                 StoredRound::firstSequence,
-                round -> RoundView.of(round, picture.heightOf(round.block()))));
+                round -> RoundView.of(round, picture.heightOf(round.block())));
     }
 
-    private Reply luck(ApiRequest request) {
+    private LuckView luck(ApiRequest request) {
         CoinViews coin = Coins.of(coins, request);
         Coins.store(coin);
         List<StoredRound> newest = coin.rounds();
-        return Reply.ok(LuckView.of(newest.subList(0, Math.min(newest.size(), LuckView.NEEDED))));
+        return LuckView.of(newest.subList(0, Math.min(newest.size(), LuckView.NEEDED)));
     }
 }

@@ -2,7 +2,7 @@
  * What the gateway answers: a class for each family of routes.
  *
  * <pre>
- *   ApiRequest --&gt; a RouteFamily --Coins--&gt; CoinViews: the coin that is asked about --&gt; Reply, with a record of gateway.view
+ *   ApiRequest --&gt; a route --Coins--&gt; CoinViews: the coin that is asked about --&gt; a record of gateway.view, or a Reply
  * </pre>
  *
  * <p>{@code openapi.json} describes each route, and a test holds the two together.

@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import io.otedama.spi.BlockRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record BlockView(
         String hash,
         int height,
-        String status,
+        BlockRecord.Status status,
         long value,
         String finder,
         @Nullable Long foundAt,

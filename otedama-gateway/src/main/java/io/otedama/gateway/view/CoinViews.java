@@ -14,17 +14,25 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredRound;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One coin of the pool as clients see it: its blocks, rounds and miners. Any thread; may wait for the store. */
 public final class CoinViews {
+    /** Age at which rounds are read again. */
+    private static final long ROUNDS_AGE_NS = 5_000_000_000L;
+
+    /** Whoever reads rounds holds up the others, for longer than a store takes to answer or fail. */
+    private static final Duration ROUNDS_PATIENCE = Duration.ofMinutes(1);
+
     private final PoolSource pool;
     private final CoinList.Source source;
     private final EventTimes memory;
-    private final RoundBook rounds;
+    private final Cached<RoundBook> rounds;
     private final PoolClock clock;
 
     CoinViews(PoolSource pool, CoinList.Source source, EventTimes memory, PoolClock clock) {
@@ -32,7 +40,8 @@ public final class CoinViews {
         this.source = source;
         this.memory = memory;
         this.clock = clock;
-        this.rounds = new RoundBook(this::query, clock);
+        this.rounds = new Cached<>(
+                () -> query().map(RoundBook::read).orElse(RoundBook.NONE), clock, ROUNDS_AGE_NS, ROUNDS_PATIENCE);
     }
 
     /** Its chain and ticker. */
@@ -64,7 +73,7 @@ public final class CoinViews {
 
     /** Newest first, the one that goes on included; none without a store. */
     public List<StoredRound> rounds() {
-        return rounds.newest();
+        return rounds.get().newest();
     }
 
     /**
@@ -83,14 +92,10 @@ public final class CoinViews {
                 throw new IllegalArgumentException("the cursor names no block of this pool");
             }
         }
-        List<BlockView> items = new ArrayList<>();
-        int place = from - 1;
-        while (place >= 0 && items.size() < limit) {
-            items.add(view(picture, all.get(place--)));
-        }
-        return place < 0
-                ? Page.whole(items)
-                : new Page<>(items, Cursor.of(items.get(items.size() - 1).hash()));
+        Stream<BlockBook.Entry> older = IntStream.iterate(from - 1, place -> place >= 0, place -> place - 1)
+                .mapToObj(all::get);
+        return Page.first(older, limit, last -> Cursor.of(last.hash().toString()))
+                .map(block -> view(picture, block));
     }
 
     public Optional<BlockView> block(Hash256 hash) {
@@ -116,7 +121,7 @@ public final class CoinViews {
         return new BlockView(
                 block.hash().toString(),
                 block.height(),
-                status.name(),
+                status,
                 block.coinbaseValue(),
                 picture.accountOf(block.workerId()),
                 foundAt,
@@ -127,7 +132,7 @@ public final class CoinViews {
 
     private @Nullable StoredRound endedBy(Hash256 block) {
         try {
-            return rounds.endedBy(block);
+            return rounds.get().byBlock().get(block);
         } catch (StoreException e) {
             return null;
         }

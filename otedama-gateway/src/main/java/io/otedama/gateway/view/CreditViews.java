@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.StoredBlockCredit;
 import io.otedama.spi.StoredCredits;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class CreditViews {
     public record OfAccount(
             String block,
             int height,
-            String status,
+            Status status,
             long owed,
             long direct,
             @Nullable Double percent,
@@ -39,7 +40,7 @@ public final class CreditViews {
 
     private static String blockWords(BlockView block, List<Part> items) {
         if (items.isEmpty()) {
-            return block.status().equals("ORPHANED")
+            return block.status() == Status.ORPHANED
                     ? "The chain has another block at height " + block.height()
                             + ": nothing is credited for this one, and the work done counts for the next."
                     : "Nothing is credited for it yet: it is not in the chain, or the store has not got to it.";
@@ -57,15 +58,15 @@ public final class CreditViews {
                 maturity(block.status()));
     }
 
-    private static String maturity(String status) {
-        return status.equals("MATURE") ? "" : " It is not mature yet: should the chain drop it, all of this is undone.";
+    private static String maturity(Status status) {
+        return status == Status.MATURE ? "" : " It is not mature yet: should the chain drop it, all of this is undone.";
     }
 
     public static OfAccount ofAccount(StoredBlockCredit credit) {
         long value = credit.block().value();
         long mine = credit.owed() + credit.direct();
         Double percent = DifficultyWords.percent((double) mine, (double) value);
-        String status = credit.block().status().name();
+        Status status = credit.block().status();
         String words = String.format(
                 Locale.ROOT,
                 "The block at height %d is worth %d base units. Work credited to this account earned %s of it by the"

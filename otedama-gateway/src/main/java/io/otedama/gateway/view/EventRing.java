@@ -4,7 +4,6 @@ import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.spi.PoolControl;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -102,13 +101,9 @@ public final class EventRing implements PoolListener {
      */
     public synchronized Tail after(long after) {
         long seen = after > lastId ? firstId - 1 : Math.max(after, firstId - 1);
-        List<EventView> found = new ArrayList<>();
-        for (EventView event : events) {
-            if (event.id() > seen) {
-                found.add(event);
-            }
-        }
+        List<EventView> found =
+                events.stream().filter(event -> event.id() > seen).toList();
         long forgotten = lastId - seen - found.size();
-        return new Tail(List.copyOf(found), seen == after ? forgotten : Math.max(forgotten, 1), lastId);
+        return new Tail(found, seen == after ? forgotten : Math.max(forgotten, 1), lastId);
     }
 }

@@ -16,8 +16,6 @@ public final class EventTimes implements PoolListener {
     private final Map<Hash256, Long> foundAt = RecentMap.byAge(MAX_BLOCKS);
     private volatile long jobAt;
 
-    public EventTimes() {}
-
     @Override
     public void onEvent(PoolEvent event) {
         if (event instanceof PoolEvent.JobIssued) {

@@ -32,6 +32,13 @@ public record EventView(
                 || event instanceof PoolEvent.Alarm);
     }
 
+    /** True when the list of blocks of some coin is not what it was. */
+    public static boolean changesBlocks(PoolEvent event) {
+        return event instanceof PoolEvent.BlockFound
+                || event instanceof PoolEvent.BlockStatusChanged
+                || event instanceof PoolEvent.MergedBlock;
+    }
+
     static EventView of(long id, PoolEvent event) {
         Map<String, Object> details = new LinkedHashMap<>();
         String type;

@@ -1,7 +1,6 @@
 package io.otedama.gateway.view;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
@@ -14,8 +13,6 @@ public final class HashrateSamples {
 
     private final Deque<SeriesView.Point> samples = new ArrayDeque<>(MAX_SAMPLES);
     private long sharesBefore = -1;
-
-    public HashrateSamples() {}
 
     /** True when {@link #sample} would take one now. */
     public synchronized boolean isDue(long epochMillis) {
@@ -50,12 +47,8 @@ public final class HashrateSamples {
 
     /** Oldest first. */
     public synchronized List<SeriesView.Point> between(long fromMillis, long toMillis) {
-        List<SeriesView.Point> found = new ArrayList<>();
-        for (SeriesView.Point point : samples) {
-            if (point.at() >= fromMillis && point.at() < toMillis) {
-                found.add(point);
-            }
-        }
-        return List.copyOf(found);
+        return samples.stream()
+                .filter(point -> point.at() >= fromMillis && point.at() < toMillis)
+                .toList();
     }
 }

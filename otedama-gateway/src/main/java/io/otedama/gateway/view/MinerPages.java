@@ -1,9 +1,9 @@
 package io.otedama.gateway.view;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Pages of accounts: by name, or the fastest first. Cursors hold their place as those of workers do. */
@@ -26,19 +26,12 @@ public final class MinerPages {
         Comparator<MinerView.Row> order = sort.equals("account") ? BY_ACCOUNT : BY_HASHRATE;
         MinerView.Row after = cursor == null ? null : parse(cursor, sort);
         String wanted = search.toLowerCase(Locale.ROOT);
-        List<MinerView.Row> rows = picture.miners().values().stream()
+        Stream<MinerView.Row> rows = picture.miners().values().stream()
                 .filter(miner -> miner.account().toLowerCase(Locale.ROOT).contains(wanted))
                 .map(MinerTotals::row)
                 .filter(row -> after == null || order.compare(row, after) > 0)
-                .sorted(order)
-                .limit(limit + 1L)
-                .toList();
-        if (rows.size() <= limit) {
-            return Page.whole(rows);
-        }
-        List<MinerView.Row> items = new ArrayList<>(rows.subList(0, limit));
-        MinerView.Row last = items.get(limit - 1);
-        return new Page<>(items, Cursor.of(sort, Double.toString(last.hashrate()), last.account()));
+                .sorted(order);
+        return Page.first(rows, limit, last -> Cursor.of(sort, Double.toString(last.hashrate()), last.account()));
     }
 
     private static MinerView.Row parse(String cursor, String sort) {

@@ -32,11 +32,11 @@ public record MinerTotals(String account, List<WorkerSnapshot> workers, Hashrate
         return workers.stream().map(WorkerSnapshot::bestShares).reduce(BestShares.NONE, BestShares::and);
     }
 
-    int connected() {
+    public int connected() {
         return (int) workers.stream().filter(WorkerSnapshot::connected).count();
     }
 
-    private long accepted() {
+    public long accepted() {
         return workers.stream().mapToLong(WorkerSnapshot::acceptedShares).sum();
     }
 

@@ -1,6 +1,8 @@
 package io.otedama.gateway.view;
 
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,5 +18,21 @@ public record Page<T>(List<T> items, @Nullable String next) {
     /** All there are. */
     public static <T> Page<T> whole(List<T> items) {
         return new Page<>(items, null);
+    }
+
+    /**
+     * The first rows, with a cursor when more follow.
+     *
+     * @param cursorAfter of the last row that is shown
+     */
+    public static <T> Page<T> first(Stream<T> rows, int limit, Function<T, String> cursorAfter) {
+        List<T> found = rows.limit(limit + 1L).toList();
+        return found.size() <= limit
+                ? whole(found)
+                : new Page<>(found.subList(0, limit), cursorAfter.apply(found.get(limit - 1)));
+    }
+
+    public <V> Page<V> map(Function<T, V> view) {
+        return new Page<>(items.stream().map(view).toList(), next);
     }
 }

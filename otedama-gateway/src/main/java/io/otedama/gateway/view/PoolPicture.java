@@ -131,7 +131,7 @@ public final class PoolPicture {
         return worker == null ? "" : worker.account();
     }
 
-    /** Accounts with a worker, by name. */
+    /** Accounts with a worker, by name; the workers of each in the order of their names. */
     public synchronized Map<String, MinerTotals> miners() {
         Map<String, MinerTotals> index = miners;
         if (index == null) {

@@ -2,6 +2,7 @@ package io.otedama.gateway.view;
 
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Difficulty;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -26,12 +27,7 @@ public enum WorkerOrder implements Comparator<WorkerSnapshot> {
     }
 
     public static Optional<WorkerOrder> of(String word) {
-        for (WorkerOrder order : values()) {
-            if (order.word.equals(word)) {
-                return Optional.of(order);
-            }
-        }
-        return Optional.empty();
+        return Arrays.stream(values()).filter(order -> order.word.equals(word)).findFirst();
     }
 
     /** Rises with what it sorts by; the bits of a double that is not negative do. */

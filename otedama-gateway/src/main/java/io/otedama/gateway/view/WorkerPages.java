@@ -1,9 +1,10 @@
 package io.otedama.gateway.view;
 
 import io.otedama.WorkerSnapshot;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,20 +28,14 @@ public final class WorkerPages {
             int limit) {
         String wanted = search.toLowerCase(Locale.ROOT);
         Position after = cursor == null ? null : Position.parse(cursor, order, descending);
-        List<WorkerView> items = new ArrayList<>();
-        WorkerSnapshot last = null;
-        for (int i = 0; i < ascending.size(); i++) {
-            WorkerSnapshot worker = ascending.get(descending ? ascending.size() - 1 - i : i);
-            if ((after != null && !after.isBefore(worker)) || !matches(worker, wanted)) {
-                continue;
-            }
-            if (last != null && items.size() == limit) {
-                return new Page<>(items, Position.of(last, order, descending).text());
-            }
-            items.add(WorkerView.of(worker));
-            last = worker;
-        }
-        return Page.whole(items);
+        Stream<WorkerSnapshot> rows = IntStream.range(0, ascending.size())
+                .mapToObj(i -> ascending.get(descending ? ascending.size() - 1 - i : i))
+                .filter(worker -> (after == null || after.isBefore(worker)) && matches(worker, wanted));
+        return Page.first(
+                        rows,
+                        limit,
+                        last -> Position.of(last, order, descending).text())
+                .map(WorkerView::of);
     }
 
     private static boolean matches(WorkerSnapshot worker, String wanted) {

@@ -1,5 +1,6 @@
 package io.otedama.gateway.ws;
 
+import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiTerms;
 import io.otedama.gateway.http.ConnectionWatch;
 import io.otedama.gateway.http.HttpLimits;
@@ -64,14 +65,9 @@ public record LiveRoute(
             throw new ProblemException(ProblemType.TOO_MANY_REQUESTS, "This address asks too often", 1);
         }
         if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
-            throw new ProblemException(ProblemType.BAD_REQUEST, "This speaks WebSocket only");
+            throw ApiRequest.bad("This speaks WebSocket only");
         }
-        boolean ownPage =
-                terms.origins().allows(request.getHeader("Origin"), request.getHeader("Host"), request.isSSL());
-        if (!ownPage) {
-            throw new ProblemException(
-                    ProblemType.CROSS_ORIGIN, "Use a page of this gateway, or have its origin allowed");
-        }
+        terms.origins().require(request);
         if (!hub.takePlace()) {
             throw new ProblemException(ProblemType.UNAVAILABLE, "Too many clients are connected", 30);
         }

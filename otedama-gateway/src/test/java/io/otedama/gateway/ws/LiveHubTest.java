@@ -45,7 +45,7 @@ class LiveHubTest {
 
     private LiveHub hub(PublicAccess access) {
         ApiTerms terms = new ApiTerms(
-                new AccessRule(access),
+                new AccessRule(access, name -> name),
                 authenticator,
                 new CredentialCheck(authenticator, throttle),
                 new AddressRequestLimit(HttpLimits.DEFAULT, clock),

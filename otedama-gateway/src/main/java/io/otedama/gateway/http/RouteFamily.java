@@ -1,9 +1,0 @@
-package io.otedama.gateway.http;
-
-import java.util.List;
-
-/** Routes that belong together. */
-@FunctionalInterface
-public interface RouteFamily {
-    List<ApiRoute> routes();
-}

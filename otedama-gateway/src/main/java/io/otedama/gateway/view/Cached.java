@@ -1,0 +1,81 @@
+package io.otedama.gateway.view;
+
+import io.otedama.spi.PoolClock;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An answer that is asked for anew once it has an age, however many want it. One thread asks and the others wait for it; when that takes
+ * too long, they get the answer before. Any thread.
+ */
+public final class Cached<T> {
+    private final Supplier<T> source;
+    private final PoolClock clock;
+    private final long maxAgeNs;
+    private final Duration patience;
+    private final ReentrantLock asking = new ReentrantLock();
+    private final AtomicInteger changes = new AtomicInteger();
+    private volatile @Nullable Taken<T> newest;
+    private volatile boolean silent;
+
+    /**
+     * @param changes how many there had been before
+     */
+    private record Taken<T>(T value, long atNs, int changes) {}
+
+    /**
+     * @param patience how long the source may take before it counts as one that does not answer
+     */
+    public Cached(Supplier<T> source, PoolClock clock, long maxAgeNs, Duration patience) {
+        this.source = source;
+        this.clock = clock;
+        this.maxAgeNs = maxAgeNs;
+        this.patience = patience;
+    }
+
+    /** What is known, or is being asked for, is out of date. */
+    void expire() {
+        changes.incrementAndGet();
+    }
+
+    /** May take as long as the source, and throws what that throws. */
+    public T get() {
+        Taken<T> known = newest;
+        if (known == null) {
+            asking.lock();
+        } else if (isFresh(known) || !isMyTurn()) {
+            return known.value;
+        }
+        try {
+            Taken<T> again = newest;
+            if (again == null || !isFresh(again)) {
+                int before = changes.get();
+                again = new Taken<>(source.get(), clock.nanoTime(), before);
+                newest = again;
+            }
+            return again.value;
+        } finally {
+            asking.unlock();
+        }
+    }
+
+    /** Waits for whoever asks already; once that has been in vain, nobody waits until the source is asked anew. */
+    private boolean isMyTurn() {
+        try {
+            boolean mine = asking.tryLock(silent ? 0 : patience.toNanos(), TimeUnit.NANOSECONDS);
+            silent = !mine;
+            return mine;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private boolean isFresh(Taken<T> taken) {
+        return taken.changes == changes.get() && clock.nanoTime() - taken.atNs < maxAgeNs;
+    }
+}
