@@ -10,14 +10,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small file that only its owner may read, replaced as a whole. Without a path it lives in memory.
+ * A small file that only its owner may read, replaced as a whole. Without a path nothing is kept.
  */
 final class PrivateFile {
     /** A larger one is not read. */
     static final int MAX_BYTES = 8 << 20;
 
     private final @Nullable Path path;
-    private byte @Nullable [] memory;
+
     private boolean seen;
 
     PrivateFile(@Nullable Path path) {
@@ -28,14 +28,11 @@ final class PrivateFile {
      * @throws PoolException when it is there and cannot be read, or others can read it too
      */
     synchronized Optional<byte[]> read() {
-        if (path == null) {
-            return Optional.ofNullable(memory);
+        if (path == null || !Files.exists(path)) {
+            return Optional.empty();
         }
+        seen = true;
         try {
-            if (!Files.exists(path)) {
-                return Optional.empty();
-            }
-            seen = true;
             return Optional.of(SecretFile.read(path, "gateway's file", MAX_BYTES));
         } catch (IOException e) {
             throw new PoolException(path.getFileName() + " cannot be read", e);
@@ -47,24 +44,12 @@ final class PrivateFile {
         return path != null && seen && Files.notExists(path);
     }
 
-    /** So that a new one is made. */
-    synchronized void delete() {
-        memory = null;
-        try {
-            if (path != null) {
-                Files.deleteIfExists(path);
-            }
-        } catch (IOException e) {
-            throw new PoolException(path.getFileName() + " cannot be deleted", e);
-        }
-    }
-
     /**
      * @throws PoolException when it cannot be written; what was there before is still there
      */
     synchronized void write(byte[] content) {
         if (path == null) {
-            memory = content.clone();
+
             return;
         }
         try {

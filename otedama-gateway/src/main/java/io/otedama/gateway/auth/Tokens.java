@@ -14,7 +14,9 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.otedama.error.PoolException;
 import io.otedama.spi.PoolClock;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.Duration;
@@ -173,8 +175,13 @@ public final class Tokens {
 
     /** No token that was ever made there is good from now on. Before they are opened. */
     static void forgetAll(Path directory) {
-        new PrivateFile(directory.resolve(KEY_FILE)).delete();
-        new PrivateFile(directory.resolve(REVOKED_FILE)).delete();
+        for (String name : List.of(KEY_FILE, REVOKED_FILE)) {
+            try {
+                Files.deleteIfExists(directory.resolve(name));
+            } catch (IOException e) {
+                throw new PoolException(name + " cannot be deleted", e);
+            }
+        }
     }
 
     /** Those that have not ended, newest first. */

@@ -1,5 +1,7 @@
 package io.otedama.gateway.metrics;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -9,10 +11,12 @@ import io.otedama.spi.MetricsSink;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,28 +30,12 @@ public final class MicrometerMetrics implements MetricsSink {
     /** Most instruments of all kinds; names are fixed in code, so more is a name that contains a variable. */
     public static final int MAX_INSTRUMENTS = 1_024;
 
-    /** Upper bounds of the buckets of every latency: half decades from 10 µs to 10 s. */
-    private static final Duration[] BUCKETS = {
-        micros(10),
-        micros(25),
-        micros(50),
-        micros(100),
-        micros(250),
-        micros(500),
-        millis(1),
-        millis(2.5),
-        millis(5),
-        millis(10),
-        millis(25),
-        millis(50),
-        millis(100),
-        millis(250),
-        millis(500),
-        millis(1_000),
-        millis(2_500),
-        millis(5_000),
-        millis(10_000)
-    };
+    /** Upper bounds of the buckets of every latency: three in each decade from 10 µs on, and 10 s. */
+    static final List<Duration> BUCKETS = LongStream.iterate(10_000, decade -> 10 * decade)
+            .flatMap(decade -> LongStream.of(decade, decade * 5 / 2, decade * 5))
+            .takeWhile(nanos -> nanos <= TimeUnit.SECONDS.toNanos(10))
+            .mapToObj(Duration::ofNanos)
+            .toList();
 
     private final MeterRegistry registry;
     private final Tags tags;
@@ -67,19 +55,6 @@ public final class MicrometerMetrics implements MetricsSink {
         this.tags = tags;
     }
 
-    private static Duration micros(long micros) {
-        return Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(micros));
-    }
-
-    private static Duration millis(double millis) {
-        return Duration.ofNanos((long) (millis * 1_000_000));
-    }
-
-    /** How many buckets a latency has, the last without bound among them. */
-    static int buckets() {
-        return BUCKETS.length + 1;
-    }
-
     /**
      * {@inheritDoc}
      *
@@ -87,11 +62,10 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public Counter counter(String name, String description) {
-        admit(name);
-        MetricNaming.Named named = MetricNaming.of(name);
+        MetricNaming.Named named = admit(name);
         io.micrometer.core.instrument.Counter counter = io.micrometer.core.instrument.Counter.builder(named.name())
                 .description(description)
-                .tags(named.tags().and(tags))
+                .tags(named.tags())
                 .register(registry);
         return amount -> {
             if (amount > 0) {
@@ -107,12 +81,11 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public LatencyRecorder latency(String name, String description) {
-        admit(name);
-        MetricNaming.Named named = MetricNaming.of(name);
+        MetricNaming.Named named = admit(name);
         Timer timer = Timer.builder(named.name())
                 .description(description)
-                .tags(named.tags().and(tags))
-                .serviceLevelObjectives(BUCKETS)
+                .tags(named.tags())
+                .serviceLevelObjectives(BUCKETS.toArray(Duration[]::new))
                 .register(registry);
         return nanos -> timer.record(Math.max(nanos, 0), TimeUnit.NANOSECONDS);
     }
@@ -124,9 +97,9 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public Gauge gauge(String name, String description, DoubleSupplier value) {
-        admit(name);
+        MetricNaming.Named named = admit(name);
         synchronized (gauges) {
-            ShownGauge shown = gauges.computeIfAbsent(name, n -> new ShownGauge(MetricNaming.of(n), description));
+            ShownGauge shown = gauges.computeIfAbsent(name, n -> new ShownGauge(named, description));
             Gauge part = shown.sum.add(value);
             shown.show();
             return () -> end(shown, part);
@@ -140,7 +113,8 @@ public final class MicrometerMetrics implements MetricsSink {
         }
     }
 
-    private void admit(String name) {
+    /** Returns its name in the registry, with all its tags. */
+    private MetricNaming.Named admit(String name) {
         synchronized (names) {
             if (names.size() >= MAX_INSTRUMENTS && !names.contains(name)) {
                 throw new IllegalStateException("no instrument for '" + name + "': there are " + MAX_INSTRUMENTS
@@ -148,6 +122,8 @@ public final class MicrometerMetrics implements MetricsSink {
             }
             names.add(name);
         }
+        MetricNaming.Named named = MetricNaming.of(name);
+        return new MetricNaming.Named(named.name(), named.tags().and(tags));
     }
 
     /** A gauge leaves the registry with its last part. Guarded by {@link #gauges}. */
@@ -166,7 +142,7 @@ public final class MicrometerMetrics implements MetricsSink {
             if (meter == null) {
                 meter = io.micrometer.core.instrument.Gauge.builder(named.name(), sum, GaugeSum::value)
                         .description(description)
-                        .tags(named.tags().and(tags))
+                        .tags(named.tags())
                         .strongReference(true)
                         .register(registry);
             }

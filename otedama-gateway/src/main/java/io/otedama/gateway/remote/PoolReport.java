@@ -6,7 +6,6 @@ import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.WorkerSnapshot;
-import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.view.PoolCard;
@@ -14,7 +13,6 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.metrics.LatencySnapshot;
 import io.otedama.spi.BackupPool;
-import io.otedama.spi.MiningJob;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +46,7 @@ record PoolReport(
     record Figures(
             String network,
             String algorithm,
-            @Nullable Job job,
+            @Nullable ReportedJob job,
             int connections,
             HashrateSnapshot hashrate,
             long earned,
@@ -60,7 +58,7 @@ record PoolReport(
             return new Figures(
                     snapshot.network(),
                     snapshot.algorithm(),
-                    snapshot.job() == null ? null : Job.of(snapshot.job()),
+                    snapshot.job() == null ? null : ReportedJob.of(snapshot.job()),
                     snapshot.connections(),
                     snapshot.hashrate(),
                     snapshot.earned(),
@@ -68,13 +66,6 @@ record PoolReport(
                     snapshot.creditedWork(),
                     snapshot.counters(),
                     snapshot.latencies());
-        }
-    }
-
-    /** What people are told of a job. */
-    record Job(long number, int height, Target networkTarget) {
-        private static Job of(MiningJob job) {
-            return new Job(job.number(), job.height(), job.networkTarget());
         }
     }
 
@@ -92,7 +83,7 @@ record PoolReport(
                 health.state(),
                 now.network,
                 now.algorithm,
-                now.job == null ? null : new ReportedJob(now.job),
+                now.job,
                 now.connections,
                 now.hashrate,
                 lists.workers,

@@ -3,15 +3,12 @@ package io.otedama.gateway.remote;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.FromStringDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.StdSerializer;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
@@ -50,7 +47,7 @@ final class ReportFormat {
     }
 
     private static <T> void addText(SimpleModule module, Class<T> type, Function<String, T> reader) {
-        module.addSerializer(type, new Writer<>(type));
+        module.addSerializer(type, ToStringSerializer.instance);
         module.addDeserializer(type, new Reader<>(type, reader));
     }
 
@@ -74,18 +71,6 @@ final class ReportFormat {
     }
 
     @SuppressWarnings("serial") // never written
-    private static final class Writer<T> extends StdSerializer<T> {
-        Writer(Class<T> type) {
-            super(type);
-        }
-
-        @Override
-        public void serialize(T value, JsonGenerator out, SerializerProvider provider) throws IOException {
-            out.writeString(value.toString());
-        }
-    }
-
-    @SuppressWarnings("serial") // never written
     private static final class Reader<T> extends FromStringDeserializer<T> {
         private final transient Function<String, T> reader;
 
@@ -97,11 +82,6 @@ final class ReportFormat {
         @Override
         protected T _deserialize(String text, DeserializationContext context) {
             return reader.apply(text);
-        }
-
-        @Override
-        public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            return super.deserialize(in, context);
         }
     }
 }

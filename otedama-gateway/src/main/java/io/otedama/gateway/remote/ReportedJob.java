@@ -7,26 +7,20 @@ import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
 import java.util.List;
 
-/** A job to be looked at: nobody mines here. */
-record ReportedJob(PoolReport.Job job) implements MiningJob {
-    @Override
-    public long number() {
-        return job.number();
+/** What people are told of a job: nobody mines here. */
+record ReportedJob(long number, int height, Target networkTarget) implements MiningJob {
+    static ReportedJob of(MiningJob job) {
+        return new ReportedJob(job.number(), job.height(), job.networkTarget());
     }
 
     @Override
     public String id() {
-        return Long.toHexString(job.number());
+        return Long.toHexString(number);
     }
 
     @Override
     public Purpose purpose() {
         return Purpose.REFRESH;
-    }
-
-    @Override
-    public int height() {
-        return job.height();
     }
 
     @Override
@@ -41,7 +35,7 @@ record ReportedJob(PoolReport.Job job) implements MiningJob {
 
     @Override
     public int bits() {
-        return job.networkTarget().toCompact();
+        return networkTarget.toCompact();
     }
 
     @Override
@@ -52,11 +46,6 @@ record ReportedJob(PoolReport.Job job) implements MiningJob {
     @Override
     public long curTime() {
         return 0;
-    }
-
-    @Override
-    public Target networkTarget() {
-        return job.networkTarget();
     }
 
     @Override

@@ -45,6 +45,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     private static final long SILENT_MS = 10_000;
 
     private static final String REPORT = "report";
+    private static final String NO_REPORT = "no pool has told of itself yet";
     private static final PoolCard UNKNOWN = PoolCard.of("otedama");
 
     private final QueryStore store;
@@ -79,18 +80,17 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
             try {
                 look();
                 reports.awaitReport(LOOK);
+                continue;
             } catch (InterruptedException e) {
                 return; // closed
             } catch (PoolException e) {
                 log.warn("store", "no news of the pool: " + e.getMessage());
-                if (!Threads.sleep(LOOK.toMillis())) {
-                    return;
-                }
+
             } catch (IOException | RuntimeException e) {
                 log.error("report", "what the pool says of itself is not understood", e);
-                if (!Threads.sleep(LOOK.toMillis())) {
-                    return;
-                }
+            }
+            if (!Threads.sleep(LOOK.toMillis())) {
+                return;
             }
         }
     }
@@ -131,7 +131,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     public PoolHealth health() {
         PoolReport report = now;
         if (report == null) {
-            ComponentHealth none = unheard("no pool has told of itself yet");
+            ComponentHealth none = unheard(NO_REPORT);
             return new PoolHealth(PoolState.NEW, true, true, false, List.of(none.detail()), List.of(none));
         }
         long age = Math.max(0, System.currentTimeMillis() - report.at());
@@ -162,7 +162,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     public PoolSnapshot snapshot() {
         PoolReport report = now;
         if (report == null) {
-            throw new IllegalStateException("no pool has told of itself yet");
+            throw new IllegalStateException(NO_REPORT);
         }
         return report.snapshot(lists);
     }
@@ -177,13 +177,9 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
         return mergedCoins().stream()
                 .filter(coin -> coin.isCalled(name))
                 .findFirst()
-                .flatMap(this::storeOf)
+                .map(coin -> coins.computeIfAbsent(
+                        coin.chain(), chain -> store.ofCoin(chain).orElse(null)))
                 .map(QueryStore::query);
-    }
-
-    private Optional<QueryStore> storeOf(OfflineCoin coin) {
-        return Optional.ofNullable(
-                coins.computeIfAbsent(coin.chain(), chain -> store.ofCoin(chain).orElse(null)));
     }
 
     @Override

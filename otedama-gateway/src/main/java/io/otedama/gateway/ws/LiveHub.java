@@ -14,8 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,10 +43,10 @@ public final class LiveHub {
     private final PoolViews views;
     private final EventRing events;
     private final PoolClock clock;
-    private final int maxClients;
+
     private final LiveCommands commands;
-    private final RepeatLog log;
-    private final AtomicInteger places = new AtomicInteger();
+    private final RepeatLog log = new RepeatLog(LOG);
+    private final Semaphore places;
 
     private final Set<LiveClient> clients = ConcurrentHashMap.newKeySet();
 
@@ -63,8 +63,7 @@ public final class LiveHub {
         this.views = views;
         this.events = events;
         this.clock = clock;
-        this.maxClients = maxClients;
-        this.log = new RepeatLog(LOG);
+        this.places = new Semaphore(maxClients);
         this.commands = new LiveCommands(terms, events);
         this.heartbeatMillis = clock.epochMillis();
         events.attach(this::onEvent);
@@ -72,16 +71,12 @@ public final class LiveHub {
 
     /** A place for one more; false when there is none. */
     boolean takePlace() {
-        if (places.incrementAndGet() > maxClients) {
-            places.decrementAndGet();
-            return false;
-        }
-        return true;
+        return places.tryAcquire();
     }
 
     /** A place was taken and no client came of it. */
     void givePlaceBack() {
-        places.decrementAndGet();
+        places.release();
     }
 
     LiveClient add(LiveSocket socket) {
@@ -92,7 +87,7 @@ public final class LiveHub {
 
     void remove(LiveClient client) {
         if (clients.remove(client)) {
-            places.decrementAndGet();
+            places.release();
         }
     }
 

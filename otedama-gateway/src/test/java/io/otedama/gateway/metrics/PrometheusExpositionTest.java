@@ -83,7 +83,7 @@ class PrometheusExpositionTest {
                     .getMetrics()
                     .get(0);
             assertThat(flushes.getSampleCount()).as("boot and first job").isPositive();
-            assertThat(flushes.getBuckets()).hasSize(MicrometerMetrics.buckets());
+            assertThat(flushes.getBuckets()).hasSize(MicrometerMetrics.BUCKETS.size() + 1);
             assertThat(value(families, "otedama_pool_health", Map.of("probe", "ready")))
                     .isEqualTo(1);
             assertThat(value(families, "otedama_component_status", Map.of("component", "clock")))
