@@ -1,12 +1,72 @@
 package io.otedama.stratum.v1;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
-/** Text that goes over the wire. */
+/** Text and numbers as they go over the wire: pure ASCII, as firmware expects it. */
 final class Ascii {
+    private static final JsonMapper MAPPER =
+            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
+    /** By byte. The digits of a nonce are random, so the processor would guess a third of all comparisons wrong. */
+    private static final byte[] HEX_DIGITS = new byte[256];
+
+    static {
+        for (int c = 0; c < HEX_DIGITS.length; c++) {
+            HEX_DIGITS[c] = (byte) (HexFormat.isHexDigit(c) ? HexFormat.fromHexDigit(c) : -1);
+        }
+    }
+
     private Ascii() {}
 
     static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** JSON on one line. */
+    static String json(JsonNode node) {
+        try {
+            return MAPPER.writeValueAsString(node);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a tree in memory can always be written", e);
+        }
+    }
+
+    /**
+     * Writes a decimal number, without allocating.
+     *
+     * @param value greater than {@code Long.MIN_VALUE}
+     * @return the position after it
+     */
+    static int decimal(long value, byte[] target, int at) {
+        int start = at;
+        long rest = value;
+        if (rest < 0) {
+            target[start++] = '-';
+            rest = -rest;
+        }
+        int digits = digits(rest);
+        for (int i = start + digits - 1; i >= start; i--) {
+            target[i] = (byte) ('0' + rest % 10);
+            rest /= 10;
+        }
+        return start + digits;
+    }
+
+    /** Value of a hex digit in either case, -1 when it is none. */
+    static int hexDigit(byte c) {
+        return HEX_DIGITS[c & 0xff];
+    }
+
+    private static int digits(long value) {
+        int digits = 1;
+        for (long rest = value / 10; rest != 0; rest /= 10) {
+            digits++;
+        }
+        return digits;
     }
 }

@@ -56,7 +56,7 @@ final class IdTable {
             System.arraycopy(ids[slot], 0, target, at, lengths[slot]);
             return at + lengths[slot];
         }
-        return AsciiNumber.write(token, target, at);
+        return Ascii.decimal(token, target, at);
     }
 
     void release(long token) {

@@ -60,7 +60,7 @@ public final class NotifyEncoder {
     /** Words for the miner's display. */
     public static byte[] message(String text) {
         return Ascii.bytes("{\"id\":null,\"method\":\"client.show_message\",\"params\":["
-                + AsciiJson.write(TextNode.valueOf(text)) + "]}\n");
+                + Ascii.json(TextNode.valueOf(text)) + "]}\n");
     }
 
     private static String wordSwapped(Hash256 hash) {

@@ -81,7 +81,7 @@ final class SubmitReader {
         }
         long number = 0;
         for (int i = from; i < to; i++) {
-            int digit = AsciiNumber.hexDigit(bytes[i]);
+            int digit = Ascii.hexDigit(bytes[i]);
             boolean upperCase = bytes[i] >= 'A' && bytes[i] <= 'F';
             if (digit < 0 || upperCase) {
                 return -1;
@@ -105,7 +105,7 @@ final class SubmitReader {
 
     private static boolean isHex(SubmitFields fields, int field) {
         for (int i = fields.from[field]; i < fields.to[field]; i++) {
-            if (AsciiNumber.hexDigit(fields.bytes[i]) < 0) {
+            if (Ascii.hexDigit(fields.bytes[i]) < 0) {
                 return false;
             }
         }
@@ -115,7 +115,7 @@ final class SubmitReader {
     private static long hex(SubmitFields fields, int field) {
         long value = 0;
         for (int i = fields.from[field]; i < fields.to[field]; i++) {
-            value = value << 4 | AsciiNumber.hexDigit(fields.bytes[i]);
+            value = value << 4 | Ascii.hexDigit(fields.bytes[i]);
         }
         return value;
     }

@@ -1,35 +1,57 @@
 package io.otedama.stratum.v1;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.ShareTarget;
 import io.otedama.security.GuardedWorker;
 import io.otedama.security.Misbehaviour;
 import io.otedama.session.MinerConnection;
 import io.otedama.session.MinerSession;
 import io.otedama.session.PortDifficulty;
 import io.otedama.share.ShareVerdict;
+import io.otedama.spi.MiningJob;
 import io.otedama.stratum.loop.LoopConnection;
 import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.transport.LineDecoder;
 import io.otedama.stratum.transport.LineSink;
 import io.otedama.stratum.transport.StratumLimits;
 import java.net.InetAddress;
+import java.util.HexFormat;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Stratum V1 miner's socket: understands its lines, and answers those that are malformed. Event loop only.
+ * One Stratum V1 miner's socket: how far the miner has come, and the work it was sent. Answers every method but {@code mining.submit}
+ * once and at once; {@link V1Shares} takes the submits. Event loop only.
  *
  * <pre>
- *   read -&gt; LineDecoder -&gt; onLine -&gt; V1Shares (submits) or V1Session (all other methods)
+ *   connected -- configure, subscribe, authorize, in any order --&gt; subscribed and authorized: first job, clean
+ *     version mask, difficulty, job; no mask where none was agreed on
+ *   silence: version mask or difficulty is repeated, so that nobody takes the pool for dead
+ *   a coinbase that is too large for the firmware: the login is refused; later a message, and the connection ends
  * </pre>
  */
 final class V1Connection extends LoopConnection<EncodedJob> implements LineSink, MinerConnection {
+    private static final String SUGGEST_PREFIX = "mining.suggest_difficulty(";
+
     private final V1Loop loop;
+    private final PortDifficulty port;
     private final LineDecoder decoder;
     private final V1Outbound out;
-    private final V1Session session;
+    private final AuthorizedWorkers workers = new AuthorizedWorkers();
     private final V1Shares shares;
+    /** The engine's; null until a method needs it. */
+    private @Nullable MinerSession session;
+
     private boolean understood;
+    private boolean subscribed;
+    private boolean started;
+    private String remark = "";
+    private String lastUser = "";
+    private long lastJob = -1;
 
     V1Connection(V1Loop loop, Channel channel, InetAddress address, PortDifficulty port, V1Outbound out) {
         super(loop, channel, address, out);
@@ -37,8 +59,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         this.loop = loop;
         this.out = out;
         this.decoder = new LineDecoder(limits.maxLineBytes(), limits.maxPendingInboundBytes(), loop.line);
-        AuthorizedWorkers workers = new AuthorizedWorkers();
-        this.session = new V1Session(loop, out, workers, this, port);
+        this.port = port;
         this.shares = new V1Shares(loop, out, workers, guard(), pace());
     }
 
@@ -80,7 +101,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         } else {
             understood = true;
             if (!request.isAnswer()) {
-                session.handle(request, token);
+                handle(request, token);
             }
         }
         out.ids().release(token);
@@ -88,7 +109,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     private void submit(long token) {
         understood = true;
-        shares.submit(session.subscribedSession(), token);
+        shares.submit(subscribed ? session : null, token);
     }
 
     private void malformed(long token, String problem) {
@@ -121,38 +142,35 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     @Override
     protected boolean isStarted() {
-        return session.isStarted();
+        return started;
     }
 
     /** Some proxies subscribe at once, and log in when their first machine comes. */
     @Override
     protected boolean isMiner() {
-        return session.opened() != null;
+        return session != null;
     }
 
     /** A slow miner has nothing to say for hours; one that is gone stops taking its jobs. */
     @Override
     protected boolean mayBeSilent() {
-        return session.isStarted();
+        return started;
     }
 
     @Override
     protected boolean isParked() {
-        MinerSession opened = session.opened();
-        return opened != null && opened.isParked();
+        return session != null && session.isParked();
     }
 
     @Override
     protected boolean retryParked() {
-        MinerSession opened = session.opened();
-        return opened == null || loop.lane().retryParked(opened);
+        return session == null || loop.lane().retryParked(session);
     }
 
     @Override
     protected void tickSessions() {
-        MinerSession opened = session.opened();
-        if (opened != null) {
-            opened.onTick();
+        if (session != null) {
+            session.onTick();
         }
     }
 
@@ -166,28 +184,196 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         settle();
     }
 
-    // ---- writing
+    // ---- methods
+
+    private void handle(V1Request request, long token) {
+        String method = request.method();
+        switch (method) {
+            case "mining.configure" -> withSession(token, opened -> configure(opened, request.params(), token));
+            case "mining.subscribe" -> withSession(token, opened -> subscribe(opened, request, token));
+            case "mining.authorize" -> withSession(token, opened -> authorize(opened, request, token));
+            case "mining.suggest_difficulty" ->
+                withSession(token, opened -> suggest(opened, request.params().path(0), token));
+            case "mining.extranonce.subscribe" -> out.reply(token, V1Replies.TRUE);
+            case "mining.get_transactions" ->
+                out.reply(token, isBlockEmpty() ? V1Replies.EMPTY_LIST : V1Replies.NOT_LISTED);
+            case "mining.ping" -> out.reply(token, V1Replies.PONG);
+            default -> {
+                if (method.startsWith(SUGGEST_PREFIX) && method.endsWith(")")) {
+                    String value = method.substring(SUGGEST_PREFIX.length(), method.length() - 1);
+                    withSession(token, opened -> suggest(opened, TextNode.valueOf(value.trim()), token));
+                } else {
+                    out.reply(token, V1Replies.NO_SUCH_METHOD);
+                }
+            }
+        }
+    }
+
+    /** Opens the engine's session when it is first needed; the connection ends when the pool takes no more. */
+    private void withSession(long token, Consumer<MinerSession> method) {
+        if (session == null) {
+            session = loop.lane().connect(this, port);
+        }
+        if (session == null) {
+            out.reply(token, V1Replies.POOL_FULL);
+            loop.terms().metrics().refused.increment();
+            drop();
+        } else {
+            method.accept(session);
+        }
+    }
+
+    private void configure(MinerSession opened, JsonNode params, long token) {
+        if (!params.path(0).isArray()) {
+            out.reply(token, V1Replies.error(V1Replies.OTHER, "configure needs a list of extensions"));
+            guard().strike();
+            return;
+        }
+        V1Extensions extensions = new V1Extensions(opened);
+        out.reply(token, V1Replies.result(extensions.agree(params.path(0), params.path(1))));
+        if (extensions.versionMask() != 0) {
+            out.line(NotifyEncoder.versionMask(extensions.versionMask()));
+        }
+    }
+
+    private void subscribe(MinerSession opened, V1Request request, long token) {
+        opened.identify(request.text(0));
+        int extranonce2Size = opened.firmware().extranonce2Bytes(opened.extranonce2Size());
+        String extranonce1 = HexFormat.of().toHexDigits(opened.extranonce1(), 2 * opened.extranonce1Size())
+                + "00".repeat(opened.extranonce2Size() - extranonce2Size);
+        out.reply(token, V1Replies.subscribed(extranonce1, extranonce2Size));
+        subscribed = true;
+        startIfReady();
+    }
+
+    private void authorize(MinerSession opened, V1Request request, long token) {
+        String refusal = login(opened, request.text(0), request.text(1));
+        out.reply(token, refusal == null ? V1Replies.TRUE : V1Replies.workerRefused(refusal));
+        if (refusal == null) {
+            startIfReady();
+        }
+    }
+
+    /** Why the worker may not mine here; null when it may. */
+    private @Nullable String login(MinerSession opened, String user, String password) {
+        PeerGuard guard = guard();
+        int maxWorkers = loop.terms().limits().maxWorkers();
+        if (workers.count() >= maxWorkers && !workers.knows(user)) {
+            return logged(user, "more than " + maxWorkers + " workers on one connection");
+        }
+        PeerGuard.Login login = guard.login(opened, user, password);
+        if (!(login instanceof PeerGuard.Admitted admitted)) {
+            return ((PeerGuard.Refused) login).reason();
+        }
+        EncodedJob job = loop.currentJob();
+        String tooLarge = subscribed && job != null ? opened.refusalOf(job.job()) : null;
+        if (tooLarge != null || workers.knows(user)) {
+            guard.forget(admitted.guarded());
+            return tooLarge == null ? null : logged(user, tooLarge);
+        }
+        workers.add(user, admitted.worker(), admitted.guarded());
+        lastUser = user;
+        remark = opened.remark();
+        return null;
+    }
+
+    private String logged(String user, String refusal) {
+        guard().logRefusal(user, refusal);
+        return refusal;
+    }
+
+    private void suggest(MinerSession opened, JsonNode value, long token) {
+        Difficulty suggested = V1Request.difficulty(value);
+        if (suggested == null) {
+            out.reply(token, V1Replies.error(V1Replies.OTHER, "difficulty must be a number greater than 0"));
+            guard().strike();
+            return;
+        }
+        opened.suggestDifficulty(suggested);
+        out.reply(token, V1Replies.TRUE);
+    }
+
+    /** Nothing but a coinbase is in the newest job, or there is none. */
+    private boolean isBlockEmpty() {
+        EncodedJob job = loop.currentJob();
+        return job == null || job.job().merkleBranch().isEmpty();
+    }
+
+    // ---- work
+
+    /** Behind the first job: some firmware takes whatever comes before the answer to {@code mining.subscribe} for that answer. */
+    private void sendRemark() {
+        if (started && !remark.isEmpty()) {
+            out.line(NotifyEncoder.message(remark));
+            remark = "";
+        }
+    }
+
+    /**
+     * Repeats what is in force, also while another difficulty waits: late in a long block its job may take half an hour.
+     *
+     * <p>The version mask where there is one. cgminer keeps a difficulty for the next job, and one that follows for the job after
+     * that: it would begin the next job with the old one.
+     */
+    @Override
+    protected void breakSilence() {
+        ShareTarget target = session == null ? null : session.currentTarget();
+        if (session != null && target != null) {
+            int mask = session.versionMask();
+            out.line(mask == 0 ? NotifyEncoder.difficulty(target.difficulty()) : NotifyEncoder.versionMask(mask));
+        }
+    }
+
+    /** Sends the first job as soon as the miner is subscribed and authorized; called after each step. */
+    private void startIfReady() {
+        if (!started && subscribed && workers.count() > 0) {
+            started = true;
+            EncodedJob job = loop.currentJob();
+            if (job != null) {
+                send(job);
+            }
+        }
+        sendRemark();
+    }
 
     @Override
     protected boolean wants(EncodedJob job) {
-        return session.wants(job);
+        return started && session != null && job.isWantedBy(session, lastJob);
     }
 
     @Override
-    protected void writeJob(EncodedJob job, boolean newBlock) {
-        session.writeJob(job, newBlock);
+    protected void writeJob(EncodedJob encoded, boolean newBlock) {
+        if (session == null) {
+            return;
+        }
+        MiningJob job = encoded.job();
+        String tooLarge = session.refusalOf(job);
+        if (tooLarge != null) {
+            out.line(NotifyEncoder.message(tooLarge));
+            guard().logRefusal(lastUser, tooLarge);
+            drop();
+            return;
+        }
+        boolean clean = lastJob < 0 || newBlock;
+        if (lastJob < 0 && session.versionMask() != 0) {
+            // some firmware needs it beside the answer to configure
+            out.line(NotifyEncoder.versionMask(session.versionMask()));
+        }
+        boolean changed = session.assign(job);
+        ShareTarget target = session.currentTarget();
+        if (changed && target != null) {
+            out.line(NotifyEncoder.difficulty(target.difficulty()));
+        }
+        out.shared(encoded.line(job.variant(session.clientClass(), session.owner()), clean));
+        lastJob = job.number();
     }
 
-    @Override
-    protected void breakSilence() {
-        session.breakSilence();
-    }
+    // ---- the guard
 
     @Override
     protected void writeReconnect() {
         out.line(NotifyEncoder.reconnect());
-        MinerSession opened = session.opened();
-        if (opened != null && !opened.reconnectsWhenAsked()) {
+        if (session != null && !session.reconnectsWhenAsked()) {
             drop();
         }
     }
@@ -199,9 +385,8 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     @Override
     public void renewJob(@Nullable GuardedWorker culprit) {
-        MinerSession opened = session.opened();
-        if (opened != null) {
-            opened.requestJob();
+        if (session != null) {
+            session.requestJob();
         }
     }
 
@@ -218,7 +403,11 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     @Override
     protected void release() {
-        session.close();
+        if (session != null) {
+            loop.lane().disconnect(session);
+            session = null;
+            started = false;
+        }
         decoder.release();
     }
 }

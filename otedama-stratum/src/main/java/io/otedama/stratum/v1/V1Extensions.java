@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hex;
 import io.otedama.session.MinerSession;
-import java.math.BigDecimal;
 
 /**
  * One {@code mining.configure}: what was asked for and what holds (BIP 310). Every extension asked for appears in the
@@ -42,7 +41,7 @@ final class V1Extensions {
                 agree(name, options);
             }
         }
-        return AsciiJson.write(result);
+        return Ascii.json(result);
     }
 
     /**
@@ -81,12 +80,11 @@ final class V1Extensions {
     }
 
     private void minimumDifficulty(JsonNode value) {
-        BigDecimal number = V1Request.number(value);
-        if (number == null) {
+        if (V1Request.number(value) == null) {
             result.put("minimum-difficulty", "value must be a number");
             return;
         }
-        Difficulty minimum = V1Session.difficulty(value);
+        Difficulty minimum = V1Request.difficulty(value);
         session.minimumDifficulty(minimum == null ? Difficulty.MIN : minimum); // 0 takes the wish back
         result.put("minimum-difficulty", true);
     }

@@ -5,7 +5,7 @@ import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.v1.SubmitReader.Problem;
 import java.util.EnumMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /**
  * What follows the id in an answer, ready to be sent: {@code ,"result":…,"error":…}} and a line feed. Both keys are always
@@ -46,8 +46,14 @@ final class V1Replies {
     }
 
     static byte[] error(int code, String message) {
-        String quoted = AsciiJson.write(TextNode.valueOf(message));
+        String quoted = Ascii.json(TextNode.valueOf(message));
         return Ascii.bytes(",\"result\":null,\"error\":[" + code + "," + quoted + ",null]}\n");
+    }
+
+    /** The answer to {@code mining.subscribe}; the extranonce1 names the subscriptions too. */
+    static byte[] subscribed(String extranonce1, int extranonce2Size) {
+        return result("[[[\"mining.set_difficulty\",\"" + extranonce1 + "\"],[\"mining.notify\",\"" + extranonce1
+                + "\"]],\"" + extranonce1 + "\"," + extranonce2Size + "]");
     }
 
     /** The answer to a worker who may not mine; of a reason that is too long only the beginning. */
@@ -58,19 +64,12 @@ final class V1Replies {
 
     /** The answer to a share; the same array each time. */
     static byte[] verdict(ShareVerdict verdict) {
-        return known(VERDICTS.get(verdict));
+        return Objects.requireNonNull(VERDICTS.get(verdict));
     }
 
     /** The answer to a submit that is no share; the same array each time. */
     static byte[] problem(Problem problem) {
-        return known(PROBLEMS.get(problem));
-    }
-
-    private static byte[] known(byte @Nullable [] reply) {
-        if (reply == null) {
-            throw new IllegalStateException("an answer was not prepared");
-        }
-        return reply;
+        return Objects.requireNonNull(PROBLEMS.get(problem));
     }
 
     private static Map<ShareVerdict, byte[]> verdicts() {

@@ -2,6 +2,7 @@ package io.otedama.stratum.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.otedama.chain.Difficulty;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
@@ -42,5 +43,11 @@ record V1Request(String method, JsonNode params, @Nullable String problem) {
         } catch (NumberFormatException e) {
             return null;
         }
+    }
+
+    /** A difficulty that a client wrote, null when it is none. */
+    static @Nullable Difficulty difficulty(JsonNode value) {
+        BigDecimal number = number(value);
+        return number == null || number.signum() <= 0 ? null : Difficulty.of(number);
     }
 }

@@ -6,9 +6,9 @@
  *   socket -&gt; V1Connection -&gt; LineDecoder -&gt; line
  *                                  |-- SubmitScanner ----\
  *                                  |-- V1RequestParser ---+-&gt; SubmitReader -&gt; ShareSubmission -&gt; IngressLane.submit
- *                                  \-- V1Session: configure, subscribe, authorize, …
+ *                                  \-- V1Connection itself: configure, subscribe, authorize, …
  *   ReplyQueue -&gt; V1Shares -&gt; V1Replies (constant bytes) -&gt; V1Outbound -&gt; one flush per turn
- *   job thread -&gt; EncodedJob (once per variant) -&gt; V1Loop -&gt; V1Session.writeJob -&gt; V1Outbound
+ *   job thread -&gt; EncodedJob (once per variant) -&gt; V1Loop -&gt; V1Connection.writeJob -&gt; V1Outbound
  * </pre>
  *
  * <p>Per event loop: one {@code V1Loop} with what decoding reuses. Per connection: one {@code V1Connection}, used by its
