@@ -1,6 +1,5 @@
 package io.otedama.stratum.proxy;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,7 +11,6 @@ import io.otedama.chain.Difficulty;
 import io.otedama.security.StrikeCounter;
 import io.otedama.security.StrikeVerdict;
 import io.otedama.session.PasswordOptions;
-import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
 import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.transport.ConnectionTimes;
@@ -20,8 +18,8 @@ import io.otedama.stratum.transport.LineDecoder;
 import io.otedama.stratum.transport.LineSink;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v1.NotifyEncoder;
+import io.otedama.stratum.v1.V1Replies;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One machine that speaks Stratum V1, and its channel at a pool. Event loop of the machine. */
@@ -31,9 +29,6 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
     private static final WriteBufferWaterMark MAX_UNSENT = new WriteBufferWaterMark(1 << 19, 1 << 20);
 
     private static final int MAX_USER_CHARS = 255;
-    private static final int OTHER = 20;
-    private static final int UNAUTHORIZED = 24;
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private final Channel channel;
     private final ProxyTally tally;
@@ -142,6 +137,10 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
         }
     }
 
+    private void reply(MachineRequest request, byte[] reply) {
+        write(request.answer(reply));
+    }
+
     // ---- requests
 
     @Override
@@ -177,14 +176,14 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
             return;
         }
         switch (request.method()) {
-            case "mining.configure" -> write(request.result(shares.configure(request)));
+            case "mining.configure" -> reply(request, V1Replies.result(shares.configure(request)));
             case "mining.subscribe" -> subscribe(request);
             case "mining.authorize" -> authorize(request);
             case "mining.submit" -> write(shares.submit(request, uplink));
-            case "mining.ping" -> write(request.result(NODES.textNode("pong")));
+            case "mining.ping" -> reply(request, V1Replies.PONG);
             case "mining.suggest_difficulty" -> suggest(request);
-            case "mining.extranonce.subscribe" -> write(request.result(NODES.booleanNode(true)));
-            default -> write(request.error(-3, "method not found"));
+            case "mining.extranonce.subscribe" -> reply(request, V1Replies.TRUE);
+            default -> reply(request, V1Replies.NO_SUCH_METHOD);
         }
     }
 
@@ -193,13 +192,13 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
         if (uplink != null) {
             uplink.update(machine);
         }
-        write(request.result(NODES.booleanNode(true)));
+        reply(request, V1Replies.TRUE);
     }
 
     private void subscribe(MachineRequest request) {
         subscribed = true;
         machine = machine.named(request.text(0));
-        write(request.subscribed());
+        reply(request, V1Replies.subscribed("00".repeat(ProxyJob.EXTRANONCE1_BYTES), ProxyJob.EXTRANONCE2_BYTES));
         sendLast();
     }
 
@@ -208,17 +207,24 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
         String user = Machine.userIdentity(request.text(0), request.text(1));
         Uplink known = uplink;
         if (user.isEmpty() || user.length() > MAX_USER_CHARS || !user.chars().allMatch(c -> c >= ' ' && c <= '~')) {
-            write(request.error(UNAUTHORIZED, "user name must be 1 to 255 printable ASCII characters"));
+            reply(
+                    request,
+                    V1Replies.error(V1Replies.UNAUTHORIZED, "user name must be 1 to 255 printable ASCII characters"));
         } else if (known != null && !known.minesFor(user)) {
-            write(request.error(
-                    UNAUTHORIZED,
-                    "this connection mines for " + known.account() + ": use another one for " + request.text(0)));
+            reply(
+                    request,
+                    V1Replies.error(
+                            V1Replies.UNAUTHORIZED,
+                            "this connection mines for " + known.account() + ": use another one for "
+                                    + request.text(0)));
         } else if (authorized) {
-            write(request.result(NODES.booleanNode(true)));
+            reply(request, V1Replies.TRUE);
         } else if (!takesPlace()) {
-            write(request.error(UNAUTHORIZED, "the proxy has " + maxMachines + " machines already"));
+            reply(
+                    request,
+                    V1Replies.error(V1Replies.UNAUTHORIZED, "the proxy has " + maxMachines + " machines already"));
         } else {
-            answer(before -> before.error(OTHER, "asked again"));
+            answerLogin(V1Replies.error(V1Replies.OTHER, "asked again"));
             authorizing = request;
             if (known == null) {
                 PasswordOptions wishes = PasswordOptions.parse(request.text(0), request.text(1));
@@ -242,14 +248,14 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
     public void opened() {
         onLoop(() -> {
             authorized = true;
-            answer(request -> request.result(NODES.booleanNode(true)));
+            answerLogin(V1Replies.TRUE);
         });
     }
 
     @Override
     public void refused(String why) {
         onLoop(() -> {
-            answer(request -> request.error(UNAUTHORIZED, why));
+            answerLogin(V1Replies.error(V1Replies.UNAUTHORIZED, why));
             if (authorized) { // it would go on with work that no pool takes
                 write(NotifyEncoder.message(why));
                 channel.flush();
@@ -258,9 +264,9 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
         });
     }
 
-    private void answer(Function<MachineRequest, byte[]> words) {
+    private void answerLogin(byte[] words) {
         if (authorizing != null) {
-            write(words.apply(authorizing));
+            reply(authorizing, words);
             authorizing = null;
         }
     }
@@ -271,7 +277,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
             ProxyJob before = last;
             boolean newBlock = before == null
                     || before.line() != line
-                    || !before.previousBlock().equals(job.previousBlock());
+                    || !before.upstream().previousBlock().equals(job.previousBlock());
             last = shares.add(++jobs, job, line, machine, newBlock);
             sendLast();
         });
@@ -290,7 +296,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
             told = job.difficulty();
             write(NotifyEncoder.difficulty(job.difficulty()));
         }
-        write(NotifyEncoder.job(job, job.variant(), job.purpose() == ProxyJob.Purpose.NEW_BLOCK));
+        write(job.notification());
         if (!remark.isEmpty()) {
             write(NotifyEncoder.message(remark));
             remark = "";
@@ -302,10 +308,5 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
             task.run();
             channel.flush();
         });
-    }
-
-    /** Bits that a machine may roll at most: the sixteen that every pool knows. */
-    static int widestMask() {
-        return Sv2ClientBuilder.BIP320_MASK;
     }
 }

@@ -8,7 +8,11 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.pow.PowHasher;
+import io.otedama.share.ShareVerdict;
+import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
 import io.otedama.stratum.client.sv2.Sv2Job;
+import io.otedama.stratum.v1.Ascii;
+import io.otedama.stratum.v1.V1Replies;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,12 +28,8 @@ final class MachineShares {
     /** Jobs that shares may still come for. */
     static final int MAX_JOBS = 64;
 
-    private static final int OTHER = 20;
-    private static final int JOB_NOT_FOUND = 21;
-    private static final int DUPLICATE = 22;
-    private static final int LOW_DIFFICULTY = 23;
-    private static final int UNAUTHORIZED = 24;
-    private static final int NOT_SUBSCRIBED = 25;
+    /** Bits that a machine may roll at most: the sixteen that every pool knows. */
+    static final int WIDEST_MASK = Sv2ClientBuilder.BIP320_MASK;
 
     private final ProxyConfig config;
     private final EventLoop loop;
@@ -39,7 +39,7 @@ final class MachineShares {
     private final List<Runnable> batch = new ArrayList<>();
     private final byte[] hash = new byte[Hash256.BYTES];
     private int mask;
-    private int told = Downstream.widestMask(); // what the machine rolls when it never asks
+    private int told = WIDEST_MASK; // what the machine rolls when it never asks
     private boolean sendsSoon;
     private boolean withoutTransactions; // the last job
 
@@ -50,8 +50,8 @@ final class MachineShares {
         this.hasher = config.algorithm().newHasher();
     }
 
-    /** Answers {@code mining.configure}: machines may roll versions, and nothing else. */
-    JsonNode configure(MachineRequest request) {
+    /** The result of {@code mining.configure}, as JSON: machines may roll versions, and nothing else. */
+    String configure(MachineRequest request) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         for (JsonNode extension : request.params().path(0)) {
             answer.put(extension.asText(), false);
@@ -61,21 +61,20 @@ final class MachineShares {
                     request.params().path(1).path("version-rolling.mask").asText(""));
             answer.put("version-rolling", agreed != 0).put("version-rolling.mask", Hex.encode8(agreed));
         }
-        return answer;
+        return Ascii.json(answer);
     }
 
     /** Agrees on the version bits that the machine may roll; 0 when it named none. */
     private int negotiate(String hexMask) {
-        int wanted =
-                hexMask.matches("[0-9a-fA-F]{1,8}") ? Integer.parseUnsignedInt(hexMask, 16) : Downstream.widestMask();
-        mask = wanted & Downstream.widestMask();
+        int wanted = hexMask.matches("[0-9a-fA-F]{1,8}") ? Integer.parseUnsignedInt(hexMask, 16) : WIDEST_MASK;
+        mask = wanted & WIDEST_MASK;
         told = agreed();
         return mask;
     }
 
     /** Some machines roll and never ask. */
     private int agreed() {
-        return mask == 0 ? Downstream.widestMask() : mask;
+        return mask == 0 ? WIDEST_MASK : mask;
     }
 
     /** The version bits that the machine must be told before it gets this job; null when it knows them. */
@@ -114,14 +113,14 @@ final class MachineShares {
     /** Checks a share and passes it on; returns the answer for the machine. */
     byte[] submit(MachineRequest request, @Nullable Uplink uplink) {
         if (uplink == null) {
-            return wrong(request, NOT_SUBSCRIBED, "authorize first");
+            return wrong(request, V1Replies.error(ShareVerdict.NOT_SUBSCRIBED.code(), "authorize first"));
         }
         if (!uplink.minesFor(request.text(0))) {
-            return wrong(request, UNAUTHORIZED, "unauthorized worker");
+            return wrong(request, V1Replies.verdict(ShareVerdict.UNAUTHORIZED));
         }
         ProxyJob job = jobs.get(request.text(1));
         if (job == null) {
-            return wrong(request, JOB_NOT_FOUND, "job not found");
+            return wrong(request, V1Replies.verdict(ShareVerdict.JOB_NOT_FOUND));
         }
         byte[] extranonce2 = request.paddedBytes(2, ProxyJob.EXTRANONCE2_BYTES);
         Integer time = request.word(3);
@@ -129,13 +128,18 @@ final class MachineShares {
         boolean rolled = !request.params().path(5).asText("").isEmpty();
         Integer bits = rolled ? request.word(5) : Integer.valueOf(0);
         if (extranonce2 == null || time == null || nonce == null || bits == null) {
-            return wrong(request, OTHER, "extranonce2, ntime, nonce and version bits are 8 hex digits each");
+            return wrong(
+                    request,
+                    V1Replies.error(
+                            V1Replies.OTHER, "extranonce2, ntime, nonce and version bits are 8 hex digits each"));
         }
         if (!uplink.isOpen(job.line())) {
-            return wrong(request, OTHER, "the connection to the pool is being made anew, go on mining");
+            return wrong(
+                    request,
+                    V1Replies.error(V1Replies.OTHER, "the connection to the pool is being made anew, go on mining"));
         }
         if ((bits & ~(agreed() & job.upstream().versionMask())) != 0) {
-            return wrong(request, OTHER, "version bits outside the negotiated mask");
+            return wrong(request, V1Replies.verdict(ShareVerdict.BAD_VERSION_BITS));
         }
         return check(request, uplink, job, job.extranonce(extranonce2), time, nonce, bits);
     }
@@ -146,21 +150,21 @@ final class MachineShares {
         int rolled = (job.version() | bits) & upstream.versionMask(); // the job's own have room for the machine's
         BlockHeader header = upstream.header(extranonce, time, nonce, rolled);
         hasher.hash(header.toBytes(), 0, hash, 0);
-        if (!job.advertised().isMetBy(hash, 0) && !job.networkTarget().isMetBy(hash, 0)) {
-            return wrong(request, LOW_DIFFICULTY, "low difficulty share");
+        if (!job.advertised().isMetBy(hash, 0) && !upstream.networkTarget().isMetBy(hash, 0)) {
+            return wrong(request, V1Replies.verdict(ShareVerdict.LOW_DIFFICULTY));
         }
         if (!job.isNew(header.hash())) {
-            return wrong(request, DUPLICATE, "duplicate share");
+            return wrong(request, V1Replies.verdict(ShareVerdict.DUPLICATE));
         }
-        if (upstream.target().isMetBy(hash, 0) || job.networkTarget().isMetBy(hash, 0)) {
+        if (upstream.target().isMetBy(hash, 0) || upstream.networkTarget().isMetBy(hash, 0)) {
             pass(() -> uplink.submit(upstream, job.line(), extranonce, time, nonce, rolled, tally));
         }
-        return request.result(JsonNodeFactory.instance.booleanNode(true));
+        return request.answer(V1Replies.TRUE);
     }
 
-    private byte[] wrong(MachineRequest request, int code, String message) {
+    private byte[] wrong(MachineRequest request, byte[] reply) {
         tally.wrong.increment();
-        return request.error(code, message);
+        return request.answer(reply);
     }
 
     // ---- the batch

@@ -1,20 +1,18 @@
 package io.otedama.stratum.proxy;
 
+import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
-import io.otedama.spi.ClientClass;
-import io.otedama.spi.JobVariant;
-import io.otedama.spi.MiningJob;
+import io.otedama.internal.ByteArrays;
 import io.otedama.stratum.client.sv2.Sv2Job;
-import java.util.Arrays;
+import io.otedama.stratum.v1.NotifyEncoder;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /** A channel's job as its machine sees it. Event loop of the machine. */
-final class ProxyJob implements MiningJob {
+final class ProxyJob {
     /** Bytes of the extranonce that every machine is told as its extranonce1, all zero. */
     static final int EXTRANONCE1_BYTES = 4;
 
@@ -29,7 +27,7 @@ final class ProxyJob implements MiningJob {
     private final long line;
     private final ShareTarget told;
     private final boolean clean;
-    private final JobVariant variant;
+
     private final Set<Hash256> seen = new HashSet<>();
 
     /**
@@ -44,12 +42,6 @@ final class ProxyJob implements MiningJob {
         this.job = job;
         this.clean = clean;
         this.told = told;
-        byte[] prefix = job.coinbasePrefix();
-        byte[] channel = job.channel().extranonce().extranonce1Bytes();
-        int padding = job.extranonceSize() - Uplink.EXTRANONCE_BYTES;
-        byte[] coinb1 = Arrays.copyOf(prefix, prefix.length + channel.length + padding);
-        System.arraycopy(channel, 0, coinb1, prefix.length, channel.length);
-        this.variant = new JobVariant(ClientClass.STANDARD, "", 0, coinb1, job.coinbaseSuffix());
     }
 
     long line() {
@@ -71,9 +63,7 @@ final class ProxyJob implements MiningJob {
 
     /** The extranonce as the pool knows it. */
     byte[] extranonce(byte[] extranonce2) {
-        byte[] whole = new byte[job.extranonceSize()];
-        System.arraycopy(extranonce2, 0, whole, whole.length - extranonce2.length, extranonce2.length);
-        return whole;
+        return ByteArrays.concat(new byte[job.extranonceSize() - extranonce2.length], extranonce2);
     }
 
     /** False when this header was submitted before. */
@@ -81,73 +71,21 @@ final class ProxyJob implements MiningJob {
         return seen.size() >= MAX_SEEN || seen.add(header);
     }
 
-    JobVariant variant() {
-        return variant;
-    }
-
-    @Override
-    public long number() {
-        return number;
-    }
-
-    @Override
-    public String id() {
+    String id() {
         return Long.toHexString(number);
     }
 
-    @Override
-    public Purpose purpose() {
-        return clean ? Purpose.NEW_BLOCK : Purpose.REFRESH;
-    }
-
-    @Override
-    public int height() {
-        return 0; // a channel is not told
-    }
-
     /** With the machines' bits clear: firmware that replaces them and firmware that adds to them then mean the same. */
-    @Override
-    public int version() {
-        return job.version() & ~(job.versionMask() & Downstream.widestMask());
+    int version() {
+        return job.version() & ~(job.versionMask() & MachineShares.WIDEST_MASK);
     }
 
-    @Override
-    public Hash256 previousBlock() {
-        return job.previousBlock();
-    }
-
-    @Override
-    public int bits() {
-        return job.bits();
-    }
-
-    @Override
-    public long minTime() {
-        return Integer.toUnsignedLong(job.time());
-    }
-
-    @Override
-    public long curTime() {
-        return minTime();
-    }
-
-    @Override
-    public Target networkTarget() {
-        return job.networkTarget();
-    }
-
-    @Override
-    public List<Hash256> merkleBranch() {
-        return job.merkleBranch();
-    }
-
-    @Override
-    public JobVariant variant(ClientClass clientClass) {
-        return variant;
-    }
-
-    @Override
-    public List<JobVariant> variants() {
-        return List.of(variant);
+    /** Its {@code mining.notify}: what the pool gave the channel ends {@code coinb1}. */
+    byte[] notification() {
+        byte[] channel = job.channel().extranonce().extranonce1Bytes();
+        byte[] padding = new byte[job.extranonceSize() - Uplink.EXTRANONCE_BYTES];
+        byte[] coinb1 = ByteArrays.concat(job.coinbasePrefix(), channel, padding);
+        BlockHeader fields = new BlockHeader(version(), job.previousBlock(), Hash256.ZERO, job.time(), job.bits(), 0);
+        return NotifyEncoder.job(id(), fields, coinb1, job.coinbaseSuffix(), job.merkleBranch(), clean);
     }
 }

@@ -1,7 +1,7 @@
 /**
  * An edge proxy, for a farm to run near its machines: Stratum V1 towards the machines, Stratum V2, encrypted, towards the
  * pool, one channel for each machine. Sees {@code client.sv2}, {@code stratum.transport}, {@code stratum.loop}'s rule
- * for strikes and {@code v1}'s encoder.
+ * for strikes and {@code v1}'s notifications and replies.
  *
  * <pre>
  *   V1 machine -&gt; Downstream (lines) -&gt; MachineShares (checked, in batches) -&gt; Uplink -&gt; Sv2Client -&gt; pool

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /** Text and numbers as they go over the wire: pure ASCII, as firmware expects it. */
-final class Ascii {
+public final class Ascii {
     private static final JsonMapper MAPPER =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
@@ -28,7 +28,7 @@ final class Ascii {
     }
 
     /** JSON on one line. */
-    static String json(JsonNode node) {
+    public static String json(JsonNode node) {
         try {
             return MAPPER.writeValueAsString(node);
         } catch (JsonProcessingException e) {

@@ -1,12 +1,13 @@
 package io.otedama.stratum.v1;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
-import java.util.HexFormat;
+import java.util.List;
 
 /**
  * Notifications from the pool as JSON lines.
@@ -18,26 +19,42 @@ import java.util.HexFormat;
  * </pre>
  */
 public final class NotifyEncoder {
-    private static final HexFormat HEX = HexFormat.of();
 
     private NotifyEncoder() {}
 
     /** The notification of a job in one variant. */
-    public static byte[] job(MiningJob job, JobVariant variant, boolean clean) {
+    static byte[] job(MiningJob job, JobVariant variant, boolean clean) {
+        BlockHeader fields =
+                new BlockHeader(job.version(), job.previousBlock(), Hash256.ZERO, (int) job.curTime(), job.bits(), 0);
+        return job(job.id(), fields, variant.coinbasePrefix(), variant.coinbaseSuffix(), job.merkleBranch(), clean);
+    }
+
+    /**
+     * The notification of a job.
+     *
+     * @param header its merkle root and nonce are not read
+     */
+    public static byte[] job(
+            String id,
+            BlockHeader header,
+            byte[] coinbasePrefix,
+            byte[] coinbaseSuffix,
+            List<Hash256> merkleBranch,
+            boolean clean) {
         StringBuilder out = new StringBuilder(1_024);
         out.append("{\"id\":null,\"method\":\"mining.notify\",\"params\":[\"");
-        out.append(job.id()).append("\",\"");
-        out.append(wordSwapped(job.previousBlock())).append("\",\"");
-        out.append(HEX.formatHex(variant.coinbasePrefix())).append("\",\"");
-        out.append(HEX.formatHex(variant.coinbaseSuffix())).append("\",[");
+        out.append(id).append("\",\"");
+        out.append(wordSwapped(header.previousBlock())).append("\",\"");
+        out.append(Hex.encode(coinbasePrefix)).append("\",\"");
+        out.append(Hex.encode(coinbaseSuffix)).append("\",[");
         String separator = "\"";
-        for (Hash256 sibling : job.merkleBranch()) {
+        for (Hash256 sibling : merkleBranch) {
             out.append(separator).append(sibling.toInternalHex()).append('"');
             separator = ",\"";
         }
-        out.append("],\"").append(Hex.encode8(job.version())).append("\",\"");
-        out.append(Hex.encode8(job.bits())).append("\",\"");
-        out.append(Hex.encode8((int) job.curTime())).append("\",");
+        out.append("],\"").append(Hex.encode8(header.version())).append("\",\"");
+        out.append(Hex.encode8(header.bits())).append("\",\"");
+        out.append(Hex.encode8(header.time())).append("\",");
         out.append(clean).append("]}\n");
         return Ascii.bytes(out.toString());
     }

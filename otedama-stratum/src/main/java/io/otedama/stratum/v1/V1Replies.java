@@ -11,23 +11,23 @@ import java.util.Objects;
  * What follows the id in an answer, ready to be sent: {@code ,"result":…,"error":…}} and a line feed. Both keys are always
  * there. The answers to submits are made once.
  */
-final class V1Replies {
+public final class V1Replies {
     /** Error codes of Stratum V1. */
-    static final int OTHER = 20;
+    public static final int OTHER = 20;
 
-    static final int UNAUTHORIZED = 24;
+    public static final int UNAUTHORIZED = 24;
     static final int METHOD_NOT_FOUND = -3;
 
-    static final byte[] HEAD = Ascii.bytes("{\"id\":");
+    public static final byte[] HEAD = Ascii.bytes("{\"id\":");
     static final byte[] NULL_ID = Ascii.bytes("null");
-    static final byte[] TRUE = result("true");
+    public static final byte[] TRUE = result("true");
     static final byte[] EMPTY_LIST = result("[]");
 
     /** An empty list would be taken for a lie about a block with transactions: bfgminer compares it with the merkle branch. */
     static final byte[] NOT_LISTED = error(OTHER, "transactions are not listed");
 
-    static final byte[] PONG = result("\"pong\"");
-    static final byte[] NO_SUCH_METHOD = error(METHOD_NOT_FOUND, "method not found");
+    public static final byte[] PONG = result("\"pong\"");
+    public static final byte[] NO_SUCH_METHOD = error(METHOD_NOT_FOUND, "method not found");
     static final byte[] POOL_FULL = error(OTHER, "pool takes no more connections");
 
     /** Longest reason that a refused worker is told. */
@@ -41,17 +41,17 @@ final class V1Replies {
     /**
      * @param json the result, as JSON
      */
-    static byte[] result(String json) {
+    public static byte[] result(String json) {
         return Ascii.bytes(",\"result\":" + json + ",\"error\":null}\n");
     }
 
-    static byte[] error(int code, String message) {
+    public static byte[] error(int code, String message) {
         String quoted = Ascii.json(TextNode.valueOf(message));
         return Ascii.bytes(",\"result\":null,\"error\":[" + code + "," + quoted + ",null]}\n");
     }
 
     /** The answer to {@code mining.subscribe}; the extranonce1 names the subscriptions too. */
-    static byte[] subscribed(String extranonce1, int extranonce2Size) {
+    public static byte[] subscribed(String extranonce1, int extranonce2Size) {
         return result("[[[\"mining.set_difficulty\",\"" + extranonce1 + "\"],[\"mining.notify\",\"" + extranonce1
                 + "\"]],\"" + extranonce1 + "\"," + extranonce2Size + "]");
     }
@@ -63,7 +63,7 @@ final class V1Replies {
     }
 
     /** The answer to a share; the same array each time. */
-    static byte[] verdict(ShareVerdict verdict) {
+    public static byte[] verdict(ShareVerdict verdict) {
         return Objects.requireNonNull(VERDICTS.get(verdict));
     }
 
