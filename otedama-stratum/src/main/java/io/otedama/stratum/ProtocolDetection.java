@@ -10,6 +10,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.otedama.security.Misbehaviour;
 import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.stratum.StratumPort.Protocol;
+import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.TlsHandshakes;
 import io.otedama.stratum.v2.NoiseHandshakes;
 import io.otedama.stratum.v2.V2Ciphers;
@@ -41,7 +42,11 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     private final StratumPort port;
     private final Channel channel;
     private final InetAddress address;
-    private final boolean speaksV2;
+    private final ServerTerms terms;
+
+    /** Null where the server or this port does not speak it. */
+    private final ProtocolStack.@Nullable V2 v2;
+
     private boolean encrypted;
     private @Nullable ByteBuf first;
     private @Nullable ChannelHandlerContext context;
@@ -56,7 +61,8 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     ProtocolDetection(ProtocolStack stack, StratumPort port, Channel channel, InetAddress address) {
         this.stack = stack;
         this.port = port;
-        this.speaksV2 = stack.v2() != null && port.speaks(Protocol.V2);
+        this.terms = stack.terms();
+        this.v2 = port.speaks(Protocol.V2) ? stack.v2() : null;
         this.channel = channel;
         this.address = address;
     }
@@ -64,12 +70,12 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
-        int millis = stack.terms().limits().handshakeMillis();
+        int millis = terms.limits().handshakeMillis();
         timeout = channel.eventLoop().schedule(this::tooLate, millis, TimeUnit.MILLISECONDS);
     }
 
     private void tooLate() {
-        refuse(stack.terms().metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE);
+        refuse(terms.metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE);
     }
 
     @Override
@@ -82,7 +88,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
             first = null;
         }
         if (!handedOver) {
-            stack.terms().gate().leave(address);
+            terms.gate().leave(address);
         }
     }
 
@@ -92,7 +98,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
             refused = true;
             counter.increment();
             if (kind != null) {
-                stack.terms().guard().onMisbehaviour(address, null, kind);
+                terms.guard().onMisbehaviour(address, null, kind);
             }
         }
         close();
@@ -102,7 +108,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     private void abandoned() {
         if (!refused && !handedOver && !channel.eventLoop().isShuttingDown()) {
             refused = true;
-            stack.terms().guard().onMisbehaviour(address, null, Misbehaviour.ABANDONED_HANDSHAKE);
+            terms.guard().onMisbehaviour(address, null, Misbehaviour.ABANDONED_HANDSHAKE);
         }
         close();
     }
@@ -127,7 +133,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
         }
         ByteBuf all = first == null ? bytes : gather(first, bytes);
         first = all;
-        FirstBytes kind = FirstBytes.of(all, !encrypted, speaksV2);
+        FirstBytes kind = FirstBytes.of(all, !encrypted, v2 != null);
         if (kind == FirstBytes.TLS && !mayEncrypt()) {
             mismatch(); // bfgminer asks for TLS at each connect, and goes on without
             return;
@@ -147,13 +153,12 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
             case V2_NOISE -> noise(all);
             case PROXY_HEADER -> {
                 String from = address.getHostAddress();
-                stack.terms()
-                        .log()
+                terms.log()
                         .warn(
                                 "PROXY " + from,
                                 "cut off a connection from " + from + ": it sends a PROXY header, and proxies does not"
                                         + " name it. If it is your load balancer, add proxies: [" + from + "]");
-                failed("a PROXY header of somebody who is no configured proxy");
+                failed();
             }
             default -> {} // the time-out decides
         }
@@ -167,11 +172,11 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     /** From here on what comes is decrypted first. */
     private void encrypt(ChannelHandlerContext ctx, ByteBuf hello) {
         TlsHandshakes tls = stack.tls();
-        boolean inTime = stack.terms().guard().admitHandshake(address);
+        boolean inTime = terms.guard().admitHandshake(address);
         SslHandler handler = tls == null || !inTime ? null : tls.handler(channel.alloc());
         if (handler == null) {
             hello.release();
-            refuse(stack.terms().metrics().refused, null);
+            refuse(terms.metrics().refused, null);
             return;
         }
         encrypted = true;
@@ -203,8 +208,8 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     }
 
     private void plain() {
-        ProtocolStack.V2 v2 = stack.v2();
-        if (v2 != null && (encrypted || v2.allowsPlaintext(address))) {
+        if (v2 != null
+                && (encrypted || ProtocolStack.allowsPlaintext(v2.settings().plaintextAnywhere(), address))) {
             V2Ciphers none = new V2Ciphers(new PlainCipher(), new PlainCipher());
             v2.service().serve(channel, address, port.difficulty(), none);
             handedOver = true;
@@ -215,15 +220,14 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
 
     private void noise(ByteBuf all) {
         if (shaking || all.readableBytes() > NoiseResponder.ACT1_BYTES) {
-            failed("nothing may follow before the second act is out");
+            failed(); // nothing may follow before the second act is out
         } else if (all.readableBytes() == NoiseResponder.ACT1_BYTES) {
             shaking = true;
             byte[] act = new byte[NoiseResponder.ACT1_BYTES];
             all.readBytes(act);
-            ProtocolStack.V2 v2 = stack.v2();
-            boolean inTime = stack.terms().guard().admitHandshake(address);
+            boolean inTime = terms.guard().admitHandshake(address);
             if (v2 == null || !inTime || !v2.noise().submit(act, channel, this)) {
-                refuse(stack.terms().metrics().refused, null);
+                refuse(terms.metrics().refused, null);
             }
         }
     }
@@ -234,7 +238,6 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection
     public void agreed(byte[] secondAct, V2Ciphers ciphers) {
         ChannelHandlerContext ctx = context;
-        ProtocolStack.V2 v2 = stack.v2();
         if (v2 == null || ctx == null || refused) {
             return;
         }
@@ -254,17 +257,17 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     }
 
     @Override
-    public void failed(String reason) {
-        refuse(stack.terms().metrics().malformed, Misbehaviour.FAILED_HANDSHAKE);
+    public void failed() {
+        refuse(terms.metrics().malformed, Misbehaviour.FAILED_HANDSHAKE);
     }
 
     /** What it speaks is not spoken here: a mistake in its settings more often than malice, and no step on the guard's ladder. */
     private void mismatch() {
-        refuse(stack.terms().metrics().malformed, null);
+        refuse(terms.metrics().malformed, null);
     }
 
     @Override
-    public void unable(String reason) {
+    public void unable() {
         close();
     }
 

@@ -1,9 +1,9 @@
 package io.otedama.stratum;
 
-import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.otedama.security.ReloadingKeys;
 import io.otedama.spi.ComponentHealth;
+import io.otedama.stratum.loop.MinerService;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.TlsHandshakes;
 import io.otedama.stratum.v1.V1Service;
@@ -29,11 +29,7 @@ record ProtocolStack(
         @Nullable TlsHandshakes tls) implements AutoCloseable {
 
     /** Stratum V2. */
-    record V2(Sv2Settings settings, V2Service service, NoiseHandshakes noise) {
-        boolean allowsPlaintext(InetAddress address) {
-            return ProtocolStack.allowsPlaintext(settings.plaintextAnywhere(), address);
-        }
-    }
+    record V2(Sv2Settings settings, V2Service service, NoiseHandshakes noise) {}
 
     /** Opens the services and starts them. */
     static ProtocolStack open(
@@ -67,30 +63,14 @@ record ProtocolStack(
         return anywhere || address.isLoopbackAddress();
     }
 
-    /** Takes in an admitted connection of that port, on its event loop. */
-    void welcome(Channel channel, InetAddress address, StratumPort port) {
-        channel.pipeline().addLast(new ProtocolDetection(this, port, channel, address));
+    List<MinerService<?, ?>> services() {
+        return v2 == null ? List.of(v1) : List.of(v1, v2.service());
     }
 
     /** Adds how many connections speak each protocol. */
     ComponentHealth facts(ComponentHealth health) {
         ComponentHealth known = health.with("connectionsV1", v1.connections());
         return v2 == null ? known : known.with("connectionsV2", v2.service().connections());
-    }
-
-    /** Ends every connection; new ones are served. */
-    void dismiss() {
-        v1.dismiss();
-        if (v2 != null) {
-            v2.service().dismiss();
-        }
-    }
-
-    void askToReconnect(int spreadMillis) {
-        v1.askToReconnect(spreadMillis);
-        if (v2 != null) {
-            v2.service().askToReconnect(spreadMillis);
-        }
     }
 
     @Override

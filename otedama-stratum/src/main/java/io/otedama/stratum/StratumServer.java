@@ -1,11 +1,12 @@
 package io.otedama.stratum;
 
+import io.otedama.internal.SafeClose;
 import io.otedama.security.AddressRange;
 import io.otedama.security.TlsKeeper;
 import io.otedama.session.FrontEnd;
 import io.otedama.session.MinerIngress;
 import io.otedama.spi.ComponentHealth;
-import io.otedama.stratum.loop.Admission;
+import io.otedama.stratum.loop.MinerService;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.transport.EventLoops;
@@ -38,33 +39,20 @@ public final class StratumServer implements FrontEnd {
         this.config = config;
     }
 
-    /** What exists while the server runs. */
+    /**
+     * What exists while the server runs.
+     *
+     * @param doors those of the configured ports, then that of Stratum V2 if it has one of its own
+     */
     private record Running(
             EventLoops loops,
-            ConnectionGate gate,
             ProtocolStack stack,
             @Nullable TlsKeeper certificate,
             TcpListener listener,
-            List<Door> doors,
-            @Nullable InetSocketAddress sv2Address) {
-        /** Those of the configured ports. */
-        List<InetSocketAddress> addresses() {
-            return doors.subList(0, doors.size() - (sv2Address == null ? 0 : 1)).stream()
-                    .map(Door::address)
-                    .toList();
-        }
-    }
+            List<Door> doors) {}
 
-    /**
-     * A port and who stands there.
-     *
-     * @param address with the real port
-     */
-    private record Door(InetSocketAddress address, PortAcceptor entrance) {
-        static Door open(TcpListener listener, InetSocketAddress wanted, PortAcceptor entrance) {
-            return new Door(listener.bind(wanted, entrance), entrance);
-        }
-    }
+    /** An address with its real port, and what takes its connections. */
+    private record Door(InetSocketAddress address, PortAcceptor acceptor) {}
 
     @Override
     public String name() {
@@ -102,14 +90,10 @@ public final class StratumServer implements FrontEnd {
             if (certificate != null) {
                 certificate.start();
             }
-            LOG.info("{} listens on {} ({})", name(), running.addresses(), loops.isEpoll() ? "epoll" : "nio");
+            LOG.info("{} listens on {} ({})", name(), addresses(running), loops.isEpoll() ? "epoll" : "nio");
         } catch (RuntimeException e) {
-            if (stack != null) {
-                stack.close();
-            }
-            if (certificate != null) {
-                certificate.close();
-            }
+            SafeClose.close(stack);
+            SafeClose.close(certificate);
             loops.close();
             throw e;
         }
@@ -123,25 +107,23 @@ public final class StratumServer implements FrontEnd {
         TcpListener.SocketOptions options =
                 new TcpListener.SocketOptions(config.acceptThreads(), config.backlog(), config.sendBufferBytes());
         TcpListener listener = new TcpListener(loops, config.limits(), options);
-        Admission admission = new Admission(terms);
+
         ProxyGate proxies = new ProxyGate(
                 networks(config.proxies()),
                 ProxyGate.MAX_WAITING,
                 Math.min(ProxyGate.HEADER_MILLIS, config.limits().handshakeMillis()),
                 terms.ingress().metrics());
-        NewcomerLimit turnstile = new NewcomerLimit(loops.loops());
+        NewcomerLimit newcomers = new NewcomerLimit(loops.loops());
+        List<StratumPort> ports = new ArrayList<>(config.ports());
+        if (config.sv2() != null && config.sv2().listen() != null) {
+            ports.add(StratumPort.of(config.sv2().listen()));
+        }
         List<Door> doors = new ArrayList<>();
-        for (StratumPort port : config.ports()) {
-            PortAcceptor entrance = new PortAcceptor(proxies, admission, stack, port, turnstile);
-            doors.add(Door.open(listener, port.listen(), entrance));
+        for (StratumPort port : ports) {
+            PortAcceptor acceptor = new PortAcceptor(proxies, stack, port, newcomers);
+            doors.add(new Door(listener.bind(port.listen(), acceptor), acceptor));
         }
-        InetSocketAddress own = config.sv2() == null ? null : config.sv2().listen();
-        if (own != null) {
-            PortAcceptor entrance = new PortAcceptor(proxies, admission, stack, StratumPort.of(own), turnstile);
-            doors.add(Door.open(listener, own, entrance));
-        }
-        InetSocketAddress sv2 = own == null ? null : doors.get(doors.size() - 1).address();
-        return new Running(loops, terms.gate(), stack, certificate, listener, List.copyOf(doors), sv2);
+        return new Running(loops, stack, certificate, listener, doors);
     }
 
     /**
@@ -150,7 +132,7 @@ public final class StratumServer implements FrontEnd {
      * @throws IllegalStateException when the server does not run
      */
     public InetSocketAddress localAddress() {
-        return running().addresses().get(0);
+        return localAddresses().get(0);
     }
 
     /**
@@ -159,7 +141,14 @@ public final class StratumServer implements FrontEnd {
      * @throws IllegalStateException when the server does not run
      */
     public List<InetSocketAddress> localAddresses() {
-        return running().addresses();
+        return addresses(running());
+    }
+
+    private List<InetSocketAddress> addresses(Running now) {
+        return now.doors().stream()
+                .limit(config.ports().size())
+                .map(Door::address)
+                .toList();
     }
 
     /**
@@ -168,8 +157,8 @@ public final class StratumServer implements FrontEnd {
      * @throws IllegalStateException when the server does not run, or speaks Stratum V1 alone
      */
     public InetSocketAddress sv2Address() {
-        InetSocketAddress own = sv2().listen() == null ? null : running().sv2Address();
-        return own == null ? localAddress() : own;
+        int door = sv2().listen() == null ? 0 : config.ports().size();
+        return running().doors().get(door).address();
     }
 
     /**
@@ -200,7 +189,7 @@ public final class StratumServer implements FrontEnd {
     /** Connections open now. */
     public int connections() {
         Running now = running;
-        return now == null ? 0 : now.gate().open();
+        return now == null ? 0 : now.stack().terms().gate().open();
     }
 
     @Override
@@ -215,7 +204,7 @@ public final class StratumServer implements FrontEnd {
         if (now != null && !draining) {
             suspended = true;
             now.listener().close();
-            now.stack().dismiss();
+            now.stack().services().forEach(MinerService::dismiss);
         }
     }
 
@@ -228,7 +217,7 @@ public final class StratumServer implements FrontEnd {
     public synchronized void resume() {
         Running now = running;
         if (now != null && !draining && suspended) {
-            now.doors().forEach(door -> now.listener().bind(door.address(), door.entrance()));
+            now.doors().forEach(door -> now.listener().bind(door.address(), door.acceptor()));
             suspended = false;
         }
     }
@@ -241,7 +230,7 @@ public final class StratumServer implements FrontEnd {
             draining = true;
             now.listener().close();
             if (config.reconnectSpreadMillis() > 0) {
-                now.stack().askToReconnect(config.reconnectSpreadMillis());
+                now.stack().services().forEach(service -> service.askToReconnect(config.reconnectSpreadMillis()));
             }
         }
     }
@@ -253,9 +242,7 @@ public final class StratumServer implements FrontEnd {
             running = null;
             now.listener().close();
             now.stack().close();
-            if (now.certificate() != null) {
-                now.certificate().close();
-            }
+            SafeClose.close(now.certificate());
             now.loops().close();
             LOG.info("{} is closed", name());
         }
@@ -267,9 +254,9 @@ public final class StratumServer implements FrontEnd {
         if (now == null) {
             return ComponentHealth.down(name(), "not running");
         }
-        int open = now.gate().open();
-        String detail = open + " connections on " + (now.addresses().size() == 1 ? "port " : "ports ")
-                + now.addresses().stream()
+        int open = connections();
+        String detail = open + " connections on " + (config.ports().size() == 1 ? "port " : "ports ")
+                + addresses(now).stream()
                         .map(address -> Integer.toString(address.getPort()))
                         .collect(Collectors.joining(", "));
         ComponentHealth state;

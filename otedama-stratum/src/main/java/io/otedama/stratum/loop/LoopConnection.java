@@ -65,7 +65,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
         this.pace = new RequestPace(limits, now);
         this.times = new ConnectionTimes(limits, now);
         this.guarded = loop.terms().guard().open(address);
-        this.guard = new PeerGuard(guarded, this, loop, address);
+        this.guard = new PeerGuard(guarded, this, loop);
         this.spokeNs = now;
     }
 
@@ -120,7 +120,6 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     }
 
     /** Ends once what is ready has been sent; nothing more is decoded. */
-    @Override
     public final void drop() {
         closing = true;
     }

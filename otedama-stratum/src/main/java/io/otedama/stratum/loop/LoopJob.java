@@ -7,11 +7,11 @@ import io.otedama.spi.MiningJob;
 public interface LoopJob {
     MiningJob job();
 
-    /** One more user of what was encoded. */
-    void hold();
+    /** One more user of what was encoded beforehand, if anything was. */
+    default void hold() {}
 
     /** One user less. */
-    void letGo();
+    default void letGo() {}
 
     /** False for a job that only those want whose difficulty is about to change. */
     default boolean isForEverybody() {

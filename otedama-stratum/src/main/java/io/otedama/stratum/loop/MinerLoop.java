@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.agrona.BitUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,16 +59,12 @@ public abstract class MinerLoop<J extends LoopJob> {
         this.eventLoop = eventLoop;
         this.terms = terms;
         Runnable drain = this::drain;
-        this.replies = new ReplyQueue(powerOfTwo(terms.ingress().replyCapacity()), () -> wakeUp(drain));
+        this.replies = new ReplyQueue(
+                BitUtil.findNextPositivePowerOfTwo(terms.ingress().replyCapacity()), () -> wakeUp(drain));
         this.lane = terms.ingress().openLane(replies);
         this.shareBatch = new ShareBatch(lane, this::execute);
         this.nowNs = terms.clock().nanoTime();
         this.sessionTickNs = nowNs;
-    }
-
-    private static int powerOfTwo(int atLeast) {
-        int highest = Integer.highestOneBit(Math.max(1, atLeast));
-        return highest == atLeast ? highest : highest << 1;
     }
 
     private void wakeUp(Runnable drain) {

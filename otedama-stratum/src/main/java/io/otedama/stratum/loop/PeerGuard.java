@@ -11,7 +11,6 @@ import io.otedama.session.MinerSession;
 import io.otedama.session.Worker;
 import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.transport.StratumLimits;
-import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -47,38 +46,16 @@ public final class PeerGuard {
      */
     public record Refused(String reason, boolean banned) implements Login {}
 
-    /** How a protocol carries a step out. Event loop only. */
-    interface Actions {
-        void warn();
-
-        /**
-         * The miner may have missed its difficulty or its job. The job that it has is not sent again: miners begin it from the
-         * start, and what they find was found before.
-         *
-         * @param culprit whose job; null for all of the connection
-         */
-        void renewJob(@Nullable GuardedWorker culprit);
-
-        void reconnect();
-
-        /** Ends the connection once what is ready has been sent. */
-        void drop();
-
-        /** Others mine on this connection: ends this worker only. */
-        void expel(GuardedWorker culprit);
-    }
-
     private final GuardedConnection guarded;
-    private final Actions actions;
+    private final LoopConnection<?> connection;
     private final MinerLoop<?> loop;
-    private final InetAddress address;
+
     private @Nullable StrikeCounter strikes; // few connections ever need it
 
-    PeerGuard(GuardedConnection guarded, Actions actions, MinerLoop<?> loop, InetAddress address) {
+    PeerGuard(GuardedConnection guarded, LoopConnection<?> connection, MinerLoop<?> loop) {
         this.guarded = guarded;
-        this.actions = actions;
+        this.connection = connection;
         this.loop = loop;
-        this.address = address;
     }
 
     /** Asks the guard, then the pool: a banned worker hears of its ban, whatever else is wrong with its login. */
@@ -99,7 +76,7 @@ public final class PeerGuard {
         if (admitted == null) {
             return refuse(user, Objects.requireNonNullElse(ban, "worker is banned from this address"), true);
         }
-        loop.terms().log().unclearWish(user, address.getHostAddress(), session.remark());
+        loop.terms().log().unclearWish(user, connection.remoteAddress(), session.remark());
         return new Admitted(worker, admitted);
     }
 
@@ -110,7 +87,7 @@ public final class PeerGuard {
 
     /** Tells the operator: many machines do not show why they cannot mine. */
     public void logRefusal(String user, String reason) {
-        loop.terms().log().refusedWorker(user, address.getHostAddress(), reason);
+        loop.terms().log().refusedWorker(user, connection.remoteAddress(), reason);
     }
 
     /** One use of a worker has ended. */
@@ -131,7 +108,7 @@ public final class PeerGuard {
             strikes = newStrikeCounter(loop.terms().limits(), loop.nowNs());
         }
         if (strikes.strike(loop.nowNs()) == StrikeVerdict.CLOSE) {
-            actions.drop();
+            connection.drop();
         }
     }
 
@@ -164,7 +141,7 @@ public final class PeerGuard {
     }
 
     private void tell(GuardStep step, @Nullable GuardedWorker culprit, Misbehaviour kind) {
-        String from = address.getHostAddress();
+        String from = connection.remoteAddress();
         String who = culprit == null ? from : "worker '" + RepeatLog.clean(culprit.name()) + "' from " + from;
         String why = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         loop.terms().log().info(who + why, who + " has too many of: " + why + " (step " + step + ")");
@@ -178,15 +155,15 @@ public final class PeerGuard {
             case NONE -> {
                 // nothing to do
             }
-            case WARN -> actions.warn();
-            case RESEND_JOB -> actions.renewJob(culprit);
-            case RECONNECT -> actions.reconnect();
-            case DROP -> actions.drop();
+            case WARN -> connection.warn();
+            case RESEND_JOB -> connection.renewJob(culprit);
+            case RECONNECT -> connection.writeReconnect();
+            case DROP -> connection.drop();
             case BAN -> {
                 if (culprit != null && guarded.hasWelcomeWorkers()) {
-                    actions.expel(culprit);
+                    connection.expel(culprit);
                 } else {
-                    actions.drop();
+                    connection.drop();
                 }
             }
         }

@@ -2,10 +2,11 @@ package io.otedama.stratum.loop;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.otedama.security.GuardedWorker;
 import org.jspecify.annotations.Nullable;
 
 /** What a protocol does for a {@link LoopConnection}. Event loop only. */
-abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerAdapter implements PeerGuard.Actions {
+abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerAdapter {
     /**
      * Decodes while {@link LoopConnection#isReady}.
      *
@@ -61,13 +62,18 @@ abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerA
     protected abstract void writeReconnect();
 
     /** Tells the miner that much of what it sends is refused; nothing where the protocol has no words for it. */
-    @Override
-    public void warn() {}
+    protected void warn() {}
 
-    @Override
-    public final void reconnect() {
-        writeReconnect();
-    }
+    /**
+     * The miner may have missed its difficulty or its job. The job that it has is not sent again: miners begin it from the
+     * start, and what they find was found before.
+     *
+     * @param culprit whose job; null for all of the connection
+     */
+    protected abstract void renewJob(@Nullable GuardedWorker culprit);
+
+    /** Others mine on this connection: ends this worker only. */
+    protected abstract void expel(GuardedWorker culprit);
 
     /** True while a message has begun and not ended. */
     protected abstract boolean isAmidMessage();

@@ -8,6 +8,7 @@ import io.otedama.spi.MetricsSink.LatencyRecorder;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.DoubleSupplier;
 
 /** What a server counts. Any thread; updating allocates nothing. */
@@ -65,9 +66,6 @@ public final class ServerMetrics {
     }
 
     public void answered(ShareVerdict verdict) {
-        Counter counter = verdicts.get(verdict);
-        if (counter != null) {
-            counter.increment();
-        }
+        Objects.requireNonNull(verdicts.get(verdict)).increment();
     }
 }

@@ -28,7 +28,7 @@ public record ServerTerms(
                 gate,
                 ingress.guard(),
                 new ServerMetrics(ingress.metrics()),
-                new RepeatLog(LoggerFactory.getLogger(Admission.class)));
+                new RepeatLog(LoggerFactory.getLogger(ServerTerms.class)));
     }
 
     public PoolClock clock() {

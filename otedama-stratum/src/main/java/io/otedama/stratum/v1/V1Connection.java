@@ -379,12 +379,12 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     }
 
     @Override
-    public void warn() {
+    protected void warn() {
         out.line(NotifyEncoder.message(PeerGuard.WARNING));
     }
 
     @Override
-    public void renewJob(@Nullable GuardedWorker culprit) {
+    protected void renewJob(@Nullable GuardedWorker culprit) {
         if (session != null) {
             session.requestJob();
         }
@@ -392,7 +392,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     /** Its further submits are answered that it is not authorized. */
     @Override
-    public void expel(GuardedWorker culprit) {
+    protected void expel(GuardedWorker culprit) {
         warn();
     }
 

@@ -40,12 +40,10 @@ public final class NoiseHandshakes implements AutoCloseable {
         void agreed(byte[] secondAct, V2Ciphers ciphers);
 
         /** What the peer sent is no handshake. */
-        void failed(String reason);
+        void failed();
 
         /** The server cannot shake hands; the peer is not to blame. */
-        default void unable(String reason) {
-            failed(reason);
-        }
+        void unable();
     }
 
     public NoiseHandshakes(String name, ServerIdentity identity, Sv2Settings settings, PoolClock clock) {
@@ -69,13 +67,11 @@ public final class NoiseHandshakes implements AutoCloseable {
 
     private void answer(byte[] firstAct, Channel channel, Result result) {
         while (channel.isActive() && !desk.isShutdown()) {
-            long waitNs = pace.waitNs(1, clock.nanoTime());
-            if (waitNs == 0) {
-                pace.tryTake(1, clock.nanoTime());
+            if (pace.tryTake(1, clock.nanoTime())) {
                 shakeHands(firstAct, channel, result);
                 return;
             }
-            LockSupport.parkNanos(this, waitNs);
+            LockSupport.parkNanos(this, pace.waitNs(1, clock.nanoTime()));
         }
     }
 
@@ -90,13 +86,13 @@ public final class NoiseHandshakes implements AutoCloseable {
                     "library",
                     "no Stratum V2 handshake can succeed: a library is missing or does not fit this machine",
                     e);
-            onLoop(channel, () -> result.unable(String.valueOf(e.getMessage())));
+            onLoop(channel, result::unable);
         } catch (RuntimeException e) {
             log.error("handshake", "a handshake could not be worked on", e);
-            onLoop(channel, () -> result.unable(String.valueOf(e.getMessage())));
+            onLoop(channel, result::unable);
         } catch (HandshakeException e) {
             LOG.debug("handshake failed", e);
-            onLoop(channel, () -> result.failed(String.valueOf(e.getMessage())));
+            onLoop(channel, result::failed);
         }
     }
 

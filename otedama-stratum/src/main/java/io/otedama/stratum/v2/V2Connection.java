@@ -268,7 +268,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     }
 
     @Override
-    public void renewJob(@Nullable GuardedWorker culprit) {
+    protected void renewJob(@Nullable GuardedWorker culprit) {
         for (MiningChannel channel : channels.all()) {
             if (culprit == null || channel.guarded().equals(culprit)) {
                 channel.session().requestJob();
@@ -277,7 +277,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     }
 
     @Override
-    public void expel(GuardedWorker culprit) {
+    protected void expel(GuardedWorker culprit) {
         ChannelOpening open = opening;
         if (open != null) {
             open.expel(culprit);
