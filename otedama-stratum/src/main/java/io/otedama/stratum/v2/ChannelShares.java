@@ -52,13 +52,13 @@ final class ChannelShares {
     }
 
     private void submit(MiningChannel channel, SubmittedShare share) {
-        ShareSubmission s = loop.submission();
+        ShareSubmission s = loop.submission;
         int high = Math.max(0, share.extranonceSize - Long.BYTES);
         s.extranonce2High = bigEndian(share.extranonce, 0, high);
         s.extranonce2 = bigEndian(share.extranonce, high, share.extranonceSize);
         s.extranonce2Size =
                 share.isExtended ? share.extranonceSize : channel.session().extranonce2Size();
-        s.fixedRoot = channel.fixedRoot();
+        s.fixedRoot = channel.fixedRoot;
         s.jobNumber = share.jobId;
         s.customJob = null;
         s.nonce = share.nonce;
@@ -77,7 +77,7 @@ final class ChannelShares {
         s.token = (s.jobNumber << 32) | share.sequenceNumber;
         ShareVerdict verdict = loop.shareBatch().submit(channel.session(), s, pace, loop.nowNs());
         if (verdict == ShareVerdict.PENDING) {
-            channel.inFlight().add(loop.nowNs());
+            channel.inFlight.add(loop.nowNs());
             inFlight++;
             parked = channel.session().isParked() ? channel : null;
         } else {
@@ -94,7 +94,7 @@ final class ChannelShares {
     }
 
     private static boolean findCustomJob(MiningChannel channel, ShareSubmission s) {
-        Job job = channel.customJobs().find(s.jobNumber);
+        Job job = channel.customJobs.find(s.jobNumber);
         if (job == null) {
             return false;
         }
@@ -107,8 +107,7 @@ final class ChannelShares {
     /** The channel whose share waits for room in the ring; at most one, because then nothing more is read. */
     @Nullable
     MiningChannel parked() {
-        MiningChannel waiting = parked;
-        return waiting == null || waiting.session().isClosed() ? null : waiting;
+        return parked == null || parked.session().isClosed() ? null : parked;
     }
 
     /** Tries to bring it into the ring; false when it still waits. */
@@ -124,7 +123,7 @@ final class ChannelShares {
     /** The verdict of a submit that was pending. */
     void onVerdict(MiningChannel channel, long token, ShareVerdict verdict) {
         inFlight--;
-        loop.terms().metrics().waited(loop.nowNs() - channel.inFlight().remove());
+        loop.terms().metrics().waited(loop.nowNs() - channel.inFlight.remove());
         answer(channel, token, verdict);
     }
 
@@ -132,25 +131,21 @@ final class ChannelShares {
         loop.terms().metrics().answered(verdict);
         long sequence = token & 0xffffffffL;
         if (verdict.isAccepted()) {
-            channel.acknowledgement().add(sequence, channel.session().targetFor(token >>> 32), loop.nowNs());
-            acknowledgeIfFull(channel);
+            channel.acknowledgement.add(sequence, channel.session().targetFor(token >>> 32), loop.nowNs());
+            if (channel.acknowledgement.isFull(loop.settings.acknowledgedShares())) {
+                acknowledge(channel);
+            }
         } else {
             refuse(channel.id(), sequence, errorCode(verdict, channel.session().versionMask() != 0));
         }
         guard.answered(channel.guarded(), verdict); // may end the channel
     }
 
-    private void acknowledgeIfFull(MiningChannel channel) {
-        if (channel.acknowledgement().isFull(loop.settings().acknowledgedShares())) {
-            acknowledge(channel);
-        }
-    }
-
     /** Acknowledges what has waited long enough; each second. */
     void tick(long nowNs) {
-        long maxWaitNs = loop.settings().acknowledgeWaitNs();
+        long maxWaitNs = loop.settings.acknowledgeWaitNs();
         for (MiningChannel channel : channels.all()) {
-            if (channel.acknowledgement().isOverdue(maxWaitNs, nowNs)) {
+            if (channel.acknowledgement.isOverdue(maxWaitNs, nowNs)) {
                 acknowledge(channel);
             }
         }
@@ -162,7 +157,7 @@ final class ChannelShares {
     }
 
     void acknowledgeRest(MiningChannel channel) {
-        if (!channel.acknowledgement().isEmpty()) {
+        if (!channel.acknowledgement.isEmpty()) {
             acknowledge(channel);
         }
     }
@@ -170,11 +165,11 @@ final class ChannelShares {
     /** The channel ends: verdicts of what it has under way will not come. */
     void forget(MiningChannel channel) {
         acknowledgeRest(channel);
-        inFlight -= channel.inFlight().count();
+        inFlight -= channel.inFlight.count();
     }
 
     private void acknowledge(MiningChannel channel) {
-        channel.acknowledgement().write(out.frames(), channel.id());
+        channel.acknowledgement.write(out.frames(), channel.id());
         out.seal();
     }
 

@@ -31,17 +31,16 @@ final class CustomWorkIntake {
     private long made;
 
     CustomWorkIntake(V2Loop loop, V2Outbound out, ChannelTable channels) {
-        this.tokens = loop.tokens();
-        this.declared = loop.declarations().jobs();
+        this.tokens = loop.tokens;
+        this.declared = loop.declarations.jobs();
         this.jobs = loop.terms().ingress().customJobs();
         this.out = out;
         this.channels = channels;
     }
 
     void take(SetCustomMiningJob wish, long nowNs) {
-        CustomJobs factory = jobs;
         List<MiningChannel> named = selecting(wish.channelId());
-        if (factory == null) {
+        if (jobs == null) {
             refuse(wish, ErrorCodes.JD_NOT_SUPPORTED);
         } else if (named.isEmpty()) {
             refuse(wish, ErrorCodes.INVALID_CHANNEL_ID);
@@ -49,12 +48,11 @@ final class CustomWorkIntake {
             refuse(wish, ErrorCodes.INVALID_MINING_JOB_TOKEN);
         } else {
             refuseWaiting();
-            Wish whole = new Wish(
-                    wish.channelId(), wish.requestId(), work(wish), declared.find(wish.miningJobToken()), nowNs);
-            if (factory.isAhead(whole.work)) {
+            Wish whole = new Wish(wish, work(wish), declared.find(wish.miningJobToken()), nowNs);
+            if (jobs.isAhead(whole.work)) {
                 ahead = whole;
             } else {
-                make(whole, named, factory);
+                make(whole, named, jobs);
             }
         }
     }
@@ -66,14 +64,13 @@ final class CustomWorkIntake {
      */
     boolean onNewBlock() {
         Wish waiting = ahead;
-        CustomJobs factory = jobs;
-        if (waiting == null || factory == null || factory.isAhead(waiting.work)) {
+        if (waiting == null || jobs == null || jobs.isAhead(waiting.work)) {
             return false;
         }
         ahead = null;
-        List<MiningChannel> named = selecting(waiting.channelId);
+        List<MiningChannel> named = selecting(waiting.message.channelId());
         if (!named.isEmpty()) {
-            make(waiting, named, factory);
+            make(waiting, named, jobs);
         }
         return !named.isEmpty();
     }
@@ -93,10 +90,9 @@ final class CustomWorkIntake {
     }
 
     private void refuseWaiting() {
-        Wish waiting = ahead;
-        if (waiting != null) {
+        if (ahead != null) {
+            refuse(ahead.message, ErrorCodes.STALE_CHAIN_TIP);
             ahead = null;
-            refuse(waiting.channelId, waiting.requestId, ErrorCodes.STALE_CHAIN_TIP);
         }
     }
 
@@ -104,10 +100,10 @@ final class CustomWorkIntake {
         try {
             Job job = factory.make(wish.work, wish.declared);
             long id = CustomJobTable.ID_BIT | made++; // one name on all channels
-            named.forEach(channel -> channel.customJobs().add(id, job));
-            out.send(new SetCustomMiningJobSuccess(wish.channelId, wish.requestId, id));
+            named.forEach(channel -> channel.customJobs.add(id, job));
+            out.send(new SetCustomMiningJobSuccess(wish.message.channelId(), wish.message.requestId(), id));
         } catch (CustomWorkException e) {
-            refuse(wish.channelId, wish.requestId, e.errorCode());
+            refuse(wish.message, e.errorCode());
         }
     }
 
@@ -126,16 +122,11 @@ final class CustomWorkIntake {
     }
 
     private void refuse(SetCustomMiningJob wish, String code) {
-        refuse(wish.channelId(), wish.requestId(), code);
-    }
-
-    private void refuse(long channelId, long requestId, String code) {
-        out.send(new SetCustomMiningJobError(channelId, requestId, code));
+        out.send(new SetCustomMiningJobError(wish.channelId(), wish.requestId(), code));
     }
 
     private record Wish(
-            long channelId,
-            long requestId,
+            SetCustomMiningJob message,
             CustomWork work,
             @Nullable DeclaredJob declared,
             long sinceNs) {}

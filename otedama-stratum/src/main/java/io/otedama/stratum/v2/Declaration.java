@@ -10,11 +10,12 @@ import io.otedama.job.DeclaredCoinbase;
 import io.otedama.job.DeclaredJob;
 import io.otedama.stratum.v2.message.DeclarationMessages.DeclareMiningJob;
 import io.otedama.stratum.v2.message.ErrorCodes;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,12 +170,7 @@ final class Declaration {
     }
 
     private DeclaredJob job(DeclaredCoinbase coinbase) {
-        List<TemplateTransaction> all = new ArrayList<>(found.length);
-        for (TemplateTransaction transaction : found) {
-            if (transaction != null) {
-                all.add(transaction);
-            }
-        }
-        return new DeclaredJob(version, coinbase, all);
+        return new DeclaredJob(
+                version, coinbase, Stream.of(found).map(Objects::requireNonNull).toList());
     }
 }

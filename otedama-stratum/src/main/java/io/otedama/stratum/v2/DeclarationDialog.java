@@ -44,15 +44,10 @@ final class DeclarationDialog implements Dialog {
      */
     DeclarationDialog(V2Loop loop, V2Outbound out, CustomJobs jobs, @Nullable DeclaredBlocks blocks, Executor turn) {
         this.out = out;
-        this.tokens = loop.tokens();
+        this.tokens = loop.tokens;
         this.jobs = jobs;
         this.log = loop.terms().log();
         this.intake = blocks == null ? null : new DeclarationIntake(loop, out, jobs, blocks, turn);
-    }
-
-    @Override
-    public boolean isStarted() {
-        return true;
     }
 
     @Override

@@ -1,12 +1,15 @@
 package io.otedama.stratum.v2;
 
+import io.otedama.chain.BlockHeader;
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.DeclaredBlocks;
 import io.otedama.job.DeclaredJob;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.TokenBucket;
+import io.otedama.spi.FoundBlock;
 import io.otedama.stratum.v2.Declaration.RefusedException;
 import io.otedama.stratum.v2.Declaration.State;
 import io.otedama.stratum.v2.message.DeclarationMessages.DeclareMiningJob;
@@ -16,9 +19,13 @@ import io.otedama.stratum.v2.message.DeclarationMessages.ProvideMissingTransacti
 import io.otedama.stratum.v2.message.DeclarationMessages.ProvideMissingTransactionsSuccess;
 import io.otedama.stratum.v2.message.DeclarationMessages.PushSolution;
 import io.otedama.stratum.v2.message.ErrorCodes;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -48,6 +55,9 @@ final class DeclarationIntake {
     /** Jobs without an answer; the oldest is refused for one more. */
     static final int MAX_OPEN = 8;
 
+    /** Jobs that may be mined: the miner's machines may be a job or two behind. */
+    private static final int MAX_ACCEPTED = 3;
+
     /** Jobs that the pool has to do with before it reads on. */
     private static final int MAX_AT_WORK = 4;
 
@@ -69,7 +79,11 @@ final class DeclarationIntake {
     private final Executor turn;
     private final TokenBucket pace;
     private final Map<Long, Declaration> open = new LinkedHashMap<>();
-    private final AcceptedJobs accepted;
+
+    /** The last jobs that may be mined, newest first. Their blocks are sent by the pool, too. */
+    private final Deque<Accepted> accepted = new ArrayDeque<>();
+
+    private record Accepted(ByteBuffer token, DeclaredJob job) {}
 
     /**
      * @param turn runs a task on the event loop, and sends what it has written
@@ -78,12 +92,12 @@ final class DeclarationIntake {
         this.out = out;
         this.jobs = jobs;
         this.blocks = blocks;
-        this.tokens = loop.tokens();
-        this.desk = loop.declarations();
+        this.tokens = loop.tokens;
+        this.desk = loop.declarations;
         this.log = loop.terms().log();
         this.nowNs = loop::nowNs;
         this.turn = turn;
-        this.accepted = new AcceptedJobs(jobs, blocks, desk, log);
+
         this.pace = new TokenBucket(JUDGED_AT_ONCE, 1, loop.nowNs());
     }
 
@@ -107,7 +121,7 @@ final class DeclarationIntake {
         }
         open.put(declaration.requestId, declaration);
         BlockTemplate template = jobs.template();
-        DeclaredJob before = accepted.newest();
+        DeclaredJob before = accepted.isEmpty() ? null : accepted.getFirst().job;
         read(declaration, () -> declaration.find(template, before));
     }
 
@@ -121,7 +135,7 @@ final class DeclarationIntake {
     }
 
     private void read(Declaration declaration, Callable<@Nullable DeclaredJob> task) {
-        boolean accepted = desk.read(() -> {
+        boolean queued = desk.read(() -> {
             try {
                 DeclaredJob job = task.call();
                 answer(declaration, d -> onRead(d, job));
@@ -132,7 +146,7 @@ final class DeclarationIntake {
                 answer(declaration, d -> refuse(d, ErrorCodes.INTERNAL_ERROR, ""));
             }
         });
-        if (!accepted) {
+        if (!queued) {
             refuse(declaration, ErrorCodes.INTERNAL_ERROR, "too many jobs are declared at this moment");
         }
     }
@@ -201,7 +215,12 @@ final class DeclarationIntake {
     private void accept(Declaration declaration, DeclaredJob job) {
         end(declaration);
         byte[] token = tokens.issue();
-        accepted.add(token, job, declaration.providedBytes());
+        BlockTemplate tip = jobs.template();
+        desk.jobs().add(token, job, declaration.providedBytes(), tip == null ? 0 : tip.height());
+        accepted.addFirst(new Accepted(ByteBuffer.wrap(token), job));
+        if (accepted.size() > MAX_ACCEPTED) {
+            desk.jobs().remove(accepted.removeLast().token);
+        }
         out.send(new DeclareMiningJobSuccess(declaration.requestId, token));
     }
 
@@ -254,8 +273,34 @@ final class DeclarationIntake {
         }
     }
 
-    /** A block was found on one of the last jobs. */
+    // ---- blocks
+
+    /** Sends the block of a solution of one of the last jobs; the share that solved it tells the books. */
     void solve(PushSolution solution) {
-        accepted.solve(solution);
+        byte[] extranonce = solution.extranonce();
+        BlockHeader header = new BlockHeader(
+                (int) solution.version(),
+                solution.prevHash(),
+                Hash256.ZERO,
+                (int) solution.ntime(),
+                (int) solution.nbits(),
+                (int) solution.nonce());
+        BlockTemplate tip = jobs.template();
+        List<Accepted> last = List.copyOf(accepted);
+        boolean known = tip != null && tip.bits() == header.bits(); // whoever names the target could name an easy one
+        if (!known || !desk.read(() -> send(last, extranonce, header))) {
+            log.info("own work", "a solution on " + header.previousBlock() + " is left to the miner's node");
+        }
+    }
+
+    private void send(List<Accepted> last, byte[] extranonce, BlockHeader header) {
+        for (Accepted each : last) {
+            FoundBlock block = each.job.solvedBy(extranonce, header);
+            if (block != null && blocks.send(block)) {
+                log.info("own work", "block " + block.hash() + " on a miner's declared work goes to the nodes, too");
+                return;
+            }
+        }
+        log.info("own work", "a solution on " + header.previousBlock() + " fits none of the miner's last jobs");
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2;
 
+import io.otedama.security.GuardedWorker;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.message.MessageReader;
 
@@ -31,8 +32,20 @@ interface Dialog {
         return false;
     }
 
-    /** True once the peer has done what it came for: the handshake's time-out no longer counts. */
-    boolean isStarted();
+    /**
+     * Before the pool's new job is sent: ends the channels whose firmware cannot take its coinbase, and says so.
+     *
+     * @return true when there were any
+     */
+    default boolean dismissFrom(V2Job job) {
+        return false;
+    }
+
+    /** Ends all channels of a banned worker, and says so. */
+    default void expel(GuardedWorker culprit) {}
+
+    /** The connection is gone: ends its channels. */
+    default void closeAll() {}
 
     /** True for a peer that need say nothing more: what it holds here shows that it is wanted. */
     boolean mayBeSilent();

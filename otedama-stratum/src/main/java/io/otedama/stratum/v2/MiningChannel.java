@@ -12,6 +12,7 @@ import io.otedama.share.ShareVerdict;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
 import io.otedama.stratum.loop.InFlight;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One channel: a session of the engine with the number that the connection knows it by. Event loop only. */
@@ -20,14 +21,22 @@ final class MiningChannel implements MinerConnection {
     private final boolean extended;
     private final boolean ownWork;
     private final V2Connection connection;
-    private final InFlight inFlight;
-    private final Acknowledgement acknowledgement = new Acknowledgement();
-    private final CustomJobTable customJobs = new CustomJobTable();
-    private final @Nullable FixedRoot fixedRoot;
+
     private boolean wide;
     private @Nullable MinerSession session;
     private @Nullable Worker worker;
     private @Nullable GuardedWorker guarded;
+
+    /** Submits of this channel without a verdict yet. */
+    final InFlight inFlight;
+
+    final Acknowledgement acknowledgement = new Acknowledgement();
+
+    /** Work that this miner selected. */
+    final CustomJobTable customJobs = new CustomJobTable();
+
+    /** Null for an extended channel. */
+    final @Nullable FixedRoot fixedRoot;
 
     /** Number of the last job sent, -1 before the first. */
     long lastJob = -1;
@@ -78,11 +87,7 @@ final class MiningChannel implements MinerConnection {
     }
 
     MinerSession session() {
-        MinerSession opened = session;
-        if (opened == null) {
-            throw new IllegalStateException("channel " + id + " has no session");
-        }
-        return opened;
+        return Objects.requireNonNull(session, "the channel is not open");
     }
 
     @Nullable
@@ -90,33 +95,9 @@ final class MiningChannel implements MinerConnection {
         return worker;
     }
 
-    /** Null for an extended channel. */
-    @Nullable
-    FixedRoot fixedRoot() {
-        return fixedRoot;
-    }
-
     /** The guard's hand on the worker. */
     GuardedWorker guarded() {
-        GuardedWorker hand = guarded;
-        if (hand == null) {
-            throw new IllegalStateException("channel " + id + " has no worker");
-        }
-        return hand;
-    }
-
-    /** What this miner selected himself. */
-    CustomJobTable customJobs() {
-        return customJobs;
-    }
-
-    /** Submits of this channel without a verdict yet. */
-    InFlight inFlight() {
-        return inFlight;
-    }
-
-    Acknowledgement acknowledgement() {
-        return acknowledgement;
+        return Objects.requireNonNull(guarded, "the channel is not open");
     }
 
     /** Bytes of the extranonce that are the miner's; 0 for a standard channel. */

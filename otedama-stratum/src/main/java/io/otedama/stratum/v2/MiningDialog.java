@@ -1,40 +1,69 @@
 package io.otedama.stratum.v2;
 
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Target;
+import io.otedama.job.WideCoinbase;
+import io.otedama.security.GuardedWorker;
+import io.otedama.security.RepeatLog;
+import io.otedama.session.MinerSession;
+import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.v2.frame.FrameException;
+import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MessageReader;
 import io.otedama.stratum.v2.message.MiningMessages.CloseChannel;
 import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannel;
+import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannelSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.OpenMiningChannelError;
 import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannel;
+import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannelSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
+import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
 import io.otedama.stratum.v2.message.SubmittedShare;
-import java.net.InetAddress;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** The messages of a miner or a proxy, each given to whom it concerns. Event loop only. */
+/** The messages of a miner or a proxy: opens, changes and closes its channels, and passes the others on. Event loop only. */
 final class MiningDialog implements Dialog {
+    private static final String WORKER_BANNED = "worker-banned";
+    private static final String COINBASE_TOO_LARGE = "coinbase-too-large-for-firmware";
+
     private final V2Loop loop;
-    private final InetAddress address;
-    private final ChannelOpening opening;
+    private final V2Outbound out;
+    private final V2Connection connection;
+    private final ChannelTable channels;
+    private final ChannelJobs jobs;
     private final ChannelShares shares;
     private final CustomWorkIntake customWork;
     private final SubmittedShare share = new SubmittedShare();
+    private final String userAgent;
+    private final boolean ownWork;
 
+    /**
+     * @param userAgent what the client says it is: decides how large its coinbases may be
+     * @param ownWork true for a client that selects its work itself
+     */
     MiningDialog(
             V2Loop loop,
-            InetAddress address,
-            ChannelOpening opening,
+            V2Outbound out,
+            V2Connection connection,
+            ChannelTable channels,
+            ChannelJobs jobs,
             ChannelShares shares,
-            CustomWorkIntake customWork) {
+            String userAgent,
+            boolean ownWork) {
         this.loop = loop;
-        this.address = address;
-        this.customWork = customWork;
-        this.opening = opening;
+        this.out = out;
+        this.connection = connection;
+        this.channels = channels;
+        this.jobs = jobs;
         this.shares = shares;
-    }
-
-    @Override
-    public boolean isStarted() {
-        return true; // a proxy opens its first channel when its first miner comes
+        this.userAgent = userAgent;
+        this.ownWork = ownWork;
+        this.customWork = new CustomWorkIntake(loop, out, channels);
     }
 
     /**
@@ -43,7 +72,7 @@ final class MiningDialog implements Dialog {
      */
     @Override
     public boolean mayBeSilent() {
-        return opening.hasChannels() || !loop.terms().gate().isCrowded(address);
+        return !channels.isEmpty() || !loop.terms().gate().isCrowded(connection.address());
     }
 
     @Override
@@ -53,10 +82,10 @@ final class MiningDialog implements Dialog {
                 share.read(message);
                 shares.submit(share);
             }
-            case OPEN_STANDARD_MINING_CHANNEL -> opening.open(message.read(OpenStandardMiningChannel.class));
-            case OPEN_EXTENDED_MINING_CHANNEL -> opening.open(message.read(OpenExtendedMiningChannel.class));
-            case UPDATE_CHANNEL -> opening.update(message.read(UpdateChannel.class));
-            case CLOSE_CHANNEL -> opening.close(message.read(CloseChannel.class));
+            case OPEN_STANDARD_MINING_CHANNEL -> open(message.read(OpenStandardMiningChannel.class));
+            case OPEN_EXTENDED_MINING_CHANNEL -> open(message.read(OpenExtendedMiningChannel.class));
+            case UPDATE_CHANNEL -> update(message.read(UpdateChannel.class));
+            case CLOSE_CHANNEL -> close(message.read(CloseChannel.class));
             case SET_CUSTOM_MINING_JOB -> customWork.take(message.read(SetCustomMiningJob.class), loop.nowNs());
             default -> {
                 return false;
@@ -65,13 +94,257 @@ final class MiningDialog implements Dialog {
         return true;
     }
 
+    /** Each second; ends the channels of a worker whose ban was spoken on another connection, too. */
     @Override
-    public void tick(long now) {
-        customWork.tick(now);
+    public void tick(long nowNs) {
+        expelBanned();
+        customWork.tick(nowNs);
     }
 
     @Override
     public boolean onNewJob() {
         return customWork.onNewBlock();
+    }
+
+    // ---- opening
+
+    private void open(OpenStandardMiningChannel wish) {
+        if (ownWork) {
+            refuse(wish.requestId(), ErrorCodes.STANDARD_CHANNELS_NOT_SUPPORTED_FOR_CUSTOM_WORK);
+            return;
+        }
+        MiningChannel channel =
+                open(wish.requestId(), false, wish.userIdentity(), wish.nominalHashRate(), wish.maxTarget());
+        if (channel != null) {
+            begin(wish.requestId(), channel);
+        }
+    }
+
+    private void open(OpenExtendedMiningChannel wish) {
+        if (jobs.isStandardOnly()) {
+            refuse(wish.requestId(), ErrorCodes.EXTENDED_CHANNELS_NOT_SUPPORTED_FOR_STANDARD_JOBS);
+            return;
+        }
+        MiningChannel channel =
+                open(wish.requestId(), true, wish.userIdentity(), wish.nominalHashRate(), wish.maxTarget());
+        if (channel == null) {
+            return;
+        }
+        if (!hasExtranonce(channel, wish.minExtranonceSize())) {
+            end(channel);
+            loop.terms()
+                    .log()
+                    .info(
+                            "extranonce",
+                            RepeatLog.clean(userAgent) + " at " + connection.remoteAddress() + " wants "
+                                    + wish.minExtranonceSize() + " bytes of extranonce: there is room for "
+                                    + channel.extranonceSize());
+            refuse(wish.requestId(), ErrorCodes.MIN_EXTRANONCE_SIZE_TOO_LARGE);
+            return;
+        }
+        begin(wish.requestId(), channel);
+    }
+
+    /** As many bytes as the client needs: those of all channels, or more when the coinbase of the present job has room. */
+    private boolean hasExtranonce(MiningChannel channel, int least) {
+        V2Job job = loop.currentJob();
+        int usual = channel.extranonceSize();
+        if (least > usual
+                && least <= WideCoinbase.EXTRANONCE2_BYTES
+                && (job == null || WideCoinbase.hasRoom(channel.variantOf(job.job()), usual))) {
+            channel.widen();
+        }
+        return least <= channel.extranonceSize();
+    }
+
+    private @Nullable MiningChannel open(
+            long requestId, boolean extended, String user, float hashrate, Target maxTarget) {
+        if (!isHashrate(hashrate)) {
+            return refuse(requestId, ErrorCodes.INVALID_NOMINAL_HASHRATE);
+        }
+        if (channels.isFull()) {
+            return refuse(requestId, "too-many-channels");
+        }
+        int maxInFlight = loop.terms().limits().maxInFlightSubmits();
+        MiningChannel channel = new MiningChannel(channels.nextId(), extended, ownWork, connection, maxInFlight);
+        String refusal = loop.gate.enter(connection.address());
+        if (refusal != null) {
+            return refuse(requestId, refusal);
+        }
+        MinerSession session = loop.lane().connect(channel, connection.port());
+        if (session == null) {
+            loop.gate.leave(connection.address());
+            return refuse(requestId, ChannelGate.POOL_FULL);
+        }
+        PeerGuard.Login login = connection.guard().login(session, user, "");
+        if (!(login instanceof PeerGuard.Admitted admitted)) {
+            disconnect(session);
+            return ((PeerGuard.Refused) login).banned()
+                    ? turnAway(requestId, channel, maxTarget)
+                    : refuse(requestId, ErrorCodes.UNKNOWN_USER);
+        }
+        prepare(session, hashrate, maxTarget);
+        channel.open(session, admitted.worker(), admitted.guarded());
+        channel.easiestTarget = maxTarget;
+        return assignFirstJob(requestId, channel);
+    }
+
+    private @Nullable MiningChannel assignFirstJob(long requestId, MiningChannel channel) {
+        V2Job job = loop.currentJob();
+        if (job != null) {
+            if (isTooLarge(job, channel)) {
+                end(channel);
+                return refuse(requestId, COINBASE_TOO_LARGE);
+            }
+            channel.session().assign(job.job());
+        }
+        return channel;
+    }
+
+    /** Tells the operator when it is: the protocol has a code for it, and no words. */
+    private boolean isTooLarge(V2Job job, MiningChannel channel) {
+        String reason = channel.refusalOf(job.job());
+        if (reason != null) {
+            String worker = Objects.requireNonNull(channel.worker()).name();
+            connection.guard().logRefusal(worker, reason);
+        }
+        return reason != null;
+    }
+
+    @Override
+    public boolean dismissFrom(V2Job job) {
+        List<MiningChannel> unable = channels.all().stream()
+                .filter(channel -> !channel.passesOver(job) && isTooLarge(job, channel))
+                .toList();
+        unable.forEach(channel -> dismiss(channel, COINBASE_TOO_LARGE));
+        return !unable.isEmpty();
+    }
+
+    /** What a session must know before its first job is assigned. */
+    private void prepare(MinerSession session, float hashrate, Target maxTarget) {
+
+        session.identify(userAgent);
+        session.allowVersionRolling();
+        session.nominalHashrate(hashes(hashrate));
+        session.easiestTarget(maxTarget);
+    }
+
+    /**
+     * Beside other channels, that of a banned worker is opened and closed at once, without a session. Translators leave a pool that refuses
+     * a channel, with all their miners; when one is closed, they send that miner away alone.
+     */
+    private @Nullable MiningChannel turnAway(long requestId, MiningChannel banned, Target maxTarget) {
+        if (channels.isEmpty()) {
+            return refuse(requestId, WORKER_BANNED);
+        }
+
+        int own = channels.all().iterator().next().session().extranonce1Size();
+        byte[] prefix = new byte[banned.isExtended() ? own : own + WideCoinbase.EXTRANONCE2_BYTES];
+        confirm(requestId, banned, maxTarget, WideCoinbase.EXTRANONCE2_BYTES, prefix, ChannelTable.WIDE_GROUP);
+        out.send(new CloseChannel(banned.id(), WORKER_BANNED));
+        return null;
+    }
+
+    /** Says that a channel is open. */
+    private void confirm(
+            long requestId, MiningChannel channel, Target target, int extranonceSize, byte[] prefix, long group) {
+        out.send(
+                channel.isExtended()
+                        ? new OpenExtendedMiningChannelSuccess(
+                                requestId, channel.id(), target, extranonceSize, prefix, group)
+                        : new OpenStandardMiningChannelSuccess(requestId, channel.id(), target, prefix, group));
+    }
+
+    private void begin(long requestId, MiningChannel channel) {
+        // before there is a job, what the miner asked for: the first job then brings another
+        ShareTarget assigned = channel.session().currentTarget();
+        Target target = assigned == null ? channel.easiestTarget : assigned.target();
+        confirm(requestId, channel, target, channel.extranonceSize(), channel.extranoncePrefix(), channel.group());
+        channels.add(channel);
+        V2Job job = loop.currentJob();
+        if (job != null) {
+            jobs.sendFirst(channel, job);
+            connection.spoke();
+        }
+    }
+
+    private @Nullable MiningChannel refuse(long requestId, String code) {
+        out.send(new OpenMiningChannelError(requestId, code));
+        return null;
+    }
+
+    private static boolean isHashrate(float hashrate) {
+        return Float.isFinite(hashrate) && hashrate >= 0;
+    }
+
+    private static BigInteger hashes(float hashrate) {
+        return new BigDecimal(hashrate).toBigInteger();
+    }
+
+    // ---- changing and closing
+
+    /** What changes is said by SetTarget, with the next job; when nothing does, at once, for those who wait for it. */
+    private void update(UpdateChannel wish) {
+        MiningChannel channel = channels.find(wish.channelId());
+        if (channel == null) {
+            out.send(new UpdateChannelError(wish.channelId(), ErrorCodes.INVALID_CHANNEL_ID));
+        } else if (!isHashrate(wish.nominalHashRate())) {
+            out.send(new UpdateChannelError(wish.channelId(), ErrorCodes.INVALID_NOMINAL_HASHRATE));
+        } else {
+            channel.session().nominalHashrate(hashes(wish.nominalHashRate()));
+            channel.session().easiestTarget(wish.maximumTarget());
+            channel.easiestTarget = wish.maximumTarget();
+            jobs.confirmTarget(channel);
+        }
+    }
+
+    /** Closes a channel, or all of a group. */
+    private void close(CloseChannel wish) {
+        channels.named(wish.channelId()).forEach(this::close);
+    }
+
+    @Override
+    public void closeAll() {
+        channels.copy().forEach(this::close);
+    }
+
+    private void close(MiningChannel channel) {
+        shares.forget(channel);
+        channels.remove(channel);
+        end(channel);
+    }
+
+    private void expelBanned() {
+        GuardedWorker banned = null;
+        for (MiningChannel channel : channels.all()) {
+            banned = channel.guarded().isBanned() ? channel.guarded() : banned;
+        }
+        if (banned != null) {
+            expel(banned);
+        }
+    }
+
+    @Override
+    public void expel(GuardedWorker culprit) {
+        for (MiningChannel channel : channels.copy()) {
+            if (channel.guarded().equals(culprit)) {
+                dismiss(channel, WORKER_BANNED);
+            }
+        }
+    }
+
+    private void dismiss(MiningChannel channel, String code) {
+        close(channel);
+        out.send(new CloseChannel(channel.id(), code));
+    }
+
+    private void end(MiningChannel channel) {
+        connection.guard().forget(channel.guarded());
+        disconnect(channel.session());
+    }
+
+    private void disconnect(MinerSession session) {
+        loop.lane().disconnect(session);
+        loop.gate.leave(connection.address());
     }
 }

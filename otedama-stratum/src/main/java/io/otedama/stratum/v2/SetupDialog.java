@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Waits for SetupConnection, which must come first, and answers it. Event loop only. */
 final class SetupDialog implements Dialog {
-    /** The only version there is. */
-    static final int VERSION = 2;
 
     private final V2Connection connection;
     private final V2Outbound out;
@@ -32,11 +30,6 @@ final class SetupDialog implements Dialog {
     }
 
     @Override
-    public boolean isStarted() {
-        return false;
-    }
-
-    @Override
     public boolean mayBeSilent() {
         return false;
     }
@@ -47,13 +40,13 @@ final class SetupDialog implements Dialog {
             throw new FrameException(message.type().title() + " came before SetupConnection");
         }
         SetupConnection setup = message.read(SetupConnection.class);
-        CustomJobs custom = customJobs;
-        if (setup.minVersion() > VERSION || setup.maxVersion() < VERSION) {
+
+        if (setup.minVersion() > Protocol.VERSION || setup.maxVersion() < Protocol.VERSION) {
             refuse(0, ErrorCodes.PROTOCOL_VERSION_MISMATCH);
         } else if (setup.protocol() == Protocol.MINING) {
             mine(setup);
-        } else if (setup.protocol() == Protocol.JOB_DECLARATION && custom != null) {
-            declare(setup.flags(), custom);
+        } else if (setup.protocol() == Protocol.JOB_DECLARATION && customJobs != null) {
+            declare(setup.flags(), customJobs);
         } else {
             refuse(0, ErrorCodes.UNSUPPORTED_PROTOCOL);
         }
@@ -77,7 +70,7 @@ final class SetupDialog implements Dialog {
         }
         boolean ownWork = (flags & SetupFlags.REQUIRES_WORK_SELECTION) != 0;
         out.send(new SetupConnectionSuccess(
-                VERSION,
+                Protocol.VERSION,
                 (versionRolling ? 0 : SetupFlags.REQUIRES_FIXED_VERSION)
                         | (ownWork ? SetupFlags.REQUIRES_EXTENDED_CHANNELS : 0)));
         boolean standardJobs = (flags & SetupFlags.REQUIRES_STANDARD_JOBS) != 0;
@@ -93,7 +86,7 @@ final class SetupDialog implements Dialog {
             refuse(unsupported, ErrorCodes.UNSUPPORTED_FEATURE_FLAGS);
             return;
         }
-        out.send(new SetupConnectionSuccess(VERSION, 0));
+        out.send(new SetupConnectionSuccess(Protocol.VERSION, 0));
         connection.declare(custom, flags == 0 ? null : blocks);
     }
 

@@ -48,7 +48,6 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     private final MessageReader reader = new MessageReader();
     private Dialog dialog;
     private boolean owesFirstMessage;
-    private @Nullable ChannelOpening opening;
 
     V2Connection(
             V2Loop loop, Channel channel, InetAddress address, PortDifficulty port, FrameCipher in, V2Outbound out) {
@@ -57,8 +56,8 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         this.port = port;
         this.loop = loop;
         this.out = out;
-        this.decoder = new FrameDecoder(in, Sv2Settings.MAX_PAYLOAD_BYTES, loop.buffers(), this);
-        this.channels = new ChannelTable(loop.settings().maxChannels());
+        this.decoder = new FrameDecoder(in, Sv2Settings.MAX_PAYLOAD_BYTES, loop.buffers, this);
+        this.channels = new ChannelTable(loop.settings.maxChannels());
         this.shares = new ChannelShares(loop, out, channels, guard(), pace());
         this.jobs = new ChannelJobs(loop, out, channels);
 
@@ -74,9 +73,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         if (standardJobsOnly) {
             jobs.useStandardJobsOnly();
         }
-        ChannelOpening channelOpening = new ChannelOpening(loop, out, this, channels, jobs, shares, userAgent, ownWork);
-        opening = channelOpening;
-        dialog = new MiningDialog(loop, address(), channelOpening, shares, new CustomWorkIntake(loop, out, channels));
+        dialog = new MiningDialog(loop, out, this, channels, jobs, shares, userAgent, ownWork);
     }
 
     /** SetupConnection is answered: from now on this peer declares jobs; without {@code blocks} coinbases alone. */
@@ -149,14 +146,14 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         loop.terms().metrics().malformed.increment();
         LOG.debug("a connection ends: {}", error.getMessage());
         // whoever sends noise instead of a handshake is found out by its first frame
-        guard().misbehaved(dialog instanceof SetupDialog ? Misbehaviour.FAILED_HANDSHAKE : Misbehaviour.MALFORMED);
+        guard().misbehaved(isStarted() ? Misbehaviour.MALFORMED : Misbehaviour.FAILED_HANDSHAKE);
         drop();
     }
 
     private void strike(String problem) {
         LOG.debug("not understood: {}", problem);
         guard().strike();
-        if (dialog instanceof SetupDialog) {
+        if (!isStarted()) {
             drop();
         }
     }
@@ -187,9 +184,10 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         return port;
     }
 
+    /** SetupConnection is enough: a proxy opens its first channel when its first miner comes. */
     @Override
     protected boolean isStarted() {
-        return dialog.isStarted();
+        return !(dialog instanceof SetupDialog);
     }
 
     /** The protocol has no way to ask whether somebody is there, and a slow miner has nothing to say for hours. */
@@ -217,13 +215,8 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
 
     @Override
     protected void tick(long nowNs) {
-        ChannelOpening open = opening;
-        if (open != null) {
-            open.expelBanned();
-        }
-        shares.tick(nowNs);
-
         dialog.tick(nowNs);
+        shares.tick(nowNs);
         settle();
     }
 
@@ -239,8 +232,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         if (job.isNewBlock()) {
             shares.acknowledgeAll(); // the miner that found the block hears so
         }
-        ChannelOpening open = opening;
-        boolean dismissed = open != null && open.dismissFrom(job);
+        boolean dismissed = dialog.dismissFrom(job);
         boolean written = super.offer(job);
         boolean taken = dialog.onNewJob(); // behind the target that its shares must meet
         return dismissed || written || taken;
@@ -278,10 +270,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
 
     @Override
     protected void expel(GuardedWorker culprit) {
-        ChannelOpening open = opening;
-        if (open != null) {
-            open.expel(culprit);
-        }
+        dialog.expel(culprit);
     }
 
     @Override
@@ -296,10 +285,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
 
     @Override
     protected void release() {
-        ChannelOpening open = opening;
-        if (open != null) {
-            open.closeAll();
-        }
+        dialog.closeAll();
         decoder.close();
     }
 }

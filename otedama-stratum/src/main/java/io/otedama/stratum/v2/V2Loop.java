@@ -6,19 +6,20 @@ import io.otedama.stratum.loop.MinerLoop;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.v2.frame.FrameBuffers;
 import io.otedama.stratum.v2.frame.FrameWriter;
+import java.util.function.Function;
 
 /** One event loop that speaks Stratum V2, with what its connections reuse from message to message. */
 final class V2Loop extends MinerLoop<V2Job> {
-    private final Sv2Settings settings;
-    private final JobTokens tokens;
-    private final DeclarationWorkers declarations;
-    private final ChannelGate gate;
-    private final FrameBuffers buffers = new FrameBuffers();
-    private final FrameWriter writer = new FrameWriter();
-    private final ShareSubmission submission = new ShareSubmission();
-    private final MerkleRoots merkleRoots = new MerkleRoots();
+    final Sv2Settings settings;
+    final JobTokens tokens;
+    final DeclarationWorkers declarations;
+    final ChannelGate gate;
+    final FrameBuffers buffers = new FrameBuffers();
+    final FrameWriter writer = new FrameWriter();
+    final ShareSubmission submission = new ShareSubmission();
+    final MerkleRoots merkleRoots = new MerkleRoots();
 
-    V2Loop(
+    private V2Loop(
             EventLoop eventLoop,
             ServerTerms terms,
             Sv2Settings settings,
@@ -32,35 +33,11 @@ final class V2Loop extends MinerLoop<V2Job> {
         this.settings = settings;
     }
 
-    Sv2Settings settings() {
-        return settings;
-    }
-
-    JobTokens tokens() {
-        return tokens;
-    }
-
-    DeclarationWorkers declarations() {
-        return declarations;
-    }
-
-    ChannelGate gate() {
-        return gate;
-    }
-
-    FrameBuffers buffers() {
-        return buffers;
-    }
-
-    FrameWriter writer() {
-        return writer;
-    }
-
-    ShareSubmission submission() {
-        return submission;
-    }
-
-    MerkleRoots merkleRoots() {
-        return merkleRoots;
+    /** Makes the loops of one server, which share its tokens, declared jobs and places for channels. */
+    static Function<EventLoop, V2Loop> factory(ServerTerms terms, Sv2Settings settings) {
+        JobTokens tokens = new JobTokens(terms.clock());
+        DeclarationWorkers declarations = new DeclarationWorkers();
+        ChannelGate gate = new ChannelGate(terms, settings);
+        return eventLoop -> new V2Loop(eventLoop, terms, settings, tokens, declarations, gate);
     }
 }

@@ -14,8 +14,8 @@ final class V2Outbound extends Outbound {
 
     V2Outbound(Channel channel, FrameCipher cipher, V2Loop loop) {
         super(channel);
-        this.writer = loop.writer(); // empty between two uses
-        this.encoder = new FrameEncoder(cipher, loop.buffers());
+        this.writer = loop.writer; // empty between two uses
+        this.encoder = new FrameEncoder(cipher, loop.buffers);
     }
 
     /** Where to write the next frames; {@link #seal} sends them. */

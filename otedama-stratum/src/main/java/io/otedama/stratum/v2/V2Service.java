@@ -14,23 +14,7 @@ public final class V2Service extends MinerService<V2Job, V2Loop> {
 
     /** Opens a lane into the engine for each loop. */
     public V2Service(ServerTerms terms, Sv2Settings settings, List<EventLoop> eventLoops) {
-        this(
-                terms,
-                settings,
-                eventLoops,
-                new JobTokens(terms.clock()),
-                new DeclarationWorkers(),
-                new ChannelGate(terms, settings));
-    }
-
-    private V2Service(
-            ServerTerms terms,
-            Sv2Settings settings,
-            List<EventLoop> eventLoops,
-            JobTokens tokens,
-            DeclarationWorkers declarations,
-            ChannelGate gate) {
-        super(terms, eventLoops, eventLoop -> new V2Loop(eventLoop, terms, settings, tokens, declarations, gate));
+        super(terms, eventLoops, V2Loop.factory(terms, settings));
     }
 
     @Override
