@@ -99,7 +99,7 @@ class TidyTest {
                     "PoolSettings",
                     "Sv2ClientConfig"),
             "an answer of the HTTP API, whose fields stand in the order of its JSON",
-            Set.of("BlockView", "MergedView", "PoolView", "User", "UserWorker", "WorkerView"),
+            Set.of("BlockView", "MergedView", "PoolView", "WorkerView"),
             "the fields of a message or a table's row, in the order in which they are written",
             Set.of(
                     "Figures",
