@@ -140,10 +140,9 @@ public final class AttackCommand implements Callable<Integer> {
     }
 
     private List<Long> pids() {
-        if (pid != null && !ServerProcess.exists(pid)) {
-            throw output.wrong("--pid: there is no process " + pid + ", or this is no Linux");
-        }
-        return pid == null ? List.of() : List.of(pid);
+        List<Long> pids = pid == null ? List.of() : List.of(pid);
+        pids.forEach(one -> ServerProcess.check(one, output.refusal()));
+        return pids;
     }
 
     private int attack(

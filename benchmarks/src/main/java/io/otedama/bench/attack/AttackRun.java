@@ -5,9 +5,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.otedama.bench.miner.MinerLoops;
-import io.otedama.bench.miner.MinerProtocol;
 import io.otedama.security.TokenBucket;
-import io.otedama.stratum.client.LoadConnections;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HashSet;
@@ -34,7 +32,7 @@ final class AttackRun implements AutoCloseable {
     private final MinerLoops group = new MinerLoops("attack", 1);
     private final EventLoop loop = group.next();
     private final SplittableRandom random;
-    private final MinerProtocol miners = LoadConnections.plain(number -> "attacker." + number);
+
     private final AttackCount count = new AttackCount();
     private final AttackBudget budget;
     private final @Nullable AttackWire[] seats;
@@ -128,7 +126,7 @@ final class AttackRun implements AutoCloseable {
         count.attempts++;
         taken[seat] = true;
         Bootstrap bootstrap = MinerLoops.dial(loop, channel -> {
-                    AttackWire wire = new AttackWire(this, channel, miners, number);
+                    AttackWire wire = new AttackWire(this, channel, number);
                     channel.pipeline().addLast(wire);
                     wire.use(attack.attacker().apply(wire));
                     seats[seat] = wire;

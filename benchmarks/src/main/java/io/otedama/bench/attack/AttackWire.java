@@ -4,9 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.otedama.bench.miner.MinerConnection;
-import io.otedama.bench.miner.MinerEvents;
-import io.otedama.bench.miner.MinerProtocol;
+import io.otedama.bench.miner.Miner;
+import io.otedama.bench.miner.MinerSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -21,22 +20,24 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     /** What an attacker may have waiting for a server that does not read. */
     static final int MAX_WAITING_BYTES = 65_536;
 
+    private static final MinerSettings MINERS = MinerSettings.plain("attacker.{n}", 500);
+
     /** Counts the connections of a seat's attack. */
     final int number;
 
     private final AttackRun run;
     private final Channel channel;
-    private final MinerProtocol miners;
+
     private @Nullable Attacker attacker;
     private long openedNs;
     private boolean answered;
     private boolean leaving;
     private boolean speaksItself;
 
-    AttackWire(AttackRun run, Channel channel, MinerProtocol miners, int number) {
+    AttackWire(AttackRun run, Channel channel, int number) {
         this.run = run;
         this.channel = channel;
-        this.miners = miners;
+
         this.number = number;
     }
 
@@ -91,18 +92,19 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
         channel.config().setAutoRead(false);
     }
 
-    /** Speaks Stratum V1 as a miner does; what the server sends goes there. */
-    MinerConnection mine(MinerEvents events) {
+    /** Lets a miner speak Stratum V1; what the server sends goes there. */
+    Miner mine() {
         speaksItself = true;
-        return miners.join(channel, number, events);
+        Miner miner = new Miner(MINERS, number, (from, submit, code, message) -> {
+            run.count().sharesAccepted += code == 0 ? 1 : 0;
+            run.count().sharesRejected += code == 0 ? 0 : 1;
+        });
+        miner.join(channel);
+        return miner;
     }
 
     SplittableRandom random() {
         return run.random();
-    }
-
-    AttackCount count() {
-        return run.count();
     }
 
     /** Milliseconds that the connection has stood. */

@@ -1,6 +1,8 @@
 package io.otedama.bench.attack;
 
 import io.otedama.bench.attack.Attack.Origin;
+import io.otedama.bench.miner.Miner;
+import io.otedama.bench.miner.ShareKind;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,6 +18,10 @@ final class Attacks {
     /** What the pool under attack takes as one line unless it is told otherwise. */
     private static final int LINE_CAP_BYTES = 16_384;
 
+    /** Of a submit, roughly: what is taken from the budget for one. */
+    private static final int SUBMIT_BYTES = 128;
+
+    private static final int SUBMITS_PER_TURN = 64;
     private static final int PIECE_BYTES = 8_192;
     private static final int SMALL_BUFFER_BYTES = 2_048;
     private static final int NAMES_PER_CONNECTION = 200;
@@ -68,16 +74,16 @@ final class Attacks {
             new Attack(
                     "share-flood",
                     "shares of the right form that miss the target, from authorized workers",
-                    wire -> new MinerAttacker(wire, false)),
+                    wire -> flood(wire, ShareKind.RANDOM)),
             new Attack(
                             "bad-neighbour",
                             "shares that miss the target, from the addresses of the honest miners",
-                            wire -> new MinerAttacker(wire, false))
+                            wire -> flood(wire, ShareKind.RANDOM))
                     .from(Origin.HONEST_ADDRESS),
             new Attack(
                     "duplicate-storm",
                     "a good share of each worker, sent again and again",
-                    wire -> new MinerAttacker(wire, true)),
+                    wire -> flood(wire, ShareKind.DUPLICATE)),
             new Attack("slow-readers", "workers that ask on and on and never read an answer", Attacks::deaf)
                     .withReceiveBuffer(SMALL_BUFFER_BYTES),
             new Attack(
@@ -148,6 +154,17 @@ final class Attacks {
             if (wire.millis() >= FLASH_MILLIS) {
                 wire.leave();
             }
+        };
+    }
+
+    /** Begins as a miner does, with a worker of its own, and sends as much as it may once it has work. */
+    private static Attacker flood(AttackWire wire, ShareKind kind) {
+        Miner miner = wire.mine();
+        return () -> {
+            for (int i = 0; i < SUBMITS_PER_TURN && miner.hasRoom() && wire.maySend(SUBMIT_BYTES); i++) {
+                miner.submit(kind);
+            }
+            miner.flush();
         };
     }
 

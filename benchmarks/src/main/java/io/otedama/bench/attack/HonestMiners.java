@@ -4,7 +4,6 @@ import io.otedama.bench.load.LoadPlan;
 import io.otedama.bench.load.LoadRun;
 import io.otedama.bench.load.Measurement;
 import io.otedama.bench.load.Pace;
-import io.otedama.bench.load.PlanOptions;
 import io.otedama.bench.load.Tally;
 import io.otedama.internal.Threads;
 import java.net.InetSocketAddress;
@@ -48,7 +47,7 @@ final class HonestMiners implements AutoCloseable {
         all.add("--server=" + server.getHostString() + ":" + server.getPort());
         all.add("--connections=" + miners);
         all.addAll(List.of("--ramp=500", "--depth=4", "--connect-seconds=30"));
-        LoadPlan plan = PlanOptions.parse(all.toArray(String[]::new));
+        LoadPlan plan = LoadPlan.parse(all.toArray(String[]::new));
         return new Party(
                 new LoadRun(plan, miner -> AttackAddresses.honest(first + miner)), new Pace(perMiner * miners));
     }

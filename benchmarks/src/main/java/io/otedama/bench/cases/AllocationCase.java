@@ -5,7 +5,6 @@ import io.otedama.bench.load.LoadPlan;
 import io.otedama.bench.load.LoadRun;
 import io.otedama.bench.load.Measurement;
 import io.otedama.bench.load.Pace;
-import io.otedama.bench.load.PlanOptions;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.chain.Difficulty;
@@ -72,7 +71,7 @@ public final class AllocationCase extends CaseCommand {
     }
 
     private BenchResult measure(InetSocketAddress server) {
-        LoadPlan plan = PlanOptions.parse(
+        LoadPlan plan = LoadPlan.parse(
                 "--server=127.0.0.1:" + server.getPort(),
                 "--connections=50",
                 "--depth=8",

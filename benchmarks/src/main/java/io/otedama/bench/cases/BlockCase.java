@@ -5,7 +5,6 @@ import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.node.regtest.MockNode;
 import io.otedama.node.regtest.MockNodeConfig;
 import io.otedama.stratum.StratumServer;
-import io.otedama.stratum.client.WorkUnit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -49,26 +48,26 @@ public final class BlockCase extends BlocksCase {
                         server,
                         MeasuredPool.EVERY_HASH,
                         settings -> settings.journal(data.journal()).dataDirectory(data.path()));
-                BlockMiner miner = new BlockMiner(server.localAddress());
+                BlockFinder miner = new BlockFinder(server.localAddress());
                 BareHop floor = new BareHop()) {
             return measure(pool.node, miner, firstBytes, floor);
         }
     }
 
-    private BenchResult measure(MockNode node, BlockMiner miner, BlockingQueue<Long> firstBytes, BareHop floor)
+    private BenchResult measure(MockNode node, BlockFinder miner, BlockingQueue<Long> firstBytes, BareHop floor)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         Latencies fromSubmit = new Latencies(blocks);
         Latencies fromWritten = new Latencies(blocks);
         Latencies bare = new Latencies(blocks);
         long firstNs = 0;
         for (int i = 0; i < warmUp + blocks; i++) {
-            WorkUnit solved = miner.solveNext();
+            miner.awaitWork();
             node.awaitPrepared();
             rest();
             long bareNs = floor.measure();
             rest();
 
-            BlockMiner.Sent sent = miner.submit(solved);
+            BlockFinder.Sent sent = miner.submit();
             Long firstByteNs = firstBytes.poll(WAIT_SECONDS, TimeUnit.SECONDS);
             if (firstByteNs == null || !sent.accepted().get(WAIT_SECONDS, TimeUnit.SECONDS)) {
                 throw new IllegalStateException("block " + i + " did not arrive, or its share was refused");

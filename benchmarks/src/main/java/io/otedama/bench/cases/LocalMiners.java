@@ -8,12 +8,9 @@ import io.netty.channel.local.LocalAddress;
 import io.netty.channel.local.LocalChannel;
 import io.netty.channel.local.LocalIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.otedama.bench.miner.MinerConnection;
-import io.otedama.bench.miner.MinerEvents;
+import io.otedama.bench.miner.Miner;
 import io.otedama.bench.miner.MinerLoops;
-import io.otedama.bench.miner.MinerProtocol;
-import io.otedama.stratum.client.LoadConnections;
-import io.otedama.stratum.client.MinerJob;
+import io.otedama.bench.miner.ShareKind;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +25,7 @@ final class LocalMiners implements AutoCloseable {
 
     private final LocalV1FrontEnd pool;
     private final int shares;
-    private final MinerProtocol protocol = LoadConnections.plain(MeasuredPool::worker);
+
     private final Semaphore places = new Semaphore(AT_ONCE);
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("local-miners", true), LocalIoHandler.newFactory());
@@ -51,7 +48,7 @@ final class LocalMiners implements AutoCloseable {
             var unused = new Bootstrap()
                     .group(group)
                     .channel(LocalChannel.class)
-                    .handler(MinerLoops.initializer(channel -> new Miner(channel, number)))
+                    .handler(MinerLoops.initializer(channel -> join(channel, number)))
                     .connect(pool.address(), new LocalAddress("miner-" + number));
         }
         take(AT_ONCE);
@@ -70,41 +67,33 @@ final class LocalMiners implements AutoCloseable {
         MinerLoops.end(group);
     }
 
-    /** Leaves its channel when its shares are answered: its memory is not the pool's. */
-    private final class Miner implements MinerEvents {
-        private final Channel channel;
-        private final MinerConnection connection;
-        private int submitted;
-        private int answered;
-
-        private Miner(Channel channel, int number) {
-            this.channel = channel;
-            connection = protocol.join(channel, number, this);
-        }
-
-        @Override
-        public void onReadComplete() {
-            MinerJob job = connection.job();
-            while (job != null && submitted < shares) {
-                connection.submit(job, new byte[job.extranonceSize()], submitted++);
+    /** The miner leaves its channel when its shares are answered: its memory is not the pool's. */
+    private void join(Channel channel, int number) {
+        Miner.Listener listener = new Miner.Listener() {
+            @Override
+            public void onWork(Miner miner) {
+                while (miner.hasRoom()) {
+                    miner.submit(ShareKind.GOOD);
+                }
             }
-        }
 
-        @Override
-        public void onReply(long id, int code, String message) {
-            if (code != 0) {
-                trouble = "a share was refused: " + message;
+            @Override
+            public void onReply(Miner miner, Miner.Submit submit, int code, String message) {
+                if (code != 0) {
+                    trouble = "a share was refused: " + message;
+                }
+                if (miner.outstanding() == 0) {
+                    channel.pipeline().removeLast();
+                    places.release();
+                }
             }
-            if (++answered == shares) {
-                channel.pipeline().removeLast();
+
+            @Override
+            public void onClosed(Miner miner, int unanswered, String why) {
+                trouble = why;
                 places.release();
             }
-        }
-
-        @Override
-        public void onClosed(String why) {
-            trouble = why;
-            places.release();
-        }
+        };
+        new Miner(MeasuredPool.miners(shares), number, listener).join(channel);
     }
 }

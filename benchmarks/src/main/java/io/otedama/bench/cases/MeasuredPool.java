@@ -2,6 +2,7 @@ package io.otedama.bench.cases;
 
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
+import io.otedama.bench.miner.MinerSettings;
 import io.otedama.chain.Difficulty;
 import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.MockNode;
@@ -54,9 +55,9 @@ final class MeasuredPool implements AutoCloseable {
         pool.start();
     }
 
-    /** The user name of a machine on the main chain. */
-    static String worker(int number) {
-        return MAIN_ADDRESS + ".rig" + number;
+    /** Machines on the main chain, with so many shares on their way at most. */
+    static MinerSettings miners(int depth) {
+        return MinerSettings.plain(MAIN_ADDRESS + ".rig{n}", depth);
     }
 
     /** For miners over a free port of 127.0.0.1. */

@@ -3,12 +3,10 @@ package io.otedama.bench.cases;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.bench.run.Waits;
-import io.otedama.chain.BlockHeader;
 import io.otedama.node.regtest.MockNodeConfig;
 import io.otedama.p2p.Federation;
 import io.otedama.p2p.MemberState;
 import io.otedama.stratum.StratumServer;
-import io.otedama.stratum.client.WorkUnit;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -96,7 +94,7 @@ public final class RelayCase extends BlocksCase {
                         .member(Federation.keyOf(one) + "@" + LOOPBACK + ":" + wire.port())
                         .build();
                 try (Site member = new Site(chain, second);
-                        BlockMiner miner = new BlockMiner(finder.server.localAddress())) {
+                        BlockFinder miner = new BlockFinder(finder.server.localAddress())) {
                     Waits.require(
                             () -> second.members().stream().anyMatch(MemberState::linked),
                             WAIT_SECONDS,
@@ -107,14 +105,13 @@ public final class RelayCase extends BlocksCase {
         }
     }
 
-    private BenchResult measure(Site finder, Site member, BlockMiner miner, CountingRelay wire)
+    private BenchResult measure(Site finder, Site member, BlockFinder miner, CountingRelay wire)
             throws InterruptedException {
         Latencies latencies = new Latencies(blocks);
         long bytesBefore = 0;
         long blockBytes = 0;
         for (int i = 0; i < warmUp + blocks; i++) {
-            WorkUnit solved = miner.solveNext();
-            member.relay.awaitWorkOn(BlockHeader.parse(solved.header(), 0).previousBlock(), WAIT_SECONDS);
+            member.relay.awaitWorkOn(miner.awaitWork(), WAIT_SECONDS);
             finder.pool.node.awaitPrepared();
             member.pool.node.awaitPrepared();
             rest();
@@ -122,7 +119,7 @@ public final class RelayCase extends BlocksCase {
                 bytesBefore = wire.down() + wire.up();
             }
 
-            miner.submit(solved);
+            miner.submit();
             long foundNs = finder.relay.awaitFound(WAIT_SECONDS);
             Arrival arrival = member.awaitArrival(foundNs);
             if (i >= warmUp) {

@@ -1,60 +1,57 @@
 package io.otedama.bench.load;
 
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import io.otedama.bench.miner.Miner;
+import io.otedama.bench.run.Waits;
 import org.HdrHistogram.Histogram;
 
-/** Counts the miners that have got their first work, and how long each took. Any thread. */
+/** Counts the miners of one crowd that have got their first work, and how long each took. Any thread. */
 final class Arrivals {
     private static final long MAX_NS = 600_000_000_000L;
 
-    private final CountDownLatch missing;
+    final long startNs = System.nanoTime();
+
+    /** Why the last connection ended. */
+    volatile String trouble = "";
+
+    private final int wanted;
     private final Histogram latency = new Histogram(1_000, MAX_NS, 3);
     private long lastNs;
-    private volatile boolean givenUp;
+    private boolean givenUp;
 
     Arrivals(int wanted) {
-        missing = new CountDownLatch(wanted);
+        this.wanted = wanted;
     }
 
-    synchronized void add(LoadMiner miner) {
+    synchronized void add(Miner miner) {
         lastNs = System.nanoTime();
         latency.recordValue(Math.min(MAX_NS, lastNs - miner.connectNs()));
-        missing.countDown();
     }
 
-    /** One will never have work: nobody needs to wait for the others. */
-    void giveUp() {
-        givenUp = true;
-        while (missing.getCount() > 0) {
-            missing.countDown();
-        }
+    /** When one ends that never had work, nobody needs to wait for the others. */
+    synchronized void gone(Miner miner, String why) {
+        trouble = why;
+        givenUp |= !miner.hadWork();
     }
 
-    boolean isGivenUp() {
+    synchronized boolean isGivenUp() {
         return givenUp;
     }
 
-    /** False when one will never be there, or the time was over before all were. */
-    boolean await(int seconds) {
-        try {
-            return missing.await(seconds, TimeUnit.SECONDS) && !givenUp;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    synchronized long count() {
+    private synchronized long count() {
         return latency.getTotalCount();
     }
 
-    synchronized long lastNs() {
-        return lastNs;
+    /** @throws IllegalStateException when one will never have work, or the time is over before all have */
+    void await(int seconds) {
+        Waits.await(() -> isGivenUp() || count() == wanted, seconds);
+        if (count() < wanted) {
+            throw new IllegalStateException("only " + count() + " of " + wanted + " connections had work "
+                    + (isGivenUp() ? "when one ended: " + trouble : "after " + seconds + " s"));
+        }
     }
 
-    /** From the attempt to connect to the first job, in nanoseconds. */
-    synchronized Histogram latency() {
-        return latency.copy();
+    /** @param residentBytes that the server has grown by */
+    synchronized LoadRun.Crowd crowd(long residentBytes) {
+        return new LoadRun.Crowd(wanted, (lastNs - startNs) / 1e9, latency.copy(), residentBytes);
     }
 }

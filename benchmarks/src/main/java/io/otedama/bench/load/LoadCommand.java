@@ -87,7 +87,7 @@ public final class LoadCommand extends LoadingCommand {
                 .parameter("seconds", seconds);
         report.number("connect", LoadReport.crowd(run.connect()));
         double premineSeconds = run.warmUp(pace, warmup);
-        if (plan.premine() > 0) {
+        if (plan.premine > 0) {
             report.number("premineSeconds", LoadReport.round(premineSeconds));
         }
         report.number("load", LoadReport.phase(run.measure(pace, seconds)));
@@ -128,7 +128,7 @@ public final class LoadCommand extends LoadingCommand {
             throw output.wrong((metrics == null ? "--storm-rounds" : "--metrics") + " is of no use without --storm");
         }
         LoadPlan plan = plan("");
-        OpenFiles.check("--storm", plan.connections() + storm, output.refusal());
+        OpenFiles.check("--storm", plan.connections + storm, output.refusal());
         return plan;
     }
 

@@ -1,21 +1,14 @@
 package io.otedama.bench.load;
 
 import io.netty.channel.EventLoop;
-import io.otedama.bench.miner.MinerLoops;
-import io.otedama.bench.miner.MinerProtocol;
-import io.otedama.pow.PowHasher;
-import java.net.SocketAddress;
+import io.otedama.bench.miner.Miner;
+import io.otedama.bench.miner.ShareKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,101 +20,39 @@ import org.jspecify.annotations.Nullable;
  *   saturating every answer is followed by a submit, sent with all others of the same read
  * </pre>
  */
-@SuppressWarnings("FutureReturnValueIgnored") // of timers, and of attempts to connect, whose ends are heard
-final class LoadLoop {
+@SuppressWarnings("FutureReturnValueIgnored") // of timers
+final class LoadLoop implements Miner.Listener {
     /** A paced loop sends no more often than this; shares due in between go out together. */
     private static final long TURN_NS = 100_000;
 
-    private static final long ANSWER_SECONDS = 600;
+    final EventLoop eventLoop;
+    final FanoutLog fanout = new FanoutLog();
 
-    private final LoadPlan plan;
-    private final EventLoop eventLoop;
-    private final Consumer<LoadMiner> settled;
-    private final BiConsumer<LoadMiner, String> gone;
+    /** Those that submit when it is their turn. */
+    final List<Miner> miners = new ArrayList<>();
 
-    private final MinerProtocol protocol;
-    private final FanoutLog fanout = new FanoutLog();
-    private final List<LoadMiner> miners = new ArrayList<>();
-    private final ArrayDeque<LoadMiner> touched = new ArrayDeque<>();
-    private final SplittableRandom random;
-    private final PowHasher hasher;
+    /** Submits without an answer. */
+    int outstanding;
+
+    private final ShareMix mix;
+    private final int depth;
+    private final Supplier<Arrivals> arrivals;
+    private final ArrayDeque<Miner> touched = new ArrayDeque<>();
+    private final SplittableRandom random = new SplittableRandom();
+    private final DueTimes due = new DueTimes();
+
     private Tally tally = new Tally();
     private Pace pace = Pace.NONE;
-    private final DueTimes due = new DueTimes();
     private int next;
-    private int capacity;
-    private int outstanding;
     private int phase;
-    private boolean ended;
     private @Nullable RuntimeException failure;
 
-    /**
-     * @param settled told when a miner has its first work on a connection
-     * @param gone told why a connection ended, or never came about
-     */
-    LoadLoop(
-            LoadPlan plan,
-            EventLoop eventLoop,
-            long seed,
-            Consumer<LoadMiner> settled,
-            BiConsumer<LoadMiner, String> gone) {
-        this.plan = plan;
+    /** @param arrivals hears of miners that have got their first work, and of connections that end */
+    LoadLoop(LoadPlan plan, EventLoop eventLoop, Supplier<Arrivals> arrivals) {
+        this.mix = plan.mix();
+        this.depth = plan.miners().depth();
         this.eventLoop = eventLoop;
-
-        this.protocol = plan.newProtocol();
-        this.hasher = plan.algorithm().newHasher();
-        this.random = new SplittableRandom(seed);
-        this.settled = settled;
-        this.gone = gone;
-    }
-
-    /** For one miner; the hasher is the loop's. */
-    ShareSource newSource(long firstExtranonce2) {
-        return new ShareSource(hasher, plan.rollNonce(), firstExtranonce2);
-    }
-
-    /** Asks on the loop's own thread, and waits for the answer. Any other thread. */
-    <T> T ask(Function<LoadLoop, T> question) {
-        return await(eventLoop.submit(() -> question.apply(this)));
-    }
-
-    /** Has it done on the loop's own thread, and waits for that. Any other thread. */
-    void run(Runnable task) {
-        await(eventLoop.submit(task));
-    }
-
-    /**
-     * @throws IllegalStateException with the message of what the loop has thrown
-     */
-    static <T> T await(Future<T> future) {
-        try {
-            return future.get(ANSWER_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new IllegalStateException(String.valueOf(cause.getMessage()), cause);
-        } catch (TimeoutException e) {
-            throw new IllegalStateException("the generator's event loop does not answer", e);
-        }
-    }
-
-    EventLoop eventLoop() {
-        return eventLoop;
-    }
-
-    Tally tally() {
-        return tally;
-    }
-
-    FanoutLog fanout() {
-        return fanout;
-    }
-
-    /** Miners that submit when it is their turn. */
-    int connections() {
-        return miners.size();
+        this.arrivals = arrivals;
     }
 
     /**
@@ -130,7 +61,13 @@ final class LoadLoop {
      * @throws RuntimeException that the last one ended with
      */
     Tally begin(Pace newPace, int loops) {
-        endPhase();
+        if (failure != null) {
+            throw failure;
+        }
+        if (isPaced() && !miners.isEmpty()) {
+            sendDue();
+            due.settle(System.nanoTime(), tally);
+        }
         Tally before = tally;
         boolean goesOn = newPace.equals(pace);
         tally = new Tally();
@@ -140,9 +77,8 @@ final class LoadLoop {
         }
         phase++;
         if (pace.isMax()) {
-            miners.forEach(this::fill);
-            flushTouched();
-        } else if (!pace.isNone()) {
+            List.copyOf(miners).forEach(this::fill);
+        } else if (isPaced()) {
             double gapNs = 1e9 * loops / pace.perSecond();
             due.begin(System.nanoTime() + gapNs * random.nextDouble(), gapNs);
             turn(phase);
@@ -150,143 +86,75 @@ final class LoadLoop {
         return before;
     }
 
-    private void endPhase() {
-        if (failure != null) {
-            throw failure;
-        }
-        if (isPaced() && capacity > 0) {
-            sendDue();
-            due.settle(System.nanoTime(), tally);
-        }
-    }
-
     private boolean isPaced() {
         return !pace.isMax() && !pace.isNone();
     }
 
-    /** Finds shares for everybody before the clock runs. */
-    void premine(int shares) {
-        for (LoadMiner miner : miners) {
-            var job = miner.job();
-            if (job != null) {
-                miner.source().premine(job, shares);
-            }
-        }
+    @Override
+    public void onWork(Miner miner) {
+        arrivals.get().add(miner);
     }
 
-    /** Submits without an answer. */
-    int outstanding() {
-        return outstanding;
+    @Override
+    public void onNewBlock(Miner miner) {
+        fanout.arrived(miner.previousBlock().toString(), System.nanoTime());
     }
 
-    // ---- connections
-
-    void connect(LoadMiner miner, @Nullable SocketAddress from) {
-        miner.connecting(System.nanoTime());
-        MinerLoops.dial(eventLoop, channel -> miner.use(protocol.join(channel, miner.index, miner)))
-                .connect(plan.server(), from)
-                .addListener(done -> {
-                    if (!done.isSuccess()) {
-                        gone.accept(miner, String.valueOf(done.cause()));
-                    }
-                });
-    }
-
-    void onSettled(LoadMiner miner) {
-        settled.accept(miner);
-        if (pace.isMax() && miner.enlisted) {
-            fill(miner);
-        }
-    }
-
-    /** From now on this miner submits when it is the loop's turn. */
-    void enlist(LoadMiner miner) {
-        miner.enlisted = true;
-        miners.add(miner);
-        capacity += plan.depth();
-    }
-
-    void onClosed(LoadMiner miner, int unanswered, String why) {
+    @Override
+    public void onClosed(Miner miner, int unanswered, String why) {
         outstanding -= unanswered;
-        if (ended) {
-            return;
-        }
         tally.lost += unanswered;
         tally.disconnects++;
-        gone.accept(miner, why);
-        if (miner.enlisted) {
-            miner.enlisted = false;
-            miners.remove(miner);
-            capacity -= plan.depth();
-        }
+        miners.remove(miner);
+        arrivals.get().gone(miner, why);
     }
 
-    void end() {
-        ended = true;
-        pace = Pace.NONE;
-        miners.forEach(LoadMiner::close);
+    @Override
+    public void onUnasked() {
+        tally.unasked++;
     }
 
-    // ---- shares
-
-    void onReply(LoadMiner miner, ShareKind kind, int code, String message, long dueNs, long sent) {
-        outstanding--;
-        tally.answered(kind, code, dueNs, sent, System.nanoTime());
-        if ((kind == ShareKind.GOOD) != (code == 0)) {
-            tally.note(kind, code, message);
-        }
-        if (pace.isMax()) {
-            submitOne(miner, System.nanoTime());
-        } else if (!pace.isNone()) {
-            submitOverdue(miner);
-        }
-    }
-
-    /** Where nobody had room, whoever has just made some sends what is overdue: no search among thousands that are busy. */
-    private void submitOverdue(LoadMiner miner) {
+    @Override
+    public void onReply(Miner miner, Miner.Submit submit, int code, String message) {
+        boolean wasFull = outstanding-- == capacity();
+        tally.answered(submit, code, message);
         long now = System.nanoTime();
-        boolean onlyOne = outstanding == capacity - 1;
-        if (onlyOne && due.isDue(now) && miner.enlisted && miner.hasRoom()) {
-            submit(miner, due.take(), now);
+        if (pace.isMax() && miner.hasRoom()) {
+            submit(miner, now, now);
+        } else if (isPaced() && wasFull && due.isDue(now) && miner.hasRoom()) {
+            submit(miner, due.take(), now); // the only one with room: no search among thousands that are busy
         }
     }
 
     /** Shares that were due and had to wait for room go out as soon as answers have made some. */
-    void onReadComplete() {
+    @Override
+    public void onReadComplete() {
         if (isPaced()) {
             sendDue();
         }
     }
 
-    private void fill(LoadMiner miner) {
+    private int capacity() {
+        return miners.size() * depth;
+    }
+
+    private void fill(Miner miner) {
         long now = System.nanoTime();
         while (miner.hasRoom()) {
-            submitOne(miner, now);
-            touched.add(miner);
-        }
-    }
-
-    private void submitOne(LoadMiner miner, long now) {
-        if (miner.hasRoom()) {
             submit(miner, now, now);
         }
+        miner.flush();
     }
 
-    private void submit(LoadMiner miner, long dueNs, long now) {
-        ShareKind kind = plan.mix().isOnlyGood() ? ShareKind.GOOD : plan.mix().draw(random);
-        miner.submit(kind, dueNs, now);
+    private void submit(Miner miner, long dueNs, long now) {
+        miner.submit(mix.isOnlyGood() ? ShareKind.GOOD : mix.draw(random), dueNs, now);
+        tally.submitted++;
         outstanding++;
-    }
-
-    private void flushTouched() {
-        for (LoadMiner miner = touched.poll(); miner != null; miner = touched.poll()) {
-            miner.flush();
-        }
     }
 
     /** Sends what is due, now and until another phase begins: the timer of an earlier one may still come. */
     private void turn(int ofPhase) {
-        if (ofPhase != phase || ended) {
+        if (ofPhase != phase || eventLoop.isShuttingDown()) {
             return;
         }
         try {
@@ -301,25 +169,18 @@ final class LoadLoop {
 
     private void sendDue() {
         long now = System.nanoTime();
-        while (due.isDue(now) && outstanding < capacity) {
-            LoadMiner miner = nextWithRoom();
-            if (miner == null) {
-                break;
-            }
-            submit(miner, due.take(), now);
-            touched.add(miner);
-        }
-        flushTouched();
-    }
-
-    private @Nullable LoadMiner nextWithRoom() {
-        for (int tried = 0; tried < miners.size(); tried++) {
+        int busy = 0;
+        while (due.isDue(now) && outstanding < capacity() && busy < miners.size()) {
             next = next + 1 < miners.size() ? next + 1 : 0;
-            LoadMiner miner = miners.get(next);
-            if (miner.hasRoom()) {
-                return miner;
+            Miner miner = miners.get(next);
+            busy = miner.hasRoom() ? 0 : busy + 1;
+            if (busy == 0) {
+                submit(miner, due.take(), now);
+                touched.add(miner);
             }
         }
-        return null;
+        for (Miner miner = touched.poll(); miner != null; miner = touched.poll()) {
+            miner.flush();
+        }
     }
 }

@@ -1,102 +1,263 @@
 package io.otedama.bench.load;
 
-import io.otedama.bench.miner.MinerProtocol;
+import io.otedama.bench.miner.MinerSettings;
+import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.LoopbackAddress;
+import io.otedama.bench.run.ResultOutput;
+import io.otedama.bench.run.ServerProcess;
 import io.otedama.chain.Difficulty;
-import io.otedama.pow.ProofOfWork;
-import io.otedama.stratum.client.LoadConnections;
-import io.otedama.stratum.client.StratumClient;
-import io.otedama.stratum.client.StratumClientBuilder;
-import io.otedama.stratum.client.sv2.Device;
-import io.otedama.stratum.client.sv2.Sv2Client;
-import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
-import io.otedama.stratum.client.sv2.Sv2LoadConnections;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.stratum.v2.noise.AuthorityKey;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
 
-/**
- * What a load run does, checked.
- *
- * @param connections miners that mine, each on a connection of its own
- * @param sourceAddresses loopback addresses that the connections are spread over; 0: whatever the system takes
- * @param rampPerSecond connections begun per second
- * @param depth submits of one connection without an answer at any moment
- * @param premine shares per connection that are found before the measurement
- * @param rollNonce true: shares of a connection differ in their nonce; false: in their extranonce2, as those of big miners do
- * @param threads event loops of the generator
- * @param slowReaders of the connections, those that stop reading once they have work
- * @param pids processes of the server, for their processor time and memory; may be empty
- * @param user user name of each connection; {@code {n}} becomes its number
- * @param sv2 how Stratum V2 is spoken; null: Stratum V1
- * @param connectSeconds within which all connections must have work
- * @param difficulty that each connection suggests, with Stratum V1; null: none
- */
-public record LoadPlan(
-        InetSocketAddress server,
-        int connections,
-        int sourceAddresses,
-        int rampPerSecond,
-        int depth,
-        ShareMix mix,
-        int premine,
-        boolean rollNonce,
-        int threads,
-        int slowReaders,
-        List<Long> pids,
-        String user,
-        String password,
-        ProofOfWork algorithm,
-        @Nullable Sv2Terms sv2,
-        int connectSeconds,
-        @Nullable Difficulty difficulty) {
+/** Whom a run loads and with what: the options that all loading commands share. Read only after {@link #check}. */
+public final class LoadPlan {
     /** Connections of one run. */
     public static final int MAX_CONNECTIONS = 200_000;
 
     /** Longest measurement. */
     public static final int MAX_SECONDS = 3_600;
 
-    /** Submits without an answer, per connection. */
-    public static final int MAX_DEPTH = 1_024;
-
     /** Shares per second of a paced run. */
     public static final int MAX_RATE = 10_000_000;
 
-    String userOf(int miner) {
-        return user.replace("{n}", Integer.toString(miner));
+    private static final int MAX_DEPTH = 1_024;
+
+    @Option(
+            names = "--server",
+            paramLabel = "HOST:PORT",
+            required = true,
+            description = "The Stratum server. Only this machine's own, unless --i-own-this-server.")
+    private String server = "";
+
+    @Option(names = "--i-own-this-server", description = "The server may be on another machine: you may load it.")
+    private boolean owned;
+
+    @Option(names = "--connections", paramLabel = "N", defaultValue = "50")
+    int connections;
+
+    @Option(
+            names = "--source-addresses",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Loopback addresses to come from; 0 leaves it to the system.")
+    private int sourceAddresses;
+
+    @Option(
+            names = "--ramp",
+            paramLabel = "N",
+            defaultValue = "2000",
+            description = "Connections begun per second; 0: all at once.")
+    int ramp;
+
+    @Option(
+            names = "--depth",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Submits of a connection that may wait for an answer.")
+    private int depth;
+
+    @Option(
+            names = "--mix",
+            paramLabel = "KIND=W,...",
+            description = "Weights of good, low, duplicate, stale and malformed submits. Default: good=1.")
+    private @Nullable String mix;
+
+    @Option(
+            names = "--premine",
+            paramLabel = "N",
+            defaultValue = "0",
+            description =
+                    "Shares per connection that are found beforehand; further ones are found while measuring. Needless where the difficulty is next to nothing.")
+    int premine;
+
+    @Option(
+            names = "--roll",
+            paramLabel = "FIELD",
+            defaultValue = "extranonce2",
+            description = "What differs between shares: extranonce2 or nonce; on a standard channel, nonce.")
+    private String roll = "";
+
+    @Option(names = "--threads", paramLabel = "N", defaultValue = "1", description = "Event loops of the generator.")
+    int threads;
+
+    @Option(
+            names = "--slow-readers",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "Of the connections, so many stop reading once they have work.")
+    int slowReaders;
+
+    @Option(
+            names = "--pid",
+            paramLabel = "PID",
+            split = ",",
+            description = "Processes of the server on this machine, for their processor time and memory.")
+    private @Nullable List<Long> pids;
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            defaultValue = "load.{n}",
+            description = "User name; {n} is the connection's number.")
+    private String user = "";
+
+    @Option(names = "--password", paramLabel = "TEXT", description = "Of Stratum V1. Default x.")
+    private @Nullable String password;
+
+    @Option(
+            names = "--difficulty",
+            paramLabel = "DECIMAL",
+            description = "Asks the server for it (mining.suggest_difficulty, Stratum V1). Default: does not ask.")
+    private @Nullable String difficulty;
+
+    @Option(names = "--algorithm", paramLabel = "NAME", defaultValue = "sha256d", description = "sha256d or scrypt.")
+    private String algorithm = "";
+
+    @Option(
+            names = "--connect-seconds",
+            paramLabel = "S",
+            defaultValue = "60",
+            description = "Within which every connection must have work.")
+    int connectSeconds;
+
+    @Option(names = "--sv2", description = "The server speaks Stratum V2: encrypted, one channel per connection.")
+    private boolean sv2;
+
+    @Option(names = "--channel", paramLabel = "KIND", description = "standard (the default) or extended.")
+    private @Nullable String channel;
+
+    @Option(
+            names = "--authority",
+            paramLabel = "KEY",
+            description = "Who must have signed the server's certificate. Default: not looked at.")
+    private @Nullable String authority;
+
+    @Option(names = "--sv2-plain", description = "Without encryption, which servers take from their own machine only.")
+    private boolean plain;
+
+    /**
+     * The plan that these options make, as on the command line.
+     *
+     * @throws IllegalArgumentException with every mistake, one per line
+     */
+    public static LoadPlan parse(String... options) {
+        return CommandLine.populateCommand(new LoadPlan(), options).check(mistakes -> {
+            throw new IllegalArgumentException(mistakes);
+        });
     }
 
-    /** For one event loop. */
-    MinerProtocol newProtocol() {
-        return sv2 == null
-                ? new LoadConnections(this::v1Settings)
-                : new Sv2LoadConnections(miner -> v2Settings(sv2, miner));
-    }
-
-    private StratumClientBuilder v1Settings(int miner) {
-        StratumClientBuilder settings = StratumClient.builder()
-                .server(server)
-                .user(userOf(miner))
-                .password(password)
-                .userAgent("otedama-load/0.1")
-                .pipelinedHandshake(true)
-                .proofOfWork(algorithm);
-        return difficulty == null ? settings : settings.suggestedDifficulty(difficulty);
-    }
-
-    private Sv2ClientBuilder v2Settings(Sv2Terms terms, int miner) {
-        Sv2ClientBuilder settings = Sv2Client.builder()
-                .server(server)
-                .user(userOf(miner))
-                .device(new Device("otedama-load", "0.1", "", ""))
-                .nominalHashRate(
-                        1) // a server that follows hash rates then begins with shares that a generator can find
-                .maxOutstanding(LoadMiner.maxSpan(depth));
-        if (terms.extended()) {
-            settings.extended(0);
+    /** @param refuse is told every mistake, one per line, and throws */
+    LoadPlan check(Consumer<String> refuse) {
+        List<String> wrong = new ArrayList<>();
+        InetSocketAddress address = TargetAddress.parse(server, owned, wrong);
+        ResultOutput.checkRange("--connections", connections, 1, MAX_CONNECTIONS, wrong::add);
+        ResultOutput.checkRange("--source-addresses", sourceAddresses, 0, SourceAddresses.MAX, wrong::add);
+        ResultOutput.checkRange("--ramp", ramp, 0, MAX_CONNECTIONS, wrong::add);
+        ResultOutput.checkRange("--depth", depth, 1, MAX_DEPTH, wrong::add);
+        ResultOutput.checkRange("--premine", premine, 0, 1 << 20, wrong::add);
+        ResultOutput.checkRange("--threads", threads, 1, 64, wrong::add);
+        ResultOutput.checkRange("--slow-readers", slowReaders, 0, Math.max(0, connections - 1), wrong::add);
+        ResultOutput.checkRange("--connect-seconds", connectSeconds, 1, MAX_SECONDS, wrong::add);
+        OpenFiles.check("--connections", connections, wrong::add);
+        pids().forEach(pid -> ServerProcess.check(pid, wrong::add));
+        if (!roll.equals("extranonce2") && !roll.equals("nonce")) {
+            wrong.add("--roll: '" + roll + "' is neither extranonce2 nor nonce");
         }
-        if (terms.plain()) {
-            return settings.plaintext();
+        checkText("--mix", mix, ShareMix::parse, wrong);
+        checkText("--algorithm", algorithm, ProofOfWorks::byName, wrong);
+        checkText("--difficulty", difficulty, Difficulty::of, wrong);
+        checkText("--authority", authority, AuthorityKey::parse, wrong);
+        checkProtocol(address, wrong);
+        if (!wrong.isEmpty()) {
+            refuse.accept(String.join("\n", wrong));
         }
-        return terms.authority() == null ? settings.anyAuthority() : settings.authority(terms.authority());
+        return this;
+    }
+
+    private static void checkText(String option, @Nullable String text, Consumer<String> reader, List<String> wrong) {
+        try {
+            Optional.ofNullable(text).ifPresent(reader);
+        } catch (IllegalArgumentException | ConfigurationException e) {
+            wrong.add(option + ": " + e.getMessage());
+        }
+    }
+
+    private void checkProtocol(InetSocketAddress address, List<String> wrong) {
+        if (!sv2 && (channel != null || authority != null || plain)) {
+            wrong.add("--channel, --authority and --sv2-plain are of no use without --sv2");
+        }
+        if (sv2 && (password != null || difficulty != null)) {
+            wrong.add("--password and --difficulty are of no use with --sv2");
+        }
+        if (!channel().equals("standard") && !channel().equals("extended")) {
+            wrong.add("--channel: '" + channel + "' is neither standard nor extended");
+        }
+        if (plain && !address.getAddress().isLoopbackAddress()) {
+            wrong.add("--sv2-plain: " + address.getAddress().getHostAddress() + " is not this machine");
+        }
+        if (plain && authority != null) {
+            wrong.add("--authority: is of no use with --sv2-plain, where nobody shows a certificate");
+        }
+    }
+
+    InetSocketAddress server() {
+        return LoopbackAddress.parse(server);
+    }
+
+    /** Loopback addresses that the connections are spread over; 0: whatever the system takes. */
+    int sourceAddresses() {
+        return server().getAddress().isLoopbackAddress() ? sourceAddresses : 0;
+    }
+
+    List<Long> pids() {
+        return pids == null ? List.of() : pids;
+    }
+
+    public ShareMix mix() {
+        return ShareMix.parse(mix == null ? "good=1" : mix);
+    }
+
+    private String channel() {
+        return channel == null ? "standard" : channel;
+    }
+
+    MinerSettings miners() {
+        AuthorityKey key = authority == null ? null : AuthorityKey.parse(authority);
+        return new MinerSettings(
+                user,
+                password == null ? "x" : password,
+                ProofOfWorks.byName(algorithm),
+                difficulty == null ? null : Difficulty.of(difficulty),
+                sv2 ? new MinerSettings.Sv2(channel().equals("extended"), plain, key) : null,
+                depth,
+                roll.equals("nonce"));
+    }
+
+    /** Writes what was asked for. */
+    void describe(BenchResult result) {
+        result.parameter("server", server().getHostString() + ":" + server().getPort())
+                .parameter("protocol", sv2 ? "v2 " + channel() + (plain ? " plain" : "") : "v1")
+                .parameter("connections", connections)
+                .parameter("sourceAddresses", sourceAddresses())
+                .parameter("rampPerSecond", ramp)
+                .parameter("depth", depth)
+                .parameter("mix", mix().toString())
+                .parameter("premine", premine)
+                .parameter("roll", roll)
+                .parameter("threads", threads)
+                .parameter("slowReaders", slowReaders)
+                .parameter("algorithm", miners().algorithm().name());
+        if (difficulty != null) {
+            result.parameter("difficulty", Difficulty.of(difficulty).toString());
+        }
     }
 }

@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.Nullable;
 
 /** Turns what a run measured into JSON: numbers carry their unit at the end of their name. */
 public final class LoadReport {
@@ -15,31 +14,6 @@ public final class LoadReport {
     private static final double NS_PER_MICRO = 1e3;
 
     private LoadReport() {}
-
-    /** What was asked for. */
-    public static ObjectNode plan(LoadPlan plan) {
-        ObjectNode node = NODES.objectNode();
-        node.put("server", plan.server().getHostString() + ":" + plan.server().getPort());
-        node.put("protocol", protocol(plan.sv2()));
-        node.put("connections", plan.connections());
-        node.put("sourceAddresses", plan.sourceAddresses());
-        node.put("rampPerSecond", plan.rampPerSecond());
-        node.put("depth", plan.depth());
-        node.put("mix", plan.mix().toString());
-        node.put("premine", plan.premine());
-        node.put("roll", plan.rollNonce() ? "nonce" : "extranonce2");
-        node.put("threads", plan.threads());
-        node.put("slowReaders", plan.slowReaders());
-        node.put("algorithm", plan.algorithm().name());
-        if (plan.difficulty() != null) {
-            node.put("difficulty", plan.difficulty().toString());
-        }
-        return node;
-    }
-
-    private static String protocol(@Nullable Sv2Terms sv2) {
-        return sv2 == null ? "v1" : "v2 " + sv2.channel() + (sv2.plain() ? " plain" : "");
-    }
 
     /** How the connections came about. */
     public static ObjectNode crowd(LoadRun.Crowd crowd) {

@@ -1,21 +1,26 @@
 package io.otedama.bench.load;
 
+import com.sun.management.OperatingSystemMXBean;
+import io.netty.util.concurrent.Future;
 import io.otedama.bench.load.FanoutLog.Wave;
+import io.otedama.bench.miner.Miner;
 import io.otedama.bench.miner.MinerLoops;
+import io.otedama.bench.miner.MinerSettings;
 import io.otedama.bench.run.ServerProcess;
 import io.otedama.bench.run.Waits;
+import java.lang.management.ManagementFactory;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run against one server, from the first connection to the last. Used by one thread, which waits while the event loops
- * work.
+ * One run against one server, from the first connection to the last. Used by one thread, which waits while the event loops work.
  *
  * <pre>
  *   connect -> (warmUp or premine) -> measure (any number of times) -> storm (any number of times) -> close
@@ -23,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LoadRun implements AutoCloseable {
     private static final long DRAIN_SECONDS = 10;
-    private static final int SEED_BITS = 16;
+    private static final OperatingSystemMXBean SYSTEM =
+            ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
     private final LoadPlan plan;
     private final ServerProcess server;
@@ -31,186 +37,18 @@ public final class LoadRun implements AutoCloseable {
     private final MinerLoops group;
     private final List<LoadLoop> loops = new ArrayList<>();
     private final LoadLoop stormLoop;
-    private final List<LoadMiner> miners = new ArrayList<>();
     private volatile Arrivals arrivals = new Arrivals(0);
-    private volatile String trouble = "";
-    private final long seed = System.nanoTime();
-
-    public LoadRun(LoadPlan plan) {
-        this(plan, new SourceAddresses(plan.sourceAddresses())::of);
-    }
-
-    /**
-     * @param addresses where each miner comes from, instead of what the plan says; null: the system chooses
-     */
-    public LoadRun(LoadPlan plan, IntFunction<@Nullable SocketAddress> addresses) {
-        this.plan = plan;
-        this.server = new ServerProcess(plan.pids());
-        this.addresses = addresses;
-        this.group = new MinerLoops("load", plan.threads() + 1);
-        for (int i = 0; i < plan.threads(); i++) {
-            loops.add(newLoop(i));
-        }
-        stormLoop = newLoop(plan.threads());
-    }
-
-    private LoadLoop newLoop(int index) {
-        return new LoadLoop(plan, group.next(), seed + index, miner -> arrivals.add(miner), this::onGone);
-    }
-
-    private void onGone(LoadMiner miner, String why) {
-        trouble = why;
-        if (!miner.isSettled()) {
-            arrivals.giveUp();
-        }
-    }
 
     /** How one crowd of miners came to work. */
     public record Crowd(int connections, double seconds, Histogram connectLatency, long residentBytes) {}
 
     /**
-     * Connects everybody, once the server's port is open.
-     *
-     * @throws IllegalStateException when not all have work in time, or the port is not the server's
-     */
-    public Crowd connect() {
-        ServerPort.await(plan.server(), plan.connectSeconds());
-        server.requirePort(plan.server());
-        long resident = server.isKnown() ? server.residentBytes() : 0;
-        Crowd crowd = gather(plan.connections(), plan.rampPerSecond(), miners, this::loopOf);
-        for (LoadMiner miner : miners) {
-            LoadLoop loop = loopOf(miner.index);
-            loop.run(miner.index < plan.slowReaders() ? miner::stopReading : () -> loop.enlist(miner));
-        }
-        long grown = server.isKnown() ? server.residentBytes() - resident : 0;
-        return new Crowd(crowd.connections(), crowd.seconds(), crowd.connectLatency(), grown);
-    }
-
-    private LoadLoop loopOf(int index) {
-        return loops.get(index % loops.size());
-    }
-
-    /** Begins that many connections, at a rate or all at once; returns when all of them have work. */
-    private Crowd gather(int count, int perSecond, List<LoadMiner> into, IntFunction<LoadLoop> placing) {
-        Arrivals wanted = new Arrivals(count);
-        arrivals = wanted;
-        long start = System.nanoTime();
-        for (int i = 0; i < count && !wanted.isGivenUp(); i++) {
-            int index = into.size();
-            LoadLoop loop = placing.apply(index);
-            ShareSource source = loop.newSource(seed + ((long) index << SEED_BITS) & Long.MAX_VALUE);
-            LoadMiner miner = new LoadMiner(index, loop, source, plan.depth());
-            into.add(miner);
-            loop.eventLoop().execute(() -> loop.connect(miner, addresses.apply(index)));
-            Waits.untilNs(perSecond == 0 ? start : start + (long) ((i + 1) * 1e9 / perSecond));
-        }
-        if (!wanted.await(plan.connectSeconds())) {
-            throw new IllegalStateException("only " + wanted.count() + " of " + count + " connections had work "
-                    + (wanted.isGivenUp() ? "when one ended: " + trouble : "after " + plan.connectSeconds() + " s"));
-        }
-        return new Crowd(count, (wanted.lastNs() - start) / 1e9, wanted.latency(), 0);
-    }
-
-    /** Finds shares for every connection before the clock runs; returns the seconds it took. */
-    public double premine() {
-        long start = System.nanoTime();
-        if (plan.premine() > 0) {
-            List<Future<?>> all = new ArrayList<>();
-            for (LoadLoop loop : loops) {
-                all.add(loop.eventLoop().submit(() -> loop.premine(plan.premine())));
-            }
-            all.forEach(LoadLoop::await);
-        }
-        return (System.nanoTime() - start) / 1e9;
-    }
-
-    /**
-     * Lets everybody submit at that pace for so long, then finds the shares for what is measured next: not before, or the
-     * warm-up would use them.
-     *
-     * @return seconds that finding them took
-     */
-    public double warmUp(Pace pace, double seconds) {
-        if (seconds > 0) {
-            measure(pace, seconds);
-            requireConnections();
-        }
-        if (plan.premine() == 0) {
-            return 0;
-        }
-        drain();
-        return premine();
-    }
-
-    /**
-     * @throws IllegalStateException when nobody is left that could submit
-     */
-    public void requireConnections() {
-        if (connections() == 0) {
-            throw new IllegalStateException("the server has ended all " + (plan.connections() - plan.slowReaders())
-                    + " connections; the last: " + trouble);
-        }
-    }
-
-    private int connections() {
-        return loops.stream().mapToInt(loop -> loop.ask(LoadLoop::connections)).sum();
-    }
-
-    /** Lets everybody submit at that pace for so long; what was counted before is forgotten. */
-    public Measurement measure(Pace pace, double seconds) {
-        PhaseClock start = start(pace);
-        Waits.untilNs(start.startNs() + (long) (seconds * 1e9));
-        return stop(pace, start);
-    }
-
-    private PhaseClock start(Pace pace) {
-        begin(pace);
-        return new PhaseClock(server);
-    }
-
-    private Measurement stop(Pace pace, PhaseClock clock) {
-        Tally tally = begin(pace);
-        return clock.stop(pace, tally, connections());
-    }
-
-    /**
      * What a storm did.
      *
      * @param crowd the newcomers
-     * @param established those who were there, while it lasted
+     * @param established those that were there, while it lasted
      */
     public record Storm(Crowd crowd, Measurement established) {}
-
-    /** That many newcomers all at once, on a loop of their own, while those who are there go on at their pace; the newcomers leave afterwards. */
-    public Storm storm(Pace pace, int newcomers) {
-        PhaseClock start = start(pace);
-        List<LoadMiner> crowd = new ArrayList<>();
-        Crowd arrived = gather(newcomers, 0, crowd, index -> stormLoop);
-        Measurement meanwhile = stop(pace, start);
-        seeOff(crowd);
-        return new Storm(arrived, meanwhile);
-    }
-
-    /** Returns when the server has seen all of them leave, so that the next storm is not charged for it. */
-    private void seeOff(List<LoadMiner> crowd) {
-        stormLoop.eventLoop().execute(() -> crowd.forEach(LoadMiner::leave));
-        var unused = Waits.await(
-                () -> stormLoop.ask(loop -> crowd.stream().noneMatch(LoadMiner::isConnected)), DRAIN_SECONDS);
-        stormLoop.eventLoop().execute(() -> crowd.forEach(LoadMiner::close));
-    }
-
-    /** Jobs for new blocks that reached nearly all connections so far, by the block before. */
-    Map<String, Wave> fanouts() {
-        List<Map<String, Wave>> heard = new ArrayList<>();
-        loops.forEach(loop -> heard.add(loop.ask(l -> l.fanout().waves())));
-        int atLeast = (plan.connections() - plan.slowReaders()) * 9 / 10;
-        return FanoutLog.merge(heard, Math.max(1, atLeast));
-    }
-
-    /** Stops submitting and waits for the answers; returns how many never came. */
-    public int drain() {
-        return drainCounted().unanswered();
-    }
 
     /**
      * The end of a phase, to the last answer.
@@ -220,28 +58,170 @@ public final class LoadRun implements AutoCloseable {
      */
     public record Rest(Tally tally, int unanswered) {}
 
+    public LoadRun(LoadPlan plan) {
+        this(plan, SourceAddresses.inTurn(plan.sourceAddresses()));
+    }
+
+    /** @param addresses where each miner comes from, instead of what the plan says; null: the system chooses */
+    public LoadRun(LoadPlan plan, IntFunction<@Nullable SocketAddress> addresses) {
+        this.plan = plan;
+        this.server = new ServerProcess(plan.pids());
+        this.addresses = addresses;
+        this.group = new MinerLoops("load", plan.threads + 1);
+        for (int i = 0; i < plan.threads; i++) {
+            loops.add(new LoadLoop(plan, group.next(), () -> arrivals));
+        }
+        stormLoop = new LoadLoop(plan, group.next(), () -> arrivals);
+    }
+
+    /**
+     * Connects everybody, once the server's port is open.
+     *
+     * @throws IllegalStateException when not all have work in time, or the port is not the server's
+     */
+    public Crowd connect() {
+        ServerPort.await(plan.server(), plan.connectSeconds);
+        server.requirePort(plan.server());
+        long resident = server.residentBytes();
+        List<Miner> miners = gather(plan.connections, plan.ramp, loops);
+        for (Miner miner : miners) {
+            LoadLoop loop = loops.get(miner.number % loops.size());
+            loop.eventLoop.execute(() -> {
+                if (miner.number < plan.slowReaders) {
+                    miner.stopReading();
+                } else if (miner.isConnected()) {
+                    loop.miners.add(miner);
+                }
+            });
+        }
+        return arrivals.crowd(server.residentBytes() - resident);
+    }
+
+    /** Begins that many connections, at a rate or all at once; returns when all of them have work. */
+    private List<Miner> gather(int count, int perSecond, List<LoadLoop> on) {
+        MinerSettings settings = plan.miners();
+        InetSocketAddress address = plan.server();
+        List<Miner> miners = new ArrayList<>();
+        arrivals = new Arrivals(count);
+        for (int i = 0; i < count && !arrivals.isGivenUp(); i++) {
+            LoadLoop loop = on.get(i % on.size());
+            Miner miner = new Miner(settings, i, loop);
+            miners.add(miner);
+            loop.eventLoop.execute(() -> miner.connect(loop.eventLoop, address, addresses.apply(miner.number)));
+            Waits.untilNs(arrivals.startNs + (perSecond == 0 ? 0 : (long) ((i + 1) * 1e9 / perSecond)));
+        }
+        arrivals.await(plan.connectSeconds);
+        return miners;
+    }
+
+    /** Finds shares for every connection before the clock runs; returns the seconds it took. */
+    public double premine() {
+        long start = System.nanoTime();
+        List<Future<?>> all = new ArrayList<>();
+        loops.forEach(loop ->
+                all.add(loop.eventLoop.submit(() -> loop.miners.forEach(miner -> miner.premine(plan.premine)))));
+        all.forEach(MinerLoops::await);
+        return (System.nanoTime() - start) / 1e9;
+    }
+
+    /**
+     * Lets everybody submit at that pace for so long, then finds the shares for what is measured next: not before, or the warm-up would
+     * use them.
+     *
+     * @return seconds that finding them took
+     */
+    public double warmUp(Pace pace, double seconds) {
+        if (seconds > 0) {
+            measure(pace, seconds);
+            requireConnections();
+        }
+        if (plan.premine == 0) {
+            return 0;
+        }
+        drain();
+        return premine();
+    }
+
+    /** @throws IllegalStateException when nobody is left that could submit */
+    public void requireConnections() {
+        if (sum(loop -> loop.miners.size()) == 0) {
+            throw new IllegalStateException("the server has ended all " + (plan.connections - plan.slowReaders)
+                    + " connections; the last: " + arrivals.trouble);
+        }
+    }
+
+    /** Lets everybody submit at that pace for so long; what was counted before is forgotten. */
+    public Measurement measure(Pace pace, double seconds) {
+        return measure(pace, () -> Waits.untilNs(System.nanoTime() + (long) (seconds * 1e9)));
+    }
+
+    private Measurement measure(Pace pace, Runnable meanwhile) {
+        begin(pace);
+        long startNs = System.nanoTime();
+        long serverNs = server.cpuNs();
+        long ownNs = SYSTEM.getProcessCpuTime();
+        meanwhile.run();
+        Tally tally = begin(pace);
+        int left = sum(loop -> loop.miners.size());
+        double seconds = (System.nanoTime() - startNs) / 1e9;
+        serverNs = server.isKnown() ? server.cpuNs() - serverNs : -1;
+        return new Measurement(pace, seconds, tally, left, serverNs, SYSTEM.getProcessCpuTime() - ownNs);
+    }
+
+    /**
+     * That many newcomers all at once, on a loop of their own, while those that are there go on at their pace. Returns when the server has
+     * seen all newcomers leave, so that the next storm is not charged for it.
+     */
+    public Storm storm(Pace pace, int newcomers) {
+        List<Miner> crowd = new ArrayList<>();
+        Measurement meanwhile = measure(pace, () -> crowd.addAll(gather(newcomers, 0, List.of(stormLoop))));
+        stormLoop.eventLoop.execute(() -> crowd.forEach(Miner::leave));
+        Waits.await(
+                () -> MinerLoops.ask(stormLoop.eventLoop, () -> crowd.stream().noneMatch(Miner::isConnected)),
+                DRAIN_SECONDS);
+        stormLoop.eventLoop.execute(() -> crowd.forEach(Miner::close));
+        return new Storm(arrivals.crowd(0), meanwhile);
+    }
+
+    /** Jobs for new blocks that reached nearly all connections so far, by the block before. */
+    Map<String, Wave> fanouts() {
+        int atLeast = (plan.connections - plan.slowReaders) * 9 / 10;
+        return FanoutLog.merge(ask(loop -> loop.fanout.waves()), Math.max(1, atLeast));
+    }
+
+    /** Stops submitting and waits for the answers; returns how many never came. */
+    public int drain() {
+        return drainCounted().unanswered();
+    }
+
     /** As {@link #drain}, and tells what came meanwhile: with the measurement before, every submit is accounted for. */
     public Rest drainCounted() {
         Tally since = begin(Pace.NONE);
-        var unused = Waits.await(() -> outstanding() == 0, DRAIN_SECONDS);
-        int left = outstanding();
+        Waits.await(() -> sum(loop -> loop.outstanding) == 0, DRAIN_SECONDS);
+        int left = sum(loop -> loop.outstanding);
         since.add(begin(Pace.NONE));
         return new Rest(since, left);
     }
 
-    private int outstanding() {
-        return loops.stream().mapToInt(loop -> loop.ask(LoadLoop::outstanding)).sum();
-    }
-
     private Tally begin(Pace pace) {
         Tally sum = new Tally();
-        loops.forEach(loop -> sum.add(loop.ask(l -> l.begin(pace, loops.size()))));
+        ask(loop -> loop.begin(pace, loops.size())).forEach(sum::add);
         return sum;
+    }
+
+    /** Asks each loop on its own thread. */
+    private <T> List<T> ask(Function<LoadLoop, T> question) {
+        return loops.stream()
+                .map(loop -> MinerLoops.ask(loop.eventLoop, () -> question.apply(loop)))
+                .toList();
+    }
+
+    private int sum(Function<LoadLoop, Integer> question) {
+        return ask(question).stream().mapToInt(Integer::intValue).sum();
     }
 
     @Override
     public void close() {
-        loops.forEach(loop -> loop.run(loop::end));
         group.close();
     }
 }

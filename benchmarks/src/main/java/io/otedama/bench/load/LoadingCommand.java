@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** A command that loads a server by a {@link LoadPlan}. What was measured before a failure is kept. */
 public abstract class LoadingCommand implements Callable<Integer> {
     @ArgGroup(exclusive = false, heading = "%nWhom and with what:%n")
-    private @Nullable PlanOptions options;
+    private @Nullable LoadPlan options;
 
     @Option(names = "--label", paramLabel = "TEXT", description = "Name of the result. Default: that of the command.")
     private @Nullable String label;
@@ -47,7 +47,7 @@ public abstract class LoadingCommand implements Callable<Integer> {
     protected final BenchResult load(
             LoadPlan plan, BiConsumer<LoadRun, BenchResult> measure, Consumer<BenchResult> show) throws IOException {
         BenchResult result = new BenchResult(label == null ? output.command() : label);
-        LoadReport.plan(plan).properties().forEach(one -> result.parameter(one.getKey(), one.getValue()));
+        plan.describe(result);
         output.measures(plan.pids());
         try (LoadRun run = new LoadRun(plan)) {
             measure.accept(run, result);

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Loopback addresses for the connections to come from: 127.1.0.1, 127.1.0.2, … in turn. */
@@ -13,22 +14,12 @@ public final class SourceAddresses {
 
     private static final int PER_THIRD_BYTE = 250;
 
-    private final int count;
+    private SourceAddresses() {}
 
-    /**
-     * @param count 0: the system chooses
-     */
-    SourceAddresses(int count) {
-        this.count = count;
-    }
-
-    @Nullable
-    SocketAddress of(int miner) {
-        if (count == 0) {
-            return null;
-        }
-        int n = miner % count;
-        return loopback(1, n / PER_THIRD_BYTE, 1 + n % PER_THIRD_BYTE);
+    /** @param count 0: the system chooses */
+    public static IntFunction<@Nullable SocketAddress> inTurn(int count) {
+        return miner ->
+                count == 0 ? null : loopback(1, miner % count / PER_THIRD_BYTE, 1 + miner % count % PER_THIRD_BYTE);
     }
 
     /** 127.second.third.fourth, any port. */

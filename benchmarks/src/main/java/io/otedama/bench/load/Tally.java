@@ -1,5 +1,7 @@
 package io.otedama.bench.load;
 
+import io.otedama.bench.miner.Miner;
+import io.otedama.bench.miner.ShareKind;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
 
@@ -34,30 +36,23 @@ public final class Tally {
     /** One answer that was unexpected, for people; empty when there was none. */
     public String example = "";
 
-    /**
-     * @param code 0: accepted
-     * @param dueNs since when the share should have been on its way
-     * @param sentNs since when it was
-     */
-    void answered(ShareKind kind, int code, long dueNs, long sentNs, long nowNs) {
+    /** @param code 0: accepted */
+    void answered(Miner.Submit submit, int code, String message) {
+        long nowNs = System.nanoTime();
         answered[code >= 0 && code < OTHER_CODES ? code : OTHER_CODES]++;
-        if ((kind == ShareKind.GOOD) != (code == 0)) {
+        if ((submit.kind == ShareKind.GOOD) != (code == 0)) {
             unexpected++;
+            example = example.isEmpty()
+                    ? submit.kind + " was answered " + (code == 0 ? "yes" : code + " " + message)
+                    : example;
         }
-        latency.recordValue(bounded(nowNs - dueNs));
-        service.recordValue(bounded(nowNs - sentNs));
+        latency.recordValue(bounded(nowNs - submit.dueNs));
+        service.recordValue(bounded(nowNs - submit.sentNs));
     }
 
     /** Shares that were due and had to wait to the end of the phase, with their mean wait. */
     void neverSent(long waitNs, long shares) {
         latency.recordValueWithCount(bounded(waitNs), shares);
-    }
-
-    /** Remembers one answer that was not what the kind of share called for, for people. */
-    void note(ShareKind kind, int code, String message) {
-        if (example.isEmpty()) {
-            example = kind + " was answered " + (code == 0 ? "yes" : code + " " + message);
-        }
     }
 
     private static long bounded(long ns) {

@@ -6,8 +6,7 @@
  *                                |
  *                    one LoadLoop per thread: pace, tallies, histograms
  *                                |
- *                    LoadMiner: slots for what is under way &lt;-> miner.MinerConnection (V1 or V2) &lt;-> socket
- *                    ShareSource: finds its shares
+ *                    miner.Miner: finds shares, submits them, tells of each answer
  *   Measurement, FanoutLog, ServerProcess -> LoadReport: a table for people, JSON for comparisons
  * </pre>
  */

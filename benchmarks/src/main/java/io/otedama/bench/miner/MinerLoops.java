@@ -13,6 +13,8 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -21,6 +23,7 @@ public final class MinerLoops implements AutoCloseable {
     private static final boolean EPOLL = Epoll.isAvailable();
     private static final int CONNECT_MILLIS = 30_000;
     private static final long CLOSE_SECONDS = 10;
+    private static final long ANSWER_SECONDS = 600;
 
     private final EventLoopGroup group;
 
@@ -58,6 +61,19 @@ public final class MinerLoops implements AutoCloseable {
                 join.accept(channel);
             }
         };
+    }
+
+    /** Asks on a loop's own thread, and waits for the answer. */
+    public static <T> T ask(EventLoop loop, Callable<T> question) {
+        return await(loop.submit(question));
+    }
+
+    /** Waits for a task of a loop, and throws what that has thrown. */
+    public static <T> T await(Future<T> task) {
+        if (!task.awaitUninterruptibly(ANSWER_SECONDS, TimeUnit.SECONDS)) {
+            throw new IllegalStateException("the miners' event loop does not answer");
+        }
+        return task.syncUninterruptibly().getNow();
     }
 
     /** Ends a group of any transport, and waits for it. */

@@ -1,13 +1,14 @@
 /**
- * One miner's connection, whatever it speaks: what generators need of one, and nothing else.
+ * The one miner that is not real. Every command that needs miners makes them here.
  *
  * <pre>
- *   MinerProtocol.join(channel, number, events) -> MinerConnection: job, submit, flush
- *   MinerEvents  &lt;-- ready, notice, reply, closed ---+
- *
- *   stratum.client.LoadConnections: Stratum V1       stratum.client.sv2.Sv2LoadConnections: Stratum V2
- *   both are a LoadSocket with the dialog of the product's own client
+ *   Miner: submits, and matches each answer to its share --&gt; Miner.Listener
+ *     |-- ShareSource: finds the shares of a Job, or makes them up where every hash is one
+ *     `-- Connection: V1Connection or V2Connection, on one of the MinerLoops
  * </pre>
+ *
+ * It is not the product's client, because thousands of it must cost less than the server that they measure: submits gather in one
+ * write, and a job that all connections get is parsed once.
  */
 @NullMarked
 package io.otedama.bench.miner;

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +35,13 @@ public final class ServerProcess {
     /** Whether its processor time can be read. */
     public static boolean exists(long pid) {
         return Files.isReadable(Path.of("/proc", Long.toString(pid), "stat"));
+    }
+
+    /** @param wrong hears of a process that cannot be read */
+    public static void check(long pid, Consumer<String> wrong) {
+        if (!exists(pid)) {
+            wrong.accept("--pid: there is no process " + pid + ", or this is no Linux");
+        }
     }
 
     /** Whether there is anything to read. */

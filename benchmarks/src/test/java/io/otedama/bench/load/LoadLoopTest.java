@@ -3,39 +3,24 @@ package io.otedama.bench.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.EventLoop;
-import io.otedama.pow.ProofOfWorks;
+import io.otedama.bench.miner.Miner;
 import java.lang.reflect.Proxy;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LoadLoopTest {
-    static final LoadPlan PLAN = new LoadPlan(
-            new InetSocketAddress("127.0.0.1", 1),
-            1,
-            0,
-            0,
-            1,
-            ShareMix.onlyGood(),
-            0,
-            false,
-            1,
-            0,
-            List.of(),
-            "u",
-            "x",
-            ProofOfWorks.byName("sha256d"),
-            null,
-            1,
-            null);
+    private static final LoadPlan PLAN = LoadPlan.parse("--server=127.0.0.1:1");
 
     private final List<Runnable> timers = new ArrayList<>();
-    private final LoadLoop loop = new LoadLoop(PLAN, eventLoopThatKeeps(timers), 1, settled -> {}, (miner, why) -> {});
+    private final LoadLoop loop = new LoadLoop(PLAN, eventLoopThatKeeps(timers), () -> new Arrivals(0));
 
-    static EventLoop eventLoopThatKeeps(List<Runnable> timers) {
+    private static EventLoop eventLoopThatKeeps(List<Runnable> timers) {
         return (EventLoop) Proxy.newProxyInstance(
                 EventLoop.class.getClassLoader(), new Class<?>[] {EventLoop.class}, (proxy, method, args) -> {
+                    if (method.getName().equals("isShuttingDown")) {
+                        return false;
+                    }
                     assertThat(method.getName()).isEqualTo("schedule");
                     timers.add((Runnable) args[0]);
                     return null;
@@ -55,7 +40,7 @@ class LoadLoopTest {
 
     @Test
     void sharesThatFoundNoRoomCountInTheirPhase() {
-        loop.enlist(new LoadMiner(0, loop, loop.newSource(1), 1)); // not connected: it never has room
+        loop.miners.add(new Miner(PLAN.miners(), 0, loop)); // not connected: it never has room
         Pace pace = new Pace(LoadPlan.MAX_RATE);
         loop.begin(pace, 1);
         long end = System.nanoTime() + 1_000_000;

@@ -8,7 +8,6 @@ import io.otedama.chain.Difficulty;
 import io.otedama.stratum.client.SubmitReply;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +25,7 @@ class LoadRunIT {
     @Test
     void everyShareOfASaturatingRunIsAcceptedAndCounted() {
         try (TestPool pool = new TestPool(Difficulty.MIN);
-                LoadRun run = new LoadRun(pool.plan(20, 4, ShareMix.onlyGood(), 0))) {
+                LoadRun run = new LoadRun(pool.plan(20, 4, "good=1", 0))) {
             assertThat(run.connect().connections()).isEqualTo(20);
             Measurement measured = LongEnough.measure(run, Pace.MAX, m -> m.accepted() > 100);
             assertThat(run.drain()).isZero();
@@ -42,7 +41,7 @@ class LoadRunIT {
     @Test
     void whatAServerCannotKeepUpWithCountsFromWhenItWasDue() {
         try (TestPool pool = new TestPool(Difficulty.MIN);
-                LoadRun run = new LoadRun(pool.plan(20, 2, ShareMix.onlyGood(), 0))) {
+                LoadRun run = new LoadRun(pool.plan(20, 2, "good=1", 0))) {
             run.connect();
             // forty are under way: their time is small beside that of the phase only when there are many more
             Measurement measured = LongEnough.measure(run, new Pace(LoadPlan.MAX_RATE), m -> m.accepted() > 2_000);
@@ -60,7 +59,7 @@ class LoadRunIT {
     @Test
     void aDifficultyForMinersIsRefused() {
         try (TestPool pool = new TestPool(Difficulty.of("1"));
-                LoadRun run = new LoadRun(pool.plan(1, 1, ShareMix.onlyGood(), 1))) {
+                LoadRun run = new LoadRun(pool.plan(1, 1, "good=1", 1))) {
             run.connect();
             assertThatThrownBy(run::premine)
                     .isInstanceOf(IllegalStateException.class)
@@ -71,7 +70,7 @@ class LoadRunIT {
     @Test
     void sharesThatMissTheTargetNeedNoEasyOne() {
         try (TestPool pool = new TestPool(Difficulty.of("1"));
-                LoadRun run = new LoadRun(pool.plan(2, 1, ShareMix.parse("low=1"), 0))) {
+                LoadRun run = new LoadRun(pool.plan(2, 1, "low=1", 0))) {
             run.connect();
             Predicate<Measurement> isAnswered = m -> m.tally().answered[SubmitReply.LOW_DIFFICULTY] > 0;
             Tally tally = LongEnough.measure(run, new Pace(200), isAnswered).tally();
@@ -83,7 +82,7 @@ class LoadRunIT {
 
     @Test
     void everyKindOfShareGetsTheVerdictThatItDeserves() {
-        ShareMix mix = ShareMix.parse("good=6,low=1,duplicate=1,stale=1");
+        String mix = "good=6,low=1,duplicate=1,stale=1";
         try (TestPool pool = new TestPool(SOME_HASHES);
                 LoadRun run = new LoadRun(pool.plan(10, 2, mix, 50))) {
             run.connect();
@@ -103,7 +102,7 @@ class LoadRunIT {
     @Test
     void aMinerThatSendsGarbageIsCountedWhenTheServerEndsIt() {
         try (TestPool pool = new TestPool(Difficulty.MIN);
-                LoadRun run = new LoadRun(pool.plan(3, 1, ShareMix.parse("malformed=1"), 0))) {
+                LoadRun run = new LoadRun(pool.plan(3, 1, "malformed=1", 0))) {
             run.connect();
             Tally tally = new Tally();
             for (int second = 0; second < 60 && tally.disconnects < 3; second++) {
@@ -117,7 +116,7 @@ class LoadRunIT {
     @Test
     void aNewBlockIsTimedFromTheFirstConnectionToTheLast() {
         try (TestPool pool = new TestPool(Difficulty.MIN);
-                LoadRun run = new LoadRun(pool.plan(30, 1, ShareMix.onlyGood(), 0))) {
+                LoadRun run = new LoadRun(pool.plan(30, 1, "good=1", 0))) {
             run.connect();
             run.measure(Pace.NONE, 0.05);
             assertThat(run.fanouts()).isEmpty();
@@ -134,7 +133,7 @@ class LoadRunIT {
     @Test
     void aStormComesAndGoesWhileTheOthersWork() {
         try (TestPool pool = new TestPool(Difficulty.MIN);
-                LoadRun run = new LoadRun(pool.plan(5, 1, ShareMix.onlyGood(), 0))) {
+                LoadRun run = new LoadRun(pool.plan(5, 1, "good=1", 0))) {
             run.connect();
             run.measure(Pace.MAX, 0.2);
             for (int round = 0; round < 2; round++) {
@@ -152,28 +151,10 @@ class LoadRunIT {
     @Test
     @SuppressWarnings("try") // closed early, which ends the other thread
     void nobodyIsWaitedForOnceAConnectionHasEndedWithoutWork() throws Exception {
-        try (TestPool pool = new TestPool(Difficulty.MIN);
-                ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Void> closing = CompletableFuture.runAsync(() -> closeAll(server));
-            LoadPlan p = pool.plan(2, 1, ShareMix.onlyGood(), 0, null, LoadPlan.MAX_SECONDS);
-            LoadPlan plan = new LoadPlan(
-                    (InetSocketAddress) server.getLocalSocketAddress(),
-                    p.connections(),
-                    0,
-                    0,
-                    1,
-                    p.mix(),
-                    0,
-                    false,
-                    1,
-                    0,
-                    p.pids(),
-                    p.user(),
-                    "x",
-                    p.algorithm(),
-                    null,
-                    p.connectSeconds(),
-                    null);
+            LoadPlan plan = LoadPlan.parse(
+                    "--server=127.0.0.1:" + server.getLocalPort(), "--connections=2", "--connect-seconds=3600");
             try (LoadRun run = new LoadRun(plan)) {
                 assertThatThrownBy(run::connect)
                         .hasMessageContaining("only 0 of 2 connections had work when one ended");
@@ -197,25 +178,7 @@ class LoadRunIT {
     void aServerThatIsNotThereIsSaid() {
         LoadPlan plan;
         try (TestPool pool = new TestPool(Difficulty.MIN)) {
-            LoadPlan p = pool.plan(2, 1, ShareMix.onlyGood(), 0);
-            plan = new LoadPlan(
-                    p.server(),
-                    p.connections(),
-                    p.sourceAddresses(),
-                    p.rampPerSecond(),
-                    1,
-                    p.mix(),
-                    0,
-                    false,
-                    1,
-                    0,
-                    p.pids(),
-                    p.user(),
-                    "x",
-                    p.algorithm(),
-                    null,
-                    1,
-                    null);
+            plan = pool.plan(2, 1, "good=1", 0, "--connect-seconds=1");
         }
         try (LoadRun run = new LoadRun(plan)) {
             assertThatThrownBy(run::connect).hasMessageContaining("takes no connections after 1 s");

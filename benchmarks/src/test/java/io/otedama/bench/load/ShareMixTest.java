@@ -3,6 +3,7 @@ package io.otedama.bench.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.bench.miner.ShareKind;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.SplittableRandom;

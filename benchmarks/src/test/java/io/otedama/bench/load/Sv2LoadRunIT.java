@@ -20,12 +20,16 @@ class Sv2LoadRunIT {
     /** One hash in sixteen is a share. */
     private static final Difficulty SOME_HASHES = Difficulty.of("0.0000000037252902984619140625");
 
+    private static String sv2(boolean extended) {
+        return "--sv2 --channel=" + (extended ? "extended" : "standard");
+    }
+
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true", "true, true"})
     void everyShareOfASaturatingRunIsAcceptedAndCounted(boolean extended, boolean plain) {
         try (TestPool pool = new TestPool(Difficulty.MIN)) {
-            Sv2Terms terms = new Sv2Terms(extended, plain, plain ? null : pool.authority());
-            try (LoadRun run = new LoadRun(pool.plan(20, 4, ShareMix.onlyGood(), 0, terms))) {
+            String terms = sv2(extended) + (plain ? " --sv2-plain" : " --authority=" + pool.authority());
+            try (LoadRun run = new LoadRun(pool.plan(20, 4, "good=1", 0, terms))) {
                 assertThat(run.connect().connections()).isEqualTo(20);
                 Measurement measured = LongEnough.measure(run, Pace.MAX, m -> m.accepted() > 100);
                 assertThat(run.drain()).isZero();
@@ -41,9 +45,9 @@ class Sv2LoadRunIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void everyKindOfShareGetsTheVerdictThatItDeserves(boolean extended) {
-        ShareMix mix = ShareMix.parse("good=6,low=1,duplicate=1,stale=1,malformed=1");
+        String mix = "good=6,low=1,duplicate=1,stale=1,malformed=1";
         try (TestPool pool = new TestPool(SOME_HASHES);
-                LoadRun run = new LoadRun(pool.plan(10, 2, mix, 50, new Sv2Terms(extended, false, null)))) {
+                LoadRun run = new LoadRun(pool.plan(10, 2, mix, 50, sv2(extended)))) {
             run.connect();
             run.premine();
             Tally tally = run.measure(new Pace(2_000), 1).tally();
@@ -62,8 +66,7 @@ class Sv2LoadRunIT {
     @ValueSource(booleans = {false, true})
     void aNewBlockIsTimedFromTheFirstConnectionToTheLast(boolean extended) {
         try (TestPool pool = new TestPool(Difficulty.MIN);
-                LoadRun run =
-                        new LoadRun(pool.plan(30, 1, ShareMix.onlyGood(), 0, new Sv2Terms(extended, false, null)))) {
+                LoadRun run = new LoadRun(pool.plan(30, 1, "good=1", 0, sv2(extended)))) {
             run.connect();
             run.measure(Pace.NONE, 0.05);
             assertThat(run.fanouts()).isEmpty();
@@ -79,10 +82,10 @@ class Sv2LoadRunIT {
 
     @Test
     void aServerOfAnotherAuthorityIsNotLoaded() {
-        Sv2Terms terms = new Sv2Terms(
-                false, false, AuthorityKeyPair.generate(new SecureRandom()).publicKey());
+        String terms = "--sv2 --authority="
+                + AuthorityKeyPair.generate(new SecureRandom()).publicKey();
         try (TestPool pool = new TestPool(Difficulty.MIN)) {
-            LoadPlan plan = pool.plan(2, 1, ShareMix.onlyGood(), 0, terms);
+            LoadPlan plan = pool.plan(2, 1, "good=1", 0, terms);
             try (LoadRun run = new LoadRun(plan)) {
                 assertThatThrownBy(run::connect).hasMessageContaining("handshake: ");
             }

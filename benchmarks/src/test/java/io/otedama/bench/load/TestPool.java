@@ -2,7 +2,6 @@ package io.otedama.bench.load;
 
 import io.otedama.Pool;
 import io.otedama.chain.Difficulty;
-import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
@@ -15,8 +14,6 @@ import io.otedama.testkit.PlainPool;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A pool in this process for the generator to load. */
 public final class TestPool implements AutoCloseable {
@@ -46,35 +43,19 @@ public final class TestPool implements AutoCloseable {
         return stratum.authorityKey();
     }
 
-    /** The plan of a small run against it, with Stratum V1. */
-    public LoadPlan plan(int connections, int depth, ShareMix mix, int premine) {
-        return plan(connections, depth, mix, premine, null);
-    }
-
     /** The plan of a small run against it. */
-    LoadPlan plan(int connections, int depth, ShareMix mix, int premine, @Nullable Sv2Terms sv2) {
-        return plan(connections, depth, mix, premine, sv2, 30);
-    }
-
-    LoadPlan plan(int connections, int depth, ShareMix mix, int premine, @Nullable Sv2Terms sv2, int connectSeconds) {
-        return new LoadPlan(
-                stratum.localAddress(),
-                connections,
-                7,
-                1_000,
-                depth,
-                mix,
-                premine,
-                false,
-                2,
-                0,
-                List.of(ProcessHandle.current().pid()),
-                "load.{n}",
-                "x",
-                ProofOfWorks.byName("sha256d"),
-                sv2,
-                connectSeconds,
-                null);
+    LoadPlan plan(int connections, int depth, String mix, int premine, String... more) {
+        String line = "--server=127.0.0.1:%d --connections=%d --depth=%d --mix=%s --premine=%d --pid=%d"
+                .formatted(
+                        address().getPort(),
+                        connections,
+                        depth,
+                        mix,
+                        premine,
+                        ProcessHandle.current().pid());
+        return LoadPlan.parse((line + " --source-addresses=7 --ramp=1000 --threads=2 " + String.join(" ", more))
+                .strip()
+                .split(" +", -1));
     }
 
     @Override

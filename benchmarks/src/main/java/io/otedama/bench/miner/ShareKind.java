@@ -1,7 +1,7 @@
-package io.otedama.bench.load;
+package io.otedama.bench.miner;
 
 /** What a submit is meant to be. */
-enum ShareKind {
+public enum ShareKind {
     /** A share that meets the target and was never sent before. */
     GOOD,
     /** One whose hash misses the target. */
@@ -10,6 +10,10 @@ enum ShareKind {
     DUPLICATE,
     /** A share for a job that the server does not know. */
     STALE,
-    /** A request with too few parameters, one of them of the wrong type. */
-    MALFORMED
+    /** A submit that this connection must not send, yet is answered: half of the parameters, the wrong kind of channel. */
+    MALFORMED,
+    /** One whose hash nobody has looked at. */
+    RANDOM,
+    /** One that solves a block. */
+    BLOCK
 }

@@ -1,0 +1,59 @@
+package io.otedama.bench.cases;
+
+import io.otedama.bench.miner.Miner;
+import io.otedama.bench.miner.MinerLoops;
+import io.otedama.bench.miner.MinerSettings;
+import io.otedama.bench.miner.ShareKind;
+import io.otedama.bench.run.Waits;
+import io.otedama.chain.Hash256;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+/** Lets one miner find a block on each tip, and notes when it sent each. One thread calls; the miner has an event loop of its own. */
+final class BlockFinder implements AutoCloseable, Miner.Listener {
+    private final MinerLoops group = new MinerLoops("bench-miner", 1);
+    private final Miner miner = new Miner(MinerSettings.plain(MeasuredPool.ADDRESS, 8), 0, this);
+    private CompletableFuture<Boolean> accepted = new CompletableFuture<>();
+    private Hash256 solved = Hash256.ZERO;
+
+    /**
+     * @param beginNs {@code System.nanoTime()} before the miner's submit
+     * @param writtenNs the same, when its line was handed to the socket
+     * @param accepted the pool's answer to the share
+     */
+    record Sent(long beginNs, long writtenNs, Future<Boolean> accepted) {}
+
+    BlockFinder(InetSocketAddress pool) {
+        group.next().execute(() -> miner.connect(group.next(), pool, null));
+    }
+
+    @Override
+    public void onReply(Miner from, Miner.Submit submit, int code, String message) {
+        accepted.complete(code == 0);
+    }
+
+    /** Waits for work on another block than the last time, and returns that block. */
+    Hash256 awaitWork() {
+        Waits.require(
+                () -> MinerLoops.ask(
+                        group.next(),
+                        () -> miner.hasRoom() && !miner.previousBlock().equals(solved)),
+                BlocksCase.WAIT_SECONDS,
+                "no job on a new block");
+        solved = MinerLoops.ask(group.next(), miner::previousBlock);
+        return solved;
+    }
+
+    Sent submit() {
+        return MinerLoops.ask(group.next(), () -> {
+            accepted = new CompletableFuture<>();
+            return new Sent(miner.submit(ShareKind.BLOCK).sentNs, System.nanoTime(), accepted);
+        });
+    }
+
+    @Override
+    public void close() {
+        group.close();
+    }
+}

@@ -1,0 +1,36 @@
+package io.otedama.bench.miner;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.MerkleTree;
+import io.otedama.chain.Sha256d;
+import io.otedama.chain.Target;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Work of one connection, in either protocol. The arrays are never changed. */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record Job(Notice notice, Tip tip, byte[] extranonce1, int extranonce2Size, Target target) {
+    /**
+     * What a server tells all its miners alike.
+     *
+     * @param id as a submit writes it
+     * @param root null: it follows from the coinbase, which is prefix, both extranonces and suffix
+     */
+    record Notice(String id, int version, @Nullable Hash256 root, byte[] prefix, byte[] suffix, List<Hash256> branch) {}
+
+    /** What the job builds on. */
+    record Tip(Hash256 previousBlock, int time, int bits) {}
+
+    /** With nonce 0. */
+    byte[] header(byte[] extranonce2) {
+        Hash256 root = notice.root;
+        if (root == null) {
+            ByteArrayOutputStream coinbase = new ByteArrayOutputStream();
+            List.of(notice.prefix, extranonce1, extranonce2, notice.suffix).forEach(coinbase::writeBytes);
+            root = MerkleTree.fold(Sha256d.of(coinbase.toByteArray()), notice.branch);
+        }
+        return new BlockHeader(notice.version, tip.previousBlock, root, tip.time, tip.bits, 0).toBytes();
+    }
+}

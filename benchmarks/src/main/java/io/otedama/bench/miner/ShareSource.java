@@ -1,0 +1,124 @@
+package io.otedama.bench.miner;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
+import io.otedama.chain.Work;
+import io.otedama.pow.PowHasher;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.LongBuffer;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Finds the shares of one job. Where the difficulty is so small that nearly every hash meets it, nothing is hashed: what would be
+ * rejected by chance, one in tens of thousands, shows in the verdicts. Event loop only.
+ */
+final class ShareSource {
+    /** From this target on a share is sent without looking at its hash. */
+    private static final Target SURE = Target.of(BigInteger.ONE.shiftLeft(256).subtract(BigInteger.ONE.shiftLeft(241)));
+
+    /** Hashes after which a share that misses the target is taken to be impossible. */
+    private static final int MAX_LOW_TRIES = 1 << 20;
+
+    /** A share that takes more hashes than this on average is one for a miner, not for a generator. */
+    private static final BigInteger MAX_MEAN_HASHES = BigInteger.valueOf(1 << 22);
+
+    /** Odd, so that the nonces of a job repeat after 2^32; far apart, so that those of two runs do not meet soon. */
+    private static final int NONCE_STEP = 0x9e3779b9;
+
+    private static final ThreadLocal<Map<String, PowHasher>> HASHERS = ThreadLocal.withInitial(HashMap::new);
+
+    /** Of the current share. */
+    final byte[] extranonce2;
+
+    int nonce;
+
+    private final Job job;
+    private final MinerSettings settings;
+
+    /** Begins anywhere, so that two runs on one job do not send the same shares. */
+    private long counter = System.nanoTime();
+
+    /** Counter and nonce of each share that was found beforehand. */
+    private LongBuffer stock = LongBuffer.allocate(0);
+
+    ShareSource(Job job, MinerSettings settings) {
+        this.job = job;
+        this.settings = settings;
+        this.extranonce2 = new byte[job.extranonce2Size()];
+        set(counter, Long.hashCode(counter * NONCE_STEP));
+    }
+
+    void premine(int shares) {
+        if (!isSure()) {
+            stock = LongBuffer.allocate(2 * shares);
+            while (stock.hasRemaining()) {
+                search(job.target(), true);
+                stock.put(counter).put(nonce);
+            }
+            stock.flip();
+        }
+    }
+
+    /** Makes a share of that kind the current one; true when it had to be searched for. */
+    boolean next(ShareKind kind) {
+        if (kind == ShareKind.RANDOM || (kind == ShareKind.GOOD && isSure())) {
+            roll();
+            return false;
+        }
+        if (kind == ShareKind.GOOD && stock.hasRemaining()) {
+            set(stock.get(), (int) stock.get());
+            return false;
+        }
+        switch (kind) {
+            case GOOD, LOW -> search(job.target(), kind == ShareKind.GOOD);
+            case BLOCK -> search(Target.ofCompact(job.tip().bits()), true);
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isSure() {
+        return job.target().compareTo(SURE) >= 0;
+    }
+
+    private void search(Target target, boolean meets) {
+        BigInteger meanHashes = Work.of(target).toBigInteger();
+        if (meets && meanHashes.compareTo(MAX_MEAN_HASHES) > 0) {
+            throw new IllegalStateException("a share of this server takes " + meanHashes
+                    + " hashes on average, which is more than " + MAX_MEAN_HASHES
+                    + ": let it begin with a lower difficulty, or ask for one with --difficulty");
+        }
+        roll();
+        PowHasher hasher = HASHERS.get()
+                .computeIfAbsent(
+                        settings.algorithm().name(),
+                        name -> settings.algorithm().newHasher());
+        ByteBuffer header = ByteBuffer.wrap(job.header(extranonce2)).order(ByteOrder.LITTLE_ENDIAN);
+        byte[] hash = new byte[Hash256.BYTES];
+        for (int tries = 0; tries < MAX_LOW_TRIES || meets; tries++) {
+            hasher.hash(header.putInt(BlockHeader.NONCE_OFFSET, ++nonce).array(), 0, hash, 0);
+            if (target.isMetBy(hash, 0) == meets) {
+                return;
+            }
+        }
+        throw new IllegalStateException("every hash meets the target: there are no shares of low difficulty");
+    }
+
+    private void roll() {
+        set(settings.rollNonce() ? counter : counter + 1, nonce + NONCE_STEP);
+    }
+
+    private void set(long newCounter, int newNonce) {
+        counter = newCounter;
+        nonce = newNonce;
+        for (int i = 0; i < Math.min(Long.BYTES, extranonce2.length); i++) {
+            extranonce2[extranonce2.length - 1 - i] = (byte) (counter >>> (8 * i));
+        }
+    }
+}

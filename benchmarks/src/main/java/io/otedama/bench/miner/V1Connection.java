@@ -1,0 +1,287 @@
+package io.otedama.bench.miner;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Target;
+import io.otedama.stratum.client.ExtranonceSpace;
+import io.otedama.stratum.client.SubmitReply;
+import io.otedama.stratum.transport.LineDecoder;
+import io.otedama.stratum.transport.LineSink;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A miner's Stratum V1: the whole handshake at once, then jobs in and submits out. Event loop only. */
+final class V1Connection extends Connection implements LineSink {
+    private static final int MAX_LINE_BYTES = 1 << 16;
+    private static final int SUBSCRIBE = 2;
+    private static final int SUGGEST = 4;
+    private static final int AUTHORIZE = 5;
+
+    /** Added to the id of a submit: those up to it belong to the handshake. */
+    private static final int HANDSHAKE_IDS = 15;
+
+    private static final HexFormat HEX = HexFormat.of();
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    private static final ThreadLocal<KnownLines> OF_THE_LOOP = ThreadLocal.withInitial(KnownLines::new);
+
+    private final KnownLines known = OF_THE_LOOP.get();
+    private final LineDecoder decoder = new LineDecoder(MAX_LINE_BYTES, 2 * MAX_LINE_BYTES, known.line);
+    private final String user = quoted(miner.settings.userOf(miner.number));
+
+    private Target target = targetOf(Difficulty.ONE);
+    private byte[] extranonce1 = {};
+    private int extranonce2Size;
+    private int answersMissing = 2;
+    private @Nullable Notify notify;
+
+    private record Notify(Job.Notice notice, Job.Tip tip) {}
+
+    V1Connection(Channel channel, Miner miner) {
+        super(channel, miner);
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        ask(SUBSCRIBE, "mining.subscribe", quoted(AGENT + "/" + VERSION));
+        if (miner.settings.difficulty() != null) {
+            ask(
+                    SUGGEST,
+                    "mining.suggest_difficulty",
+                    miner.settings.difficulty().toString());
+        }
+        ask(AUTHORIZE, "mining.authorize", user + "," + quoted(miner.settings.password()));
+    }
+
+    private void ask(int id, String method, String parameters) {
+        send("{\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":[" + parameters + "]}\n");
+    }
+
+    private void send(String line) {
+        ByteBufUtil.writeUtf8(gathered(), line);
+        flush();
+    }
+
+    private static String quoted(String text) {
+        return TextNode.valueOf(text).toString();
+    }
+
+    @Override
+    void submit(long id, ShareKind kind, byte[] extranonce2, int nonce) {
+        Notify job = Objects.requireNonNull(notify);
+        String jobId = kind == ShareKind.STALE ? "\"ffffffffff\"" : job.notice.id();
+        String share = kind == ShareKind.MALFORMED
+                ? "7"
+                : jobId + ",\"" + HEX.formatHex(extranonce2) + "\",\"" + HEX.toHexDigits(job.tip.time()) + "\",\""
+                        + HEX.toHexDigits(nonce) + '"';
+        String line = "{\"id\":" + (HANDSHAKE_IDS + id) + ",\"method\":\"mining.submit\",\"params\":[" + user + ","
+                + share + "]}\n";
+        gathered().writeBytes(line.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (decoder.feed((ByteBuf) message, this) != LineDecoder.Outcome.OK) {
+            close("a line of the server is longer than " + MAX_LINE_BYTES + " bytes");
+        }
+    }
+
+    @Override
+    void release() {
+        decoder.release();
+    }
+
+    @Override
+    public void onLine(byte[] line, int length) {
+        long accepted = known.acceptedId(length);
+        if (accepted > HANDSHAKE_IDS) {
+            miner.onReply(accepted - HANDSHAKE_IDS, 0, "");
+        } else if (Arrays.equals(line, 0, length, known.notifyLine, 0, known.notifyLine.length)) {
+            notify = known.notify;
+            offerJob();
+        } else {
+            try {
+                onMessage(JSON.readTree(line, 0, length), length);
+            } catch (IOException | IllegalArgumentException e) {
+                close("not understood: " + e.getMessage());
+            }
+        }
+    }
+
+    private void onMessage(JsonNode message, int length) {
+        JsonNode params = message.path("params");
+        JsonNode id = message.path("id");
+        switch (message.path("method").asText("")) {
+            case "" -> onAnswer(id.asLong(), message, length);
+            case "mining.notify" -> {
+                notify = readNotify(params);
+                known.notify = notify;
+                known.notifyLine = Arrays.copyOf(known.line, length);
+                offerJob();
+            }
+            // ckpool has no difficulty between 0 and 1. At -1, to which it can be set, it accepts every hash.
+            case "mining.set_difficulty" ->
+                target = params.path(0).asDouble() < 0
+                        ? Target.MAX
+                        : targetOf(Difficulty.of(new BigDecimal(params.path(0).asText())));
+            case "mining.set_target" -> target = Target.ofHex(params.path(0).asText());
+            case "mining.set_extranonce" -> useExtranonce(params.path(0), params.path(1));
+            case "client.reconnect" -> close("the server asked to reconnect");
+            case "mining.ping" -> answer(id, quoted("pong"), "null");
+            case "client.get_version" -> answer(id, quoted(AGENT + "/" + VERSION), "null");
+            default -> answer(id, "null", "[-3,\"Method not found\",null]");
+        }
+    }
+
+    private void answer(JsonNode id, String result, String error) {
+        if (!id.isMissingNode() && !id.isNull()) {
+            send("{\"id\":" + id + ",\"result\":" + result + ",\"error\":" + error + "}\n");
+        }
+    }
+
+    private Target targetOf(Difficulty difficulty) {
+        return difficulty.toTarget(miner.settings.algorithm().shareMultiplier());
+    }
+
+    private void useExtranonce(JsonNode first, JsonNode size) {
+        ExtranonceSpace space = new ExtranonceSpace(first.asText(), size.asInt(-1));
+        extranonce1 = space.extranonce1Bytes();
+        extranonce2Size = space.extranonce2Size();
+    }
+
+    private static Notify readNotify(JsonNode params) {
+        IntFunction<byte[]> bytes = index -> Hex.decode(params.path(index).asText());
+        IntUnaryOperator number =
+                index -> Integer.parseUnsignedInt(params.path(index).asText(), 16);
+        ByteBuffer previous = ByteBuffer.wrap(bytes.apply(1)); // each word of four bytes comes reversed
+        previous.asIntBuffer()
+                .put(previous.duplicate().order(ByteOrder.LITTLE_ENDIAN).asIntBuffer());
+        List<Hash256> branch = new ArrayList<>();
+        params.path(4).forEach(node -> branch.add(Hash256.ofInternal(Hex.decode(node.asText()))));
+        return new Notify(
+                new Job.Notice(
+                        quoted(params.path(0).asText()),
+                        number.applyAsInt(5),
+                        null,
+                        bytes.apply(2),
+                        bytes.apply(3),
+                        branch),
+                new Job.Tip(Hash256.ofInternal(previous.array()), number.applyAsInt(7), number.applyAsInt(6)));
+    }
+
+    private void offerJob() {
+        if (answersMissing == 0 && notify != null) {
+            miner.onJob(new Job(notify.notice, notify.tip, extranonce1, extranonce2Size, target));
+        }
+    }
+
+    private void onAnswer(long id, JsonNode answer, int length) {
+        JsonNode error = answer.path("error");
+        boolean isYes = error.isEmpty()
+                && !error.isTextual()
+                && !error.isNumber()
+                && answer.hasNonNull("result")
+                && answer.path("result").asBoolean(true);
+        if (id > HANDSHAKE_IDS && isYes) {
+            known.keepAccept(id, length);
+            miner.onReply(id - HANDSHAKE_IDS, 0, "");
+        } else if (id > HANDSHAKE_IDS) {
+            miner.onReply(id - HANDSHAKE_IDS, code(error, words(answer)), words(answer));
+        } else if ((id == SUBSCRIBE || id == AUTHORIZE) && !isYes) {
+            close("refused: mining." + (id == SUBSCRIBE ? "subscribe: " : "authorize: ") + code(error, words(answer))
+                    + " " + words(answer));
+        } else if (id == SUBSCRIBE || id == AUTHORIZE) {
+            if (id == SUBSCRIBE) {
+                useExtranonce(answer.at("/result/1"), answer.at("/result/2"));
+            }
+            answersMissing--;
+            offerJob();
+        }
+    }
+
+    /** Servers say no in many shapes. */
+    private static String words(JsonNode refusal) {
+        return Stream.of("/error/1", "/error/message", "/error", "/reject-reason")
+                .map(refusal::at)
+                .filter(JsonNode::isTextual)
+                .findFirst()
+                .map(JsonNode::textValue)
+                .orElse("");
+    }
+
+    private static int code(JsonNode error, String words) {
+        int given = (error.isArray() ? error.path(0) : error.isObject() ? error.path("code") : error).asInt();
+        if (given != 0) {
+            return given;
+        }
+        if (words.matches("(?i).*(stale|job not found|unknown-work).*")) {
+            return SubmitReply.JOB_NOT_FOUND;
+        }
+        if (words.matches("(?i).*(above target|low diff|high-hash).*")) {
+            return SubmitReply.LOW_DIFFICULTY;
+        }
+        return words.matches("(?i).*duplicate.*") ? SubmitReply.DUPLICATE_SHARE : SubmitReply.OTHER;
+    }
+
+    /**
+     * The two lines that make up nearly all traffic of an event loop, as they were parsed last. Servers write the same job to every
+     * connection, and the same yes to every share: a generator that parsed them each time would measure itself.
+     */
+    private static final class KnownLines {
+        /** Where the decoder of every connection puts a line. */
+        private final byte[] line = new byte[MAX_LINE_BYTES];
+
+        private byte[] notifyLine = {};
+        private @Nullable Notify notify;
+        private byte[] beforeId = {0};
+        private byte[] afterId = {};
+
+        private void keepAccept(long id, int length) {
+            String text = new String(line, 0, length, StandardCharsets.ISO_8859_1);
+            int start = text.indexOf(Long.toString(id), text.indexOf("\"id\""));
+            if (start >= 0) {
+                beforeId = Arrays.copyOf(line, start);
+                afterId = Arrays.copyOfRange(line, start + Long.toString(id).length(), length);
+            }
+        }
+
+        /** The id in a line that is the last yes but for that; else 0. */
+        private long acceptedId(int length) {
+            int end = length - afterId.length;
+            if (end <= beforeId.length
+                    || !Arrays.equals(line, 0, beforeId.length, beforeId, 0, beforeId.length)
+                    || !Arrays.equals(line, end, length, afterId, 0, afterId.length)) {
+                return 0;
+            }
+            long id = 0;
+            for (int at = beforeId.length; at < end; at++) {
+                if (line[at] < '0' || line[at] > '9') {
+                    return 0;
+                }
+                id = 10 * id + line[at] - '0';
+            }
+            return id;
+        }
+    }
+}

@@ -1,0 +1,280 @@
+package io.otedama.bench.miner;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
+import io.otedama.internal.RecentMap;
+import io.otedama.stratum.client.SubmitReply;
+import io.otedama.stratum.client.link.Handshake;
+import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
+import io.otedama.stratum.v2.frame.FrameBuffers;
+import io.otedama.stratum.v2.frame.FrameCipher;
+import io.otedama.stratum.v2.frame.FrameDecoder;
+import io.otedama.stratum.v2.frame.FrameEncoder;
+import io.otedama.stratum.v2.frame.FrameException;
+import io.otedama.stratum.v2.frame.FrameSink;
+import io.otedama.stratum.v2.frame.FrameWriter;
+import io.otedama.stratum.v2.frame.PlainCipher;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnection;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionError;
+import io.otedama.stratum.v2.message.ErrorCodes;
+import io.otedama.stratum.v2.message.Message;
+import io.otedama.stratum.v2.message.MessageReader;
+import io.otedama.stratum.v2.message.MessageType;
+import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
+import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
+import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannel;
+import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannelSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.OpenMiningChannelError;
+import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannel;
+import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannelSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.SetExtranoncePrefix;
+import io.otedama.stratum.v2.message.MiningMessages.SetNewPrevHash;
+import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
+import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
+import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
+import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
+import io.otedama.stratum.v2.message.Protocol;
+import io.otedama.stratum.v2.message.SetupFlags;
+import io.otedama.stratum.v2.noise.HandshakeException;
+import io.otedama.stratum.v2.noise.NoiseKeys;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A miner's Stratum V2 with one channel, so that every message is meant for it. Event loop only. */
+final class V2Connection extends Connection implements FrameSink, Handshake.Result {
+    private static final long UNKNOWN_JOB = 0;
+    private static final int MAX_FUTURE_JOBS = 64;
+
+    /** A server that follows hash rates then begins with shares that a generator can find. */
+    private static final float HASHES_PER_SECOND = 1;
+
+    private static final byte[] NOTHING = {};
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final ThreadLocal<Buffers> OF_THE_LOOP =
+            ThreadLocal.withInitial(() -> new Buffers(new FrameBuffers(), new FrameWriter(), new MessageReader()));
+
+    private final Buffers buffers = OF_THE_LOOP.get();
+    private final MinerSettings.Sv2 terms;
+
+    /** By id: jobs that wait for their previous block. */
+    private final Map<Long, Job> future = RecentMap.byAge(MAX_FUTURE_JOBS);
+
+    private @Nullable NoiseKeys keys;
+    private @Nullable FrameDecoder decoder;
+    private @Nullable FrameEncoder encoder;
+    private long channelId;
+    private byte[] extranonce1 = NOTHING;
+    private int extranonce2Size;
+    private Target target = Target.MAX;
+    private Job.Tip tip = new Job.Tip(Hash256.ZERO, 0, 0);
+    private long jobId;
+    private int version;
+
+    private record Buffers(FrameBuffers frames, FrameWriter out, MessageReader in) {}
+
+    V2Connection(Channel channel, Miner miner, MinerSettings.Sv2 terms) {
+        super(channel, miner);
+        this.terms = terms;
+        if (!terms.plain()) {
+            channel.pipeline().addLast(new Handshake(terms.authority(), RANDOM, this));
+        }
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        if (terms.plain()) {
+            begin(new PlainCipher(), new PlainCipher());
+        }
+    }
+
+    @Override
+    public void agreed(NoiseKeys agreed) {
+        keys = agreed;
+        begin(agreed.receiving(), agreed.sending());
+    }
+
+    @Override
+    public void refused(HandshakeException error) {
+        close("handshake: " + error.getMessage());
+    }
+
+    private void begin(FrameCipher in, FrameCipher out) {
+        decoder = new FrameDecoder(in, Sv2ClientBuilder.DEFAULT_FRAME_BYTES, buffers.frames, this);
+        encoder = new FrameEncoder(out, buffers.frames);
+        InetSocketAddress server = (InetSocketAddress) channel.remoteAddress();
+        long flags = terms.extended() ? 0 : SetupFlags.REQUIRES_STANDARD_JOBS;
+        send(new SetupConnection(
+                Protocol.MINING,
+                Protocol.VERSION,
+                Protocol.VERSION,
+                flags,
+                server.getHostString(),
+                server.getPort(),
+                AGENT,
+                VERSION,
+                "",
+                ""));
+    }
+
+    private void send(Message message) {
+        message.encode(buffers.out);
+        seal();
+        flush();
+    }
+
+    private void seal() {
+        Objects.requireNonNull(encoder).encode(buffers.out, gathered());
+        buffers.out.reset();
+    }
+
+    /** A malformed share is one of the other kind of channel. */
+    @Override
+    void submit(long id, ShareKind kind, byte[] extranonce2, int nonce) {
+        long job = kind == ShareKind.STALE ? UNKNOWN_JOB : jobId;
+        if (terms.extended() != (kind == ShareKind.MALFORMED)) {
+            SubmitSharesExtended.encode(buffers.out, channelId, id, job, nonce, tip.time(), version, extranonce2);
+        } else {
+            SubmitSharesStandard.encode(buffers.out, channelId, id, job, nonce, tip.time(), version);
+        }
+        seal();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        Objects.requireNonNull(decoder).feed((ByteBuf) message);
+    }
+
+    @Override
+    void release() {
+        if (decoder != null) {
+            decoder.close();
+        }
+        if (keys != null) {
+            keys.destroy();
+        }
+    }
+
+    @Override
+    public void onFrame(int extensionType, int messageType, byte[] payload, int offset, int length) {
+        MessageType type = MessageType.find(extensionType, messageType);
+        try {
+            if (type != null) { // else of a later version of the protocol
+                onMessage(buffers.in.wrap(type, payload, offset, length));
+            }
+        } catch (FrameException e) {
+            onFrameError(e);
+        }
+    }
+
+    @Override
+    public void onFrameError(FrameException error) {
+        close("not understood: " + error.getMessage());
+    }
+
+    private void onMessage(MessageReader message) throws FrameException {
+        switch (message.type()) {
+            case SUBMIT_SHARES_SUCCESS -> {
+                message.u32("channel_id");
+                miner.onAcceptedThrough(message.u32("last_sequence_number"));
+            }
+            case SUBMIT_SHARES_ERROR -> onRefusal(message.read(SubmitSharesError.class));
+            case SETUP_CONNECTION_SUCCESS -> open(miner.settings.userOf(miner.number));
+            case OPEN_STANDARD_MINING_CHANNEL_SUCCESS -> {
+                OpenStandardMiningChannelSuccess opened = message.read(OpenStandardMiningChannelSuccess.class);
+                onOpened(opened.channelId(), opened.target(), opened.extranoncePrefix(), 0);
+            }
+            case OPEN_EXTENDED_MINING_CHANNEL_SUCCESS -> {
+                OpenExtendedMiningChannelSuccess opened = message.read(OpenExtendedMiningChannelSuccess.class);
+                onOpened(opened.channelId(), opened.target(), opened.extranoncePrefix(), opened.extranonceSize());
+            }
+            case NEW_MINING_JOB -> {
+                NewMiningJob job = message.read(NewMiningJob.class);
+                onJob(
+                        job.jobId(),
+                        job.minNtime(),
+                        new Job.Notice("", (int) job.version(), job.merkleRoot(), NOTHING, NOTHING, List.of()));
+            }
+            case NEW_EXTENDED_MINING_JOB -> onJob(message.read(NewExtendedMiningJob.class));
+            case SET_NEW_PREV_HASH -> onNewBlock(message.read(SetNewPrevHash.class));
+            case SET_TARGET -> target = message.read(SetTarget.class).maximumTarget();
+            case SET_EXTRANONCE_PREFIX ->
+                extranonce1 = message.read(SetExtranoncePrefix.class).extranoncePrefix();
+            case SETUP_CONNECTION_ERROR -> close("refused: " + message.read(SetupConnectionError.class));
+            case OPEN_MINING_CHANNEL_ERROR -> close("refused: " + message.read(OpenMiningChannelError.class));
+            case CLOSE_CHANNEL -> close("the server closed the channel");
+            case RECONNECT -> close("the server asked to reconnect");
+            default -> {} // asks for nothing
+        }
+    }
+
+    private void open(String user) {
+        send(
+                terms.extended()
+                        ? new OpenExtendedMiningChannel(1, user, HASHES_PER_SECOND, Target.MAX, 0)
+                        : new OpenStandardMiningChannel(1, user, HASHES_PER_SECOND, Target.MAX));
+    }
+
+    private void onOpened(long id, Target first, byte[] prefix, int size) {
+        channelId = id;
+        target = first;
+        extranonce1 = prefix;
+        extranonce2Size = size;
+    }
+
+    private void onJob(NewExtendedMiningJob job) {
+        onJob(
+                job.jobId(),
+                job.minNtime(),
+                new Job.Notice(
+                        "",
+                        (int) job.version(),
+                        null,
+                        job.coinbaseTxPrefix(),
+                        job.coinbaseTxSuffix(),
+                        job.merklePath()));
+    }
+
+    private void onJob(long id, long minTime, Job.Notice notice) {
+        Job job = new Job(notice, tip, extranonce1, extranonce2Size, target);
+        if (minTime == FrameWriter.ABSENT) {
+            future.put(id, job);
+        } else {
+            activate(id, job, new Job.Tip(tip.previousBlock(), (int) minTime, tip.bits()));
+        }
+    }
+
+    private void onNewBlock(SetNewPrevHash block) {
+        Job job = future.get(block.jobId());
+        future.clear();
+        if (job == null) {
+            close("not understood: SetNewPrevHash names job " + block.jobId() + ", which has not come");
+        } else {
+            activate(block.jobId(), job, new Job.Tip(block.prevHash(), (int) block.minNtime(), (int) block.nbits()));
+        }
+    }
+
+    /** A job keeps the extranonce that held when it came, and gets the target of now. */
+    private void activate(long id, Job job, Job.Tip on) {
+        jobId = id;
+        tip = on;
+        version = job.notice().version();
+        miner.onJob(new Job(job.notice(), on, job.extranonce1(), extranonce2Size, target));
+    }
+
+    private void onRefusal(SubmitSharesError error) {
+        int code = switch (error.errorCode()) {
+            case ErrorCodes.STALE_SHARE, ErrorCodes.INVALID_JOB_ID -> SubmitReply.JOB_NOT_FOUND;
+            case ErrorCodes.DUPLICATE_SHARE -> SubmitReply.DUPLICATE_SHARE;
+            case ErrorCodes.DIFFICULTY_TOO_LOW -> SubmitReply.LOW_DIFFICULTY;
+            default -> SubmitReply.OTHER;
+        };
+        miner.onReply(error.sequenceNumber(), code, error.errorCode());
+    }
+}

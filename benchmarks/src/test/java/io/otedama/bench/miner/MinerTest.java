@@ -1,0 +1,189 @@
+package io.otedama.bench.miner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MinerTest implements Miner.Listener {
+    private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final String EVERY_HASH = "-1";
+    private static final String EVERY_SECOND_HASH = "0.0000000005";
+
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final Miner miner = new Miner(MinerSettings.plain("u", 7), 0, this);
+    private final List<Long> accepted = new ArrayList<>();
+    private final List<String> refused = new ArrayList<>();
+    private String closed = "";
+    private int unasked;
+    private long submitted;
+
+    /** The time at which a share is due stands for its id. */
+    @Override
+    public void onReply(Miner from, Miner.Submit submit, int code, String message) {
+        if (code == 0) {
+            accepted.add(submit.dueNs);
+        } else {
+            refused.add(code + " " + message);
+        }
+    }
+
+    @Override
+    public void onUnasked() {
+        unasked++;
+    }
+
+    @Override
+    public void onClosed(Miner from, int unanswered, String why) {
+        closed = why;
+    }
+
+    private void hear(String line) {
+        channel.writeInbound(Unpooled.copiedBuffer(line.replace('\'', '"') + "\n", StandardCharsets.UTF_8));
+    }
+
+    /** The job comes before the handshake is answered, as of some servers. */
+    private void begin(String difficulty) {
+        miner.join(channel);
+        hear("{'method':'mining.set_difficulty','params':[" + difficulty + "]}");
+        hear("{'method':'mining.notify','params':['1','" + "00000001".repeat(8)
+                + "','01','02',[],'20000000','1d00ffff','60000000',true]}");
+        hear("{'id':2,'result':[[],'abcd',4],'error':null}");
+        assertThat(miner.hasRoom()).isFalse();
+        hear("{'id':'5','result':true}");
+        assertThat(miner.previousBlock()).hasToString("00000001".repeat(8));
+    }
+
+    private void submit(int count) {
+        for (int i = 0; i < count; i++) {
+            assertThat(miner.hasRoom()).isTrue();
+            miner.submit(ShareKind.GOOD, ++submitted, 0);
+        }
+    }
+
+    @Test
+    void aShareThatHadToBeSearchedForCountsFromWhenItWasFoundAndLeavesAtOnce() {
+        begin(EVERY_SECOND_HASH);
+        long before = System.nanoTime() - MINUTE_NS;
+        assertThat(miner.submit(ShareKind.GOOD, before, before).dueNs - before).isGreaterThanOrEqualTo(MINUTE_NS);
+        assertThat(channel.outboundMessages()).hasSize(1);
+    }
+
+    @Test
+    void aShareThatNeedsNoSearchWaitsForTheOthersOfItsTurn() {
+        begin(EVERY_HASH);
+        long before = System.nanoTime() - MINUTE_NS;
+        assertThat(miner.submit(ShareKind.GOOD, before, before).dueNs).isEqualTo(before);
+        assertThat(channel.outboundMessages()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'result':null,'error':[21,'Job not found',null]          | 21 Job not found",
+                "'result':true,'error':{'code':22,'message':'Again'}      | 22 Again",
+                "'result':false,'error':'Stale'                           | 21 Stale",
+                "'result':false,'error':null,'reject-reason':'Above target' | 23 Above target",
+                "'result':false,'reject-reason':'Duplicate'               | 22 Duplicate",
+                "'result':false                                           | `20 `"
+            })
+    void aNoOfAnyShapeIsNotTakenForTheYesBeforeIt(String no, String told) {
+        begin(EVERY_HASH);
+        submit(3);
+        hear("{'id':16,'result':true,'error':null}");
+        hear("{'id':17," + no + "}");
+        hear("{'id':18,'result':true,'error':null}");
+        hear("{'id':18,'result':true,'error':null}");
+        assertThat(accepted).containsExactly(1L, 3L);
+        assertThat(refused).containsExactly(told);
+        assertThat(unasked).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{'id':5,'result':false,'error':[24,'Who?',null]} | refused: mining.authorize: 24 Who?",
+                "{'method':'mining.notify','params':['1']}        | not understood",
+                "{'method':'client.reconnect','params':[]}        | the server asked to reconnect",
+                "no JSON                                          | not understood"
+            })
+    void whyAConnectionEndsIsTold(String line, String why) {
+        miner.join(channel);
+        hear(line);
+        assertThat(closed).startsWith(why);
+    }
+
+    @Test
+    void anAcknowledgementSpeaksForAllBeforeItThatWereNotRefused() {
+        begin(EVERY_HASH);
+        submit(6);
+        miner.onReply(2, 23, "");
+        miner.onReply(6, 23, "");
+        miner.onAcceptedThrough(3);
+        assertThat(accepted).containsExactly(1L, 3L);
+        miner.onAcceptedThrough(6);
+        assertThat(accepted).containsExactly(1L, 3L, 4L, 5L);
+    }
+
+    @Test
+    void anAnswerIsToldOnceAndOnlyOfWhatWasSent() {
+        begin(EVERY_HASH);
+        submit(3);
+        List.of(2, 2, 0, 4).forEach(id -> miner.onReply(id, 23, ""));
+        miner.onAcceptedThrough(0xffffffffL);
+        miner.onAcceptedThrough(3);
+        miner.onReply(1, 23, "");
+        submit(1);
+        miner.onAcceptedThrough(4);
+        assertThat(accepted).containsExactly(1L, 3L, 4L);
+        assertThat(refused).hasSize(1);
+        assertThat(unasked).isEqualTo(4);
+    }
+
+    @Test
+    void refusalsAloneMakeRoom() {
+        begin(EVERY_HASH);
+        for (int id = 1; id <= 100; id++) {
+            submit(1);
+            miner.onReply(id, 23, "");
+        }
+        submit(7);
+        assertThat(miner.hasRoom()).isFalse();
+    }
+
+    @Test
+    void everySubmitIsAnsweredOnceInAnyOrderOfRefusals() {
+        begin(EVERY_HASH);
+        long seed = System.nanoTime();
+        SplittableRandom random = new SplittableRandom(seed);
+        TreeSet<Long> open = new TreeSet<>();
+        for (int round = 0; round < 10_000; round++) {
+            if (random.nextBoolean() && miner.hasRoom()) {
+                submit(1);
+                open.add(submitted);
+            } else if (random.nextInt(3) == 0 && !open.isEmpty()) {
+                long last = random.nextLong(open.first(), open.last() + 1);
+                accepted.clear();
+                miner.onAcceptedThrough(last);
+                assertThat(accepted).as("seed %d", seed).containsExactlyElementsOf(open.headSet(last, true));
+                open.headSet(last, true).clear();
+            } else if (!open.isEmpty()) {
+                miner.onReply(random.nextBoolean() ? open.pollFirst() : open.pollLast(), 23, "");
+            }
+        }
+        assertThat(unasked).as("seed %d", seed).isZero();
+    }
+}
