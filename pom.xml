@@ -25,6 +25,7 @@
     <module>otedama-stratum-v1</module>
     <module>otedama-p2p</module>
     <module>otedama-gateway</module>
+    <module>otedama-testkit</module>
     <module>otedama-pool</module>
     <module>examples</module>
     <module>examples/custom-payout</module>

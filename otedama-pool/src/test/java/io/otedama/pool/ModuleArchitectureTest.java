@@ -79,6 +79,7 @@ class ModuleArchitectureTest {
             "io.otedama.stratum.client.link",
             "io.otedama.stratum.v2.message",
             "io.otedama.stratum.v2.noise",
+            "io.otedama.test",
             "io.otedama.pool",
             "io.otedama.pool.check",
             "io.otedama.pool.console",
@@ -177,7 +178,7 @@ class ModuleArchitectureTest {
             return false;
         }
         Set<String> named = new HashSet<>(ADAPTERS);
-        named.add(POOL);
+        named.addAll(List.of(POOL, "test"));
         String name = packageName(type);
         String first =
                 name.equals(ROOT) ? "" : name.substring(ROOT.length() + 1).replaceFirst("\\..*", "");

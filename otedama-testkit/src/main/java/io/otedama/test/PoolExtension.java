@@ -1,0 +1,71 @@
+package io.otedama.test;
+
+import io.otedama.node.regtest.RegtestChainBuilder;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * Gives each JUnit 5 test a new {@link TestPool}, and closes it after the test. Its {@code BeforeEach} and {@code AfterEach} methods get
+ * the same one. A pool that a constructor or a {@code BeforeAll} method asks for lives as long as the class.
+ *
+ * <pre>
+ * &#64;ExtendWith(PoolExtension.class)
+ * class MyListenerTest {
+ *     &#64;Test
+ *     void hearsABlock(TestPool pool) {
+ *         List&lt;PoolEvent&gt; heard = new CopyOnWriteArrayList&lt;&gt;();
+ *         pool.builder().listener(heard::add);
+ *         pool.mineBlock();
+ *         assertThat(heard).anyMatch(PoolEvent.BlockFound.class::isInstance);
+ *     }
+ * }
+ * </pre>
+ */
+public final class PoolExtension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
+    private static final ExtensionContext.Namespace POOLS = ExtensionContext.Namespace.create(PoolExtension.class);
+
+    private final Consumer<RegtestChainBuilder> chainSettings;
+
+    /** On Bitcoin's regtest chain. */
+    public PoolExtension() {
+        this(chain -> {});
+    }
+
+    /** For {@code RegisterExtension}: on another chain. */
+    public PoolExtension(Consumer<RegtestChainBuilder> chainSettings) {
+        this.chainSettings = chainSettings;
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == TestPool.class;
+    }
+
+    @Override
+    public TestPool resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return context.getStore(POOLS)
+                .getOrComputeIfAbsent(TestPool.class, key -> new TestPool(chainSettings), TestPool.class);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        close(context);
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        close(context);
+    }
+
+    /** JUnit before 5.13 does not close what is in its store, and after it a setting decides. */
+    private static void close(ExtensionContext context) {
+        TestPool pool = context.getStore(POOLS).remove(TestPool.class, TestPool.class);
+        if (pool != null) {
+            pool.close();
+        }
+    }
+}

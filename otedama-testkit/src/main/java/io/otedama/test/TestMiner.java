@@ -1,0 +1,149 @@
+package io.otedama.test;
+
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.pow.PowHasher;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.stratum.client.ClientListener;
+import io.otedama.stratum.client.DisconnectReason;
+import io.otedama.stratum.client.ReconnectPolicy;
+import io.otedama.stratum.client.StratumClient;
+import io.otedama.stratum.client.StratumJob;
+import io.otedama.stratum.client.SubmitReply;
+import io.otedama.stratum.client.WorkUnit;
+import java.math.BigInteger;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A miner that mines only when it is called, over Stratum V1, and always on the tip of its chain. It serves any pool on a
+ * {@link RegtestChain}, such as that of your application. For one thread.
+ *
+ * <pre>{@code
+ * try (TestMiner miner = new TestMiner(chain, server.localAddress(), "alice.rig1", "secret")) {
+ *     Hash256 block = miner.mineBlock();
+ * }
+ * }</pre>
+ */
+public final class TestMiner implements AutoCloseable {
+    /** What a share or a block may take on average: seconds of SHA-256. */
+    private static final long MAX_HASHES = 1L << 24;
+
+    private final Arrivals jobs = new Arrivals();
+    private final RegtestChain chain;
+    private final ProofOfWork algorithm;
+    private final PowHasher hasher;
+    private final StratumClient client;
+    private volatile @Nullable String disconnected;
+    private long extranonce2;
+
+    /**
+     * Connects and logs in.
+     *
+     * @param chain that the pool mines on
+     * @param pool where it listens for miners
+     * @throws IllegalStateException with the pool's reason, when it does not let the miner in
+     */
+    public TestMiner(RegtestChain chain, InetSocketAddress pool, String user, String password) {
+        this.chain = chain;
+        algorithm = ProofOfWorks.of(chain.network());
+        hasher = algorithm.newHasher();
+        client = StratumClient.builder()
+                .server(pool)
+                .user(user)
+                .password(password)
+                .proofOfWork(algorithm)
+                .reconnect(ReconnectPolicy.OFF)
+                .listener(new ClientListener() {
+                    @Override
+                    public void onDisconnected(DisconnectReason reason, String detail) {
+                        disconnected = detail;
+                        jobs.signal();
+                    }
+                })
+                .build();
+        client.addWorkListener(job -> jobs.signal());
+        try {
+            client.start().join();
+        } catch (CompletionException e) {
+            client.close();
+            throw new IllegalStateException(user + " cannot mine at " + pool + ": " + disconnected, e);
+        }
+    }
+
+    /**
+     * Submits so many shares, none of which is a block. Returns when the pool has accepted them.
+     *
+     * @throws AssertionError when it refuses one
+     * @throws IllegalStateException when nearly every share of this miner is a block, or a share is too hard for a test
+     */
+    public void mineShares(int count) {
+        for (int i = 0; i < count; i++) {
+            mine(awaitJob(), false);
+        }
+    }
+
+    /**
+     * Submits one share that is a block. Returns its hash when the chain has it, and the pool has sent work on top of it.
+     *
+     * @throws AssertionError when the pool refuses it, or it does not get into the chain
+     * @throws IllegalStateException when a block is too hard for a test
+     */
+    public Hash256 mineBlock() {
+        Hash256 block = mine(awaitJob(), true);
+        jobs.await("block " + block + " in the chain", () -> jobOnTip().filter(job -> chain.confirmations(block) > 0));
+        return block;
+    }
+
+    private StratumJob awaitJob() {
+        return jobs.await("work on the tip of the chain", this::jobOnTip);
+    }
+
+    private Optional<StratumJob> jobOnTip() {
+        if (disconnected != null) {
+            throw new AssertionError("the miner's connection has ended: " + disconnected);
+        }
+        return Optional.ofNullable(client.currentJob())
+                .filter(job -> job.previousBlock().equals(chain.tip().hash()));
+    }
+
+    private Hash256 mine(StratumJob job, boolean block) {
+        requireEasy(job, block);
+        WorkUnit unit = new WorkUnit(job);
+        byte[] hash = new byte[Hash256.BYTES];
+        unit.extranonce2(extranonce2++);
+        int nonce = 0;
+        do {
+            unit.nonce(nonce++);
+            hasher.hash(unit.header(), 0, hash, 0);
+        } while (!job.target().isMetBy(hash, 0) || job.networkTarget().isMetBy(hash, 0) != block);
+        SubmitReply reply = client.submit(job, unit.extranonce2(), unit.time(), unit.nonce(), 0)
+                .join();
+        if (!reply.accepted()) {
+            throw new AssertionError("the pool did not accept a share: " + reply);
+        }
+        return algorithm.blockNames().hash(unit.header());
+    }
+
+    /** Else a test with the wrong settings would hash for hours. */
+    private static void requireEasy(StratumJob job, boolean block) {
+        BigInteger blocks = job.networkTarget().toBigInteger();
+        BigInteger goodHashes = block ? blocks : job.target().toBigInteger().subtract(blocks);
+        if (goodHashes.compareTo(Target.MAX.toBigInteger().divide(BigInteger.valueOf(MAX_HASHES))) < 0) {
+            throw new IllegalStateException(
+                    block
+                            ? "a block takes more than " + MAX_HASHES + " hashes: give the chain easier bits"
+                            : "a share that is no block takes more than " + MAX_HASHES
+                                    + " hashes: give the pool a difficulty far below the chain's");
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,124 @@
+package io.otedama.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.Pool;
+import io.otedama.PoolState;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.event.PoolEvent.BlockStatusChanged;
+import io.otedama.event.PoolEvent.Status;
+import io.otedama.ledger.Bucket;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pow.ProofOfWorks;
+import io.otedama.spi.Admission;
+import io.otedama.spi.Owner;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@ExtendWith(PoolExtension.class)
+class TestPoolTest {
+    private static final List<Pool> STARTED = new ArrayList<>();
+
+    @BeforeEach
+    void beforeTheStart(TestPool pool) {
+        pool.builder().maturity(3);
+    }
+
+    @AfterAll
+    static void theExtensionHasClosedEachPool() {
+        assertThat(STARTED).allMatch(pool -> pool.state() == PoolState.STOPPED);
+    }
+
+    @Test
+    void minesExactlyWhatIsAskedFor(TestPool pool) {
+        pool.builder().payout(PayoutTerms.of("pplns"));
+
+        pool.miner(pool.address("alice") + ".rig1", "x").mineShares(40);
+        assertThat(pool.chain().height()).isZero();
+        Hash256 block = pool.mineBlock();
+
+        STARTED.add(pool.pool());
+        assertThat(pool.chain().height()).isOne();
+        assertThat(pool.chain().tip().hash()).isEqualTo(block);
+        assertThat(pool.pool().snapshot().creditedShares()).isEqualTo(41);
+        assertThat(pool.pool().coins().get(0).balances().get(Bucket.IMMATURE)).isPositive();
+    }
+
+    @Test
+    void followsBlocksOfOthers(TestPool pool) {
+        Hash256 lost = pool.mineBlock();
+        pool.chain().reorg(1);
+        Hash256 kept = pool.mineBlock();
+        pool.chain().mineBlocks(2);
+
+        assertThat(pool.await(BlockStatusChanged.class, change -> change.status() == Status.ORPHANED)
+                        .hash())
+                .isEqualTo(lost);
+        assertThat(pool.await(BlockStatusChanged.class, change -> change.status() == Status.MATURE)
+                        .hash())
+                .isEqualTo(kept);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"litecoin-regtest", "dogecoin-regtest", "bitcoin-cash-regtest"})
+    void minesOtherCoins(String name) {
+        Network coin = Network.named(name).orElseThrow();
+        try (TestPool pool = new TestPool(chain -> chain.network(coin).proofOfWork(ProofOfWorks.of(coin)))) {
+            pool.builder().payout(PayoutTerms.of("prop"));
+            pool.miner(pool.address("alice"), "x").mineShares(2);
+
+            assertThat(pool.mineBlock()).isEqualTo(pool.chain().tip().hash());
+        }
+    }
+
+    @Test
+    void aRefusedLoginHasThePoolsReason(TestPool pool) {
+        pool.builder()
+                .authenticator((user, password) -> password.equals("secret")
+                        ? Admission.admitted(Owner.of(user))
+                        : Admission.refused("sign up first"));
+
+        assertThatThrownBy(() -> pool.miner("alice", "guess"))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll("alice", "sign up first");
+        assertThat(pool.mineBlock(pool.miner("alice", "secret")))
+                .isEqualTo(pool.chain().tip().hash());
+    }
+
+    @Test
+    void whatAListenerThrowsFailsTheTest(TestPool pool) {
+        IllegalStateException mistake = new IllegalStateException("on purpose");
+        pool.builder().listener(event -> {
+            throw mistake;
+        });
+        pool.mineBlock();
+
+        assertThatThrownBy(pool::close).isInstanceOf(AssertionError.class).hasCause(mistake);
+    }
+
+    @Test
+    void settingsAfterTheStartAreRefused(TestPool pool) {
+        pool.pool();
+
+        assertThatThrownBy(pool::builder).hasMessageContaining("the pool has started");
+    }
+
+    @Test
+    void refusesWhatWouldTakeHours(TestPool pool) {
+        pool.builder().fixedDifficulty(Difficulty.ONE);
+
+        assertThatThrownBy(() -> pool.miner("alice", "x").mineShares(1)).hasMessageContaining("difficulty far below");
+        try (TestPool hard = new TestPool(chain -> chain.bits(0x1d00ffff))) {
+            assertThatThrownBy(hard::mineBlock).hasMessageContaining("easier bits");
+        }
+    }
+}
