@@ -66,7 +66,7 @@ public final class Accounting implements AutoCloseable {
     private final BlockRecord block = new BlockRecord();
     private final JobRecord job = new JobRecord();
     private final SnapshotRecord snapshot = new SnapshotRecord();
-    private final CreditedShare credited = new CreditedShare();
+    private final CreditedShare credited = new CreditedShare(workers::name);
     private final byte[] hash = new byte[Hash256.BYTES];
     private long lastSequence;
 
@@ -78,7 +78,7 @@ public final class Accounting implements AutoCloseable {
     public Accounting(JournalSource journal, PostingListener postings) {
         ledger = new Ledger(accounts, postings);
         payments = new PaymentBook(ledger, rules::recall);
-        inForce = new SchemeInForce(accounts, ledger, journal, workers::account, this::hasOpenRounds);
+        inForce = new SchemeInForce(accounts, ledger, journal, workers, this::hasOpenRounds);
         carries = new CarriedDebts(ledger);
         intents = new PaymentIntents(accounts, ledger, payments, carries);
         decisions = new OperatorRecords(rules, accounts, ledger, inForce, payments, carries);

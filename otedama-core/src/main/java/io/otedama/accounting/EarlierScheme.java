@@ -36,7 +36,7 @@ final class EarlierScheme {
     private final OpenScheme scheme;
     private final PayoutBook book;
     private final long lastShare;
-    private final CreditedShare later = new CreditedShare();
+    private final LaterShare later = new LaterShare();
 
     /**
      * @param lastShare last sequence whose shares are told apart
@@ -45,7 +45,7 @@ final class EarlierScheme {
         this.scheme = scheme;
         this.book = scheme.book();
         this.lastShare = lastShare;
-        scheme.tails().forEach(tail -> tail.tellApartUntil(lastShare, LATER));
+        scheme.tails().forEach(tail -> tail.tellApartUntil(lastShare));
     }
 
     long lastShare() {
@@ -62,7 +62,7 @@ final class EarlierScheme {
 
     /** Allocates nothing. */
     void onLaterShare(CreditedShare share) {
-        book.onShare(later.set(share.sequence(), LATER, share.workHi(), share.workLo(), share.bits(), share.subsidy()));
+        book.onShare(later.of(share));
     }
 
     /** Whether all of its shares have been paid for; of a round only {@link #endsWith} knows. */

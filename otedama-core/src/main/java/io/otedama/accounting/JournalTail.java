@@ -4,7 +4,6 @@ import io.otedama.error.JournalException;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.ShareTail;
 import io.otedama.spi.JournalSource;
-import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,32 +17,33 @@ final class JournalTail implements ShareTail, AutoCloseable {
     private static final int WAKE_STEP = ShareBlock.CAPACITY;
 
     private final JournalSource journal;
-    private final IntUnaryOperator accountOfWorker;
+    private final ShareOwners owners;
     private final PayoutPauses pauses;
     private final TailReader reader;
-    private final CreditedShare share = new CreditedShare();
+    private final CreditedShare share;
+    private final LaterShare later = new LaterShare();
     private ShareBlock block = new ShareBlock();
     private long from = BEGIN;
     private int sinceWake;
     private long toldApartUntil = Long.MAX_VALUE;
-    private int laterAccount;
+
     private @Nullable ReadAhead ahead;
 
     /**
-     * @param accountOfWorker asked when a share is taken, never ahead of time
+     * @param owners asked when a share is taken, never ahead of time
      * @param pauses whose shares are passed over
      */
-    JournalTail(JournalSource journal, IntUnaryOperator accountOfWorker, PayoutPauses pauses, TailReader reader) {
+    JournalTail(JournalSource journal, ShareOwners owners, PayoutPauses pauses, TailReader reader) {
         this.journal = journal;
-        this.accountOfWorker = accountOfWorker;
+        this.owners = owners;
+        this.share = new CreditedShare(owners::name);
         this.pauses = pauses;
         this.reader = reader;
     }
 
-    /** Shares behind that sequence all are of one account. */
-    void tellApartUntil(long sequence, int account) {
+    /** Shares behind that sequence are {@link LaterShare}s. */
+    void tellApartUntil(long sequence) {
         toldApartUntil = sequence;
-        laterAccount = account;
     }
 
     @Override
@@ -65,15 +65,13 @@ final class JournalTail implements ShareTail, AutoCloseable {
         if (block.isEmpty()) {
             refill();
         }
-        block.take(share, accountOfWorker);
+        block.take(share, owners);
         long behind = pauses.after(share.sequence());
         if (behind != 0) {
             seek(behind);
             return next();
         }
-        return share.sequence() <= toldApartUntil
-                ? share
-                : share.set(share.sequence(), laterAccount, share.workHi(), share.workLo(), share.bits(), 0);
+        return share.sequence() <= toldApartUntil ? share : later.of(share);
     }
 
     private void refill() {

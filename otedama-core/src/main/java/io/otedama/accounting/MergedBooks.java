@@ -78,7 +78,7 @@ public final class MergedBooks implements AutoCloseable {
         if (!books.outlook().hasModernTerms()) {
             pool.workers().names().forEach((id, name) -> {
                 String account = MergedName.account(name, ticker);
-                if (!account.isEmpty() && !books.workers().names().containsKey(id)) {
+                if (!account.isEmpty() && books.workers().name(id).isEmpty()) {
                     missing.add(MergedRecord.of(
                             chain,
                             new WorkerRecord()

@@ -9,7 +9,6 @@ import io.otedama.payout.ShareTail;
 import io.otedama.spi.JournalSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntUnaryOperator;
 
 /** A scheme with its terms, its book, and what that reads the journal with. */
 record OpenScheme(PayoutTerms terms, PayoutBook book, List<JournalTail> tails) {
@@ -18,7 +17,7 @@ record OpenScheme(PayoutTerms terms, PayoutBook book, List<JournalTail> tails) {
     }
 
     /** Opens schemes with empty books. */
-    record Opener(JournalSource journal, IntUnaryOperator accountOfWorker, PayoutPauses pauses, TailReader reader) {
+    record Opener(JournalSource journal, ShareOwners owners, PayoutPauses pauses, TailReader reader) {
         /**
          * @param taken basis points of every block that the pool takes
          */
@@ -27,7 +26,7 @@ record OpenScheme(PayoutTerms terms, PayoutBook book, List<JournalTail> tails) {
             SchemeContext context = new SchemeContext() {
                 @Override
                 public ShareTail openTail() {
-                    JournalTail tail = new JournalTail(journal, accountOfWorker, pauses, reader);
+                    JournalTail tail = new JournalTail(journal, owners, pauses, reader);
                     tails.add(tail);
                     return tail;
                 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * its cursor; the owner reads the same place again when it gets there, and throws it then or does not meet it at all.
  */
 final class ReadAhead {
-    /** Blocks beside the one that the owner takes from: 16,384 shares, half a mebibyte. */
+    /** Blocks beside the one that the owner takes from: 16,384 shares, 640 KiB. */
     static final int BLOCKS = 32;
 
     /** Shares that the owner reads at once itself. */

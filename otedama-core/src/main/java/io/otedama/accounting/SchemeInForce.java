@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,12 +53,12 @@ final class SchemeInForce implements ReserveAccount {
             AccountTable accounts,
             Ledger ledger,
             JournalSource journal,
-            IntUnaryOperator accountOfWorker,
+            ShareOwners owners,
             BooleanSupplier openRounds) {
         this.openRounds = openRounds;
         this.accounts = accounts;
         this.ledger = ledger;
-        this.opener = new OpenScheme.Opener(journal, accountOfWorker, pauses, new TailReader());
+        this.opener = new OpenScheme.Opener(journal, owners, pauses, new TailReader());
     }
 
     /** Reads ahead where payout windows end. */

@@ -2,13 +2,12 @@ package io.otedama.accounting;
 
 import io.otedama.payout.CreditedShare;
 import io.otedama.spi.ShareRecord;
-import java.util.function.IntUnaryOperator;
 
 /**
  * Some shares in the order of the journal, as plain numbers. Belongs to one thread at a time and is handed on whole.
  *
  * <pre>
- *   four longs per share:  sequence | work, upper half | work, lower half | worker id, bits (upper and lower 32)
+ *   five longs per share:  sequence | work, upper half | work, lower half | time | worker id, bits (upper and lower 32)
  * </pre>
  *
  * <p>It holds the worker and not the account: whose a worker is, only the thread of the books may ask.
@@ -17,7 +16,7 @@ final class ShareBlock {
     /** Shares that fit. */
     static final int CAPACITY = 512;
 
-    private static final int LONGS = 4;
+    private static final int LONGS = 5;
     private static final long LOWER = 0xFFFF_FFFFL;
 
     private final long[] values = new long[CAPACITY * LONGS];
@@ -45,16 +44,18 @@ final class ShareBlock {
         values[filled] = share.sequence();
         values[filled + 1] = share.workHi();
         values[filled + 2] = share.workLo();
-        values[filled + 3] = ((long) share.workerId() << Integer.SIZE) | (share.bits() & LOWER);
+        values[filled + 3] = share.epochMillis();
+        values[filled + 4] = ((long) share.workerId() << Integer.SIZE) | (share.bits() & LOWER);
         filled += LONGS;
     }
 
     /** Moves the oldest share to {@code target}. */
-    CreditedShare take(CreditedShare target, IntUnaryOperator accountOfWorker) {
+    CreditedShare take(CreditedShare target, ShareOwners owners) {
         int at = taken;
         taken += LONGS;
-        long last = values[at + 3];
-        int account = accountOfWorker.applyAsInt((int) (last >>> Integer.SIZE));
-        return target.set(values[at], account, values[at + 1], values[at + 2], (int) last, 0);
+        long last = values[at + 4];
+        int worker = (int) (last >>> Integer.SIZE);
+        return target.set(values[at], owners.account(worker), values[at + 1], values[at + 2], (int) last, 0)
+                .by(worker, values[at + 3]);
     }
 }

@@ -5,19 +5,19 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.WorkerRecord;
-import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Which account a worker's shares are credited to. Ids of workers the journal never introduced are the pool's. All stay, since old shares
  * may be read again: a name takes 200 bytes, so 10,000 new names a year take 2 MB. One thread.
  */
-public final class WorkerAccounts {
+public final class WorkerAccounts implements ShareOwners {
     private final AccountTable accounts;
     private final Int2IntHashMap accountById = new Int2IntHashMap(-1);
-    private final TreeMap<Integer, String> names = new TreeMap<>();
+    private final Int2ObjectHashMap<String> names = new Int2ObjectHashMap<>();
     private final WorkerRecord record = new WorkerRecord();
 
     WorkerAccounts(AccountTable accounts) {
@@ -32,20 +32,25 @@ public final class WorkerAccounts {
         }
     }
 
-    /** Account number of a worker. */
+    @Override
     public int account(int workerId) {
         int account = accountById.get(workerId);
         return account < 0 ? AccountTable.POOL : account;
     }
 
-    /** Names by worker id; a live view for the owning thread. */
+    @Override
+    public String name(int workerId) {
+        return names.getOrDefault(workerId, "");
+    }
+
+    /** Names by worker id, ascending; a copy. */
     public Map<Integer, String> names() {
-        return Collections.unmodifiableMap(names);
+        return new TreeMap<>(names);
     }
 
     void write(StateWriter out) {
         out.putInt(names.size());
-        names.forEach((id, name) -> out.putInt(id).putText(name).putInt(account(id)));
+        names().forEach((id, name) -> out.putInt(id).putText(name).putInt(account(id)));
     }
 
     void read(StateReader in) {

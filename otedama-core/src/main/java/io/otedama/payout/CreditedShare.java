@@ -1,6 +1,7 @@
 package io.otedama.payout;
 
 import io.otedama.spi.ShareRecord;
+import java.util.function.IntFunction;
 
 /** A credited share as schemes see it. Reused; allocates nothing. */
 public final class CreditedShare {
@@ -10,8 +11,21 @@ public final class CreditedShare {
     private long workLo;
     private int bits;
     private long subsidy;
+    private long epochMillis;
+    private int workerId;
+    private IntFunction<String> workerNames;
 
-    public CreditedShare() {}
+    /** Of shares without a worker. */
+    public CreditedShare() {
+        this(workerId -> "");
+    }
+
+    /**
+     * @param workerNames by the ids of the journal; asked only when a scheme wants a name
+     */
+    public CreditedShare(IntFunction<String> workerNames) {
+        this.workerNames = workerNames;
+    }
 
     /**
      * Takes the values of a record.
@@ -20,7 +34,8 @@ public final class CreditedShare {
      * @param jobSubsidy what the block of its job creates, base units; 0 when it is not known
      */
     public CreditedShare set(ShareRecord share, int accountId, long jobSubsidy) {
-        return set(share.sequence(), accountId, share.workHi(), share.workLo(), share.bits(), jobSubsidy);
+        return set(share.sequence(), accountId, share.workHi(), share.workLo(), share.bits(), jobSubsidy)
+                .by(share.workerId(), share.epochMillis());
     }
 
     public CreditedShare set(long sequenceNumber, int accountId, long hi, long lo, int compactBits, long jobSubsidy) {
@@ -33,8 +48,17 @@ public final class CreditedShare {
         return this;
     }
 
+    /** Sets the worker, by its id in the journal, and the time. */
+    public CreditedShare by(int journalWorkerId, long millis) {
+        workerId = journalWorkerId;
+        epochMillis = millis;
+        return this;
+    }
+
     public CreditedShare set(CreditedShare other) {
-        return set(other.sequence, other.account, other.workHi, other.workLo, other.bits, other.subsidy);
+        workerNames = other.workerNames;
+        return set(other.sequence, other.account, other.workHi, other.workLo, other.bits, other.subsidy)
+                .by(other.workerId, other.epochMillis);
     }
 
     /** Place in the journal. */
@@ -45,6 +69,24 @@ public final class CreditedShare {
     /** Account number. */
     public int account() {
         return account;
+    }
+
+    /**
+     * The name under which the worker has logged in, such as {@code alice.rig7}. Name and {@link #account()} identify a worker, also
+     * one that returns after months: the journal's ids do not, so schemes never see them. Empty when the books know no worker: for the
+     * later shares that a replaced scheme sees, and on a merged coin for a worker without an address there.
+     */
+    public String worker() {
+        return workerNames.apply(workerId);
+    }
+
+    /**
+     * When the share was written to the journal, in milliseconds since 1970; the same in every replay. That of the last share is a
+     * scheme's "now". It is what the clock of the leading machine showed, so it may be equal to that of the share before, step back, or
+     * jump by years: only {@link #sequence()} orders shares. {@link SlidingWindow#byTime} allows for that.
+     */
+    public long epochMillis() {
+        return epochMillis;
     }
 
     /** Upper half of the credited work (expected hashes, unsigned 128 bit). */

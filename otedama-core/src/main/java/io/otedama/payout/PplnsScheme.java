@@ -1,10 +1,7 @@
 package io.otedama.payout;
 
-import io.otedama.chain.Work;
-import io.otedama.ledger.StateReader;
-import io.otedama.ledger.StateWriter;
+import io.otedama.payout.PayoutBook.DirectPayment;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +22,6 @@ public final class PplnsScheme implements PayoutScheme {
     private static final String NAME = "pplns";
     private static final String UNDERFULL = "underfull";
     private static final String NAMED = "named";
-    private static final BigDecimal SCALE = new BigDecimal(BigInteger.ONE.shiftLeft(ScoreTable.SCALE_BITS));
 
     public PplnsScheme() {}
 
@@ -62,42 +58,6 @@ public final class PplnsScheme implements PayoutScheme {
         boolean keeps =
                 !parameters.blockChoice(UNDERFULL, "keep", "scale", NAMED).equals("scale");
         parameters.finish();
-        Work limit = Work.of(factor.multiply(SCALE).toBigInteger());
-        return new Book(new SlidingWindow(ShareWeight.score(), context.openTail(), limit, null), keeps);
-    }
-
-    private record Book(SlidingWindow window, boolean keeps) implements PayoutBook {
-        @Override
-        public void onShare(CreditedShare share) {
-            window.add(share);
-        }
-
-        @Override
-        public BlockWeights weigh(int finder) {
-            if (window.isEmpty() && !keeps) {
-                return BlockWeights.single(finder);
-            }
-            return window.weights(keeps ? window.limit().subtract(window.filled()) : BigInteger.ZERO);
-        }
-
-        @Override
-        public long firstShare() {
-            return window.firstShare();
-        }
-
-        @Override
-        public long retainFrom() {
-            return window.retainFrom();
-        }
-
-        @Override
-        public void write(StateWriter out) {
-            window.write(out);
-        }
-
-        @Override
-        public void read(StateReader in) {
-            window.read(in);
-        }
+        return new WindowBook(SlidingWindow.byScore(context, factor), keeps, DirectPayment.NONE);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * Score of a share: {@code floor(work · 2^96 / network work)}. Divisions of 224-bit numbers are slow and allocate, but pools
  * give out few difficulties: results are kept, and none drives out another one until the table is full. One thread.
  */
-final class ScoreTable implements ShareWeight {
+final class ScoreTable {
     /** A share that is a block has a score of one; everything else less. */
     static final int SCALE_BITS = 96;
 
@@ -28,8 +28,8 @@ final class ScoreTable implements ShareWeight {
 
     ScoreTable() {}
 
-    @Override
-    public void look(CreditedShare share) {
+    /** Computes the score that {@link #hi()} and {@link #lo()} then give. */
+    void look(CreditedShare share) {
         long mixed = (share.workLo() * 0x9E3779B97F4A7C15L + share.workHi()) * 0xBF58476D1CE4E5B9L + share.bits();
         int slot = (int) (mixed ^ mixed >>> 32) & SLOTS - 1;
         while (bits[slot] != 0) {
@@ -63,13 +63,11 @@ final class ScoreTable implements ShareWeight {
         return Work.of(Target.ofCompact(compactBits));
     }
 
-    @Override
-    public long hi() {
+    long hi() {
         return scoreHi[found];
     }
 
-    @Override
-    public long lo() {
+    long lo() {
         return scoreLo[found];
     }
 }

@@ -1,191 +1,242 @@
 package io.otedama.payout;
 
-import io.otedama.chain.Work;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.ledger.WorkSums;
+import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.Objects;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last shares up to a limit of weight, as sums per account: O(1) per share, O(accounts) memory, however long the window
- * is. The oldest share is kept whole while a part of it is inside; the part outside is cut off when the window is weighed.
+ * The last shares as sums per account: O(1) per share and O(accounts) memory, however long the window is. It is a whole book that
+ * shares a block in proportion to what is inside. A scheme returns it as it is, or has some in its own book and passes on
+ * {@code onShare}, {@code onTerms}, {@code firstShare}, {@code retainFrom}, {@code write} and {@code read}. One thread.
  *
  * <pre>
- *                      | window = limit |
+ *                      | window |
  *   ... s s s s s s [tail] s s s s s s s s        share enters at the head -> sums +
  *                     ^ read again by ShareTail when it leaves -> sums -
  * </pre>
  *
- * <p>Walks by sequence, never by time (Rosenfeld, arXiv 1112.4980, section 5: PPLNS done correctly).
+ * <pre>{@code
+ * public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
+ *     parameters.finish();
+ *     return SlidingWindow.byTime(context, Duration.ofHours(6));
+ * }
+ * }</pre>
  */
-final class SlidingWindow {
-    private final WorkSums sums = new WorkSums();
-    private final ShareWeight weight;
-    private final ShareTail tail;
-    private final @Nullable WindowHistory history;
-    private long limitHi;
-    private long limitLo;
+public abstract sealed class SlidingWindow implements PayoutBook permits WorkWindow, TimeWindow {
+    final WorkSums sums = new WorkSums();
+    final ShareTail tail;
+    private final @Nullable ScoreTable scores;
+    private @Nullable WorkerSums workers;
 
-    /** Sequence of the oldest share inside, 0 when the window is empty. */
-    private long tailSequence;
+    /** Sequence of the oldest share inside, 0 before the first. */
+    long tailSequence;
+
+    // what the share counts that was measured last
+    long weightHi;
+    long weightLo;
 
     // the oldest share, once it was read again
     private boolean tailKnown;
     private int tailAccount;
-    private long tailHi;
-    private long tailLo;
+    private int tailWorker;
+    long tailMillis;
+    long tailHi;
+    long tailLo;
 
     /**
-     * @param history remembers what was before the window, so that the limit can grow; null when it never does
+     * @param scores null when a share counts its work
      */
-    SlidingWindow(ShareWeight weight, ShareTail tail, Work limit, @Nullable WindowHistory history) {
-        this.weight = weight;
-        this.tail = tail;
-        this.history = history;
-        this.limitHi = limit.hi();
-        this.limitLo = limit.lo();
+    SlidingWindow(SchemeContext context, @Nullable ScoreTable scores) {
+        this.tail = context.openTail();
+        this.scores = scores;
     }
 
-    void add(CreditedShare share) {
-        if (tailSequence == 0) {
-            tailSequence = share.sequence();
-            tail.seek(tailSequence);
-        }
-        weight.look(share);
-        if (history != null) {
-            history.onShare(share.sequence(), weight.hi(), weight.lo());
-        }
-        sums.add(share.account(), weight.hi(), weight.lo());
-        shrink();
+    /**
+     * The last shares up to so many times the work of a block at today's difficulty, as TIDES has them. When the difficulty rises,
+     * shares that had left come back. Of the oldest share only the part that fits counts.
+     */
+    public static SlidingWindow byWork(SchemeContext context, BigDecimal blocks) {
+        return new WorkWindow(context, blocks, null);
     }
 
-    /** Drops shares as long as the window is full without them. */
-    private void shrink() {
-        while (!WorkSums.less(sums.totalHi(), sums.totalLo(), limitHi, limitLo)) {
+    /**
+     * The last shares up to so many blocks, each share measured by the difficulty of its own time, as PPLNS has them. The work of one
+     * block weighs 2<sup>96</sup>. Of the oldest share only the part that fits counts.
+     */
+    public static SlidingWindow byScore(SchemeContext context, BigDecimal blocks) {
+        return new WorkWindow(context, blocks, new ScoreTable());
+    }
+
+    /**
+     * The work of the shares that are younger than {@code length}. A share's age is the sum of the steps forward that
+     * {@link CreditedShare#epochMillis()} has made from share to share since. So a clock that steps back makes no share younger, and
+     * does not stop the window. A clock that jumps forward counts as a pause of that length, since nothing tells the two apart.
+     */
+    public static SlidingWindow byTime(SchemeContext context, Duration length) {
+        return new TimeWindow(context, length);
+    }
+
+    /**
+     * Keeps sums per worker too, for {@link #byWorker()}. That costs two look-ups by name for each share.
+     *
+     * @return this
+     * @throws IllegalStateException when it has had shares
+     */
+    public final SlidingWindow perWorker() {
+        if (tailSequence != 0) {
+            throw new IllegalStateException("call perWorker() when the book is opened, before the first share");
+        }
+        workers = new WorkerSums();
+        return this;
+    }
+
+    /** Weights by account, and as {@link BlockWeights#retained()} what a window by work or score lacks to be full. */
+    public final BlockWeights weights() {
+        return weights(room().max(BigInteger.ZERO));
+    }
+
+    /** Those who are inside share all of the block; the finder has it when nobody is. */
+    @Override
+    public final BlockWeights weigh(int finder) {
+        return sums.isEmpty() ? BlockWeights.single(finder) : weights(BigInteger.ZERO);
+    }
+
+    private BlockWeights weights(BigInteger retained) {
+        BigInteger cut = cut();
+        return BlockWeights.of(sums, tailAccount, cut, retained);
+    }
+
+    /**
+     * Weights of the workers that are inside, all positive; a copy.
+     *
+     * @throws IllegalStateException without {@link #perWorker()}
+     */
+    public final SortedMap<Worker, BigInteger> byWorker() {
+        if (workers == null) {
+            throw new IllegalStateException("this window has no sums per worker: call perWorker() when it is made");
+        }
+        BigInteger cut = cut();
+        return workers.weights(tailWorker, cut);
+    }
+
+    /** What is outside of the oldest share. */
+    private BigInteger cut() {
+        BigInteger excess = room().negate().max(BigInteger.ZERO);
+        if (excess.signum() > 0) {
             readTail();
-            long restHi = sums.totalHi() - tailHi - (Long.compareUnsigned(sums.totalLo(), tailLo) < 0 ? 1 : 0);
-            if (WorkSums.less(restHi, sums.totalLo() - tailLo, limitHi, limitLo)) {
-                return;
-            }
-            sums.subtract(tailAccount, tailHi, tailLo);
-            tailKnown = false;
+        }
+        return excess;
+    }
+
+    /** The weight that would still fit; negative when the oldest share reaches out. */
+    abstract BigInteger room();
+
+    final void measure(CreditedShare share) {
+        if (scores == null) {
+            weightHi = share.workHi();
+            weightLo = share.workLo();
+        } else {
+            scores.look(share);
+            weightHi = scores.hi();
+            weightLo = scores.lo();
         }
     }
 
-    private void readTail() {
+    /** Takes in the share that was measured last. */
+    final void enter(CreditedShare share) {
+        sums.add(share.account(), weightHi, weightLo);
+        if (workers != null) {
+            workers.sums.add(workers.number(share.account(), share.worker()), weightHi, weightLo);
+        }
+    }
+
+    /** The oldest share is this one from now on. */
+    final void moveTail(long sequence) {
+        tailSequence = sequence;
+        tailKnown = false;
+        tail.seek(sequence);
+    }
+
+    final void readTail() {
         if (!tailKnown) {
             CreditedShare oldest = tail.next();
+            measure(oldest);
             tailSequence = oldest.sequence();
             tailAccount = oldest.account();
-            weight.look(oldest);
-            tailHi = weight.hi();
-            tailLo = weight.lo();
+            tailWorker = workers == null ? 0 : workers.number(tailAccount, oldest.worker());
+            tailMillis = oldest.epochMillis();
+            tailHi = weightHi;
+            tailLo = weightLo;
             tailKnown = true;
         }
     }
 
-    /** A smaller limit drops shares; a larger one takes back what is still known. */
-    void setLimit(Work limit) {
-        boolean grows = WorkSums.less(limitHi, limitLo, limit.hi(), limit.lo());
-        limitHi = limit.hi();
-        limitLo = limit.lo();
-        if (history != null) {
-            history.onLimit(limit);
+    /** Lets go of the share that {@link #readTail} has read. */
+    final void dropTail() {
+        sums.subtract(tailAccount, tailHi, tailLo);
+        if (workers != null) {
+            workers.sums.subtract(tailWorker, tailHi, tailLo);
         }
-        if (grows && history != null) {
-            long from = history.positionFor(limit);
-            if (from > 0 && from < tailSequence) {
-                takeBack(from, limit);
-            }
-        } else {
-            shrink();
-        }
-    }
-
-    /**
-     * Reads what comes back on the thread of the books, which waits for it; the tail is read ahead meanwhile. As rare as a rise of
-     * the difficulty.
-     */
-    private void takeBack(long from, Work limit) {
-        WindowHistory known = Objects.requireNonNull(history);
-        long oldTail = tailSequence;
-        tail.seek(from);
-        tailSequence = 0;
-        for (CreditedShare share = tail.next(); share.sequence() < oldTail; share = tail.next()) {
-            weight.look(share);
-            if (tailSequence != 0 || known.isInside(limit, weight.hi(), weight.lo())) {
-                if (tailSequence == 0) {
-                    tailSequence = share.sequence();
-                }
-                sums.add(share.account(), weight.hi(), weight.lo());
-            }
-        }
-        if (tailSequence == 0) {
-            tailSequence = oldTail;
-        }
-        tail.seek(tailSequence);
         tailKnown = false;
-        shrink();
     }
 
-    /** Weight inside; at most the limit. */
-    BigInteger filled() {
-        return sums.total().min(limit());
-    }
-
-    BigInteger limit() {
-        return new Work(limitHi, limitLo).toBigInteger();
-    }
-
-    /**
-     * Weights of everybody inside.
-     *
-     * @param retained weight of what nobody has earned
-     */
-    BlockWeights weights(BigInteger retained) {
-        BigInteger excess = sums.total().subtract(limit()).max(BigInteger.ZERO);
-        if (excess.signum() > 0) {
-            readTail();
+    final void dropAll() {
+        sums.clear();
+        if (workers != null) {
+            workers.sums.clear();
         }
-        return BlockWeights.of(sums, tailAccount, excess, retained);
     }
 
-    boolean isEmpty() {
-        return sums.isEmpty();
+    @Override
+    public final long firstShare() {
+        return sums.isEmpty() ? 0 : tailSequence;
     }
 
-    /** Sequence of the oldest share of which a part is inside, 0 when the window is empty. */
-    long firstShare() {
-        return isEmpty() ? 0 : tailSequence;
+    @Override
+    public long retainFrom() {
+        return tailSequence == 0 ? Long.MAX_VALUE : tailSequence;
     }
 
-    /** First sequence that may be read again. */
-    long retainFrom() {
-        long first = tailSequence == 0 ? Long.MAX_VALUE : tailSequence;
-        return history == null ? first : Math.min(first, history.firstSequence());
-    }
-
-    void write(StateWriter out) {
+    @Override
+    public void write(StateWriter out) {
         sums.write(out);
-        out.putLong(tailSequence).putLong(limitHi).putLong(limitLo);
-        if (history != null) {
-            history.write(out);
+        out.putLong(tailSequence);
+        if (workers != null) {
+            workers.write(out);
         }
     }
 
-    void read(StateReader in) {
+    @Override
+    public void read(StateReader in) {
         sums.read(in);
-        tailSequence = in.getLong();
-        limitHi = in.getLong();
-        limitLo = in.getLong();
-        tailKnown = false;
-        if (tailSequence != 0) {
-            tail.seek(tailSequence);
+        long oldest = in.getLong();
+        if (oldest != 0) {
+            moveTail(oldest);
         }
-        if (history != null) {
-            history.read(in);
+        if (workers != null) {
+            workers.read(in);
+        }
+    }
+
+    /**
+     * A worker as schemes tell it from others: one name may work for one account today and for another tomorrow. Ordered by account,
+     * then name.
+     *
+     * @param name as {@link CreditedShare#worker()}
+     */
+    public record Worker(int account, String name) implements Comparable<Worker> {
+        private static final Comparator<Worker> ORDER =
+                Comparator.comparingInt(Worker::account).thenComparing(Worker::name);
+
+        @Override
+        public int compareTo(Worker other) {
+            return ORDER.compare(this, other);
         }
     }
 }

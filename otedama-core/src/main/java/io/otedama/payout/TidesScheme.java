@@ -1,10 +1,7 @@
 package io.otedama.payout;
 
-import io.otedama.chain.Work;
-import io.otedama.ledger.StateReader;
-import io.otedama.ledger.StateWriter;
+import io.otedama.payout.PayoutBook.DirectPayment;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 
 /**
  * TIDES: the transparent index of distinct extended shares. The last shares up to eight times the network's difficulty share
@@ -33,68 +30,7 @@ public final class TidesScheme implements PayoutScheme {
         BigDecimal factor = parameters.decimal("window", "8", "0.01", "1000");
         boolean direct = parameters.blockChoice("direct", "yes", "no").equals("yes");
         parameters.finish();
-        return new Book(context.openTail(), factor, direct);
-    }
-
-    private static final class Book implements PayoutBook {
-        /** Until the first job says how much it is. */
-        private static final Work UNKNOWN = new Work(-1L, -1L);
-
-        private final SlidingWindow window;
-        private final BigDecimal factor;
-        private final boolean paysDirectly;
-        private int bits;
-
-        private Book(ShareTail tail, BigDecimal factor, boolean paysDirectly) {
-            this.window = new SlidingWindow(ShareWeight.work(), tail, UNKNOWN, new WindowHistory());
-            this.factor = factor;
-            this.paysDirectly = paysDirectly;
-        }
-
-        @Override
-        public void onTerms(JobTerms terms, ReserveAccount reserve) {
-            if (terms.bits() != bits) {
-                bits = terms.bits();
-                BigDecimal limit = new BigDecimal(terms.networkWork().toBigInteger()).multiply(factor);
-                window.setLimit(Work.of(limit.toBigInteger().max(BigInteger.ONE)));
-            }
-        }
-
-        @Override
-        public void onShare(CreditedShare share) {
-            window.add(share);
-        }
-
-        @Override
-        public BlockWeights weigh(int finder) {
-            return window.isEmpty() ? BlockWeights.single(finder) : window.weights(BigInteger.ZERO);
-        }
-
-        @Override
-        public DirectPayment direct() {
-            return paysDirectly ? DirectPayment.BY_WEIGHT : DirectPayment.NONE;
-        }
-
-        @Override
-        public long firstShare() {
-            return window.firstShare();
-        }
-
-        @Override
-        public long retainFrom() {
-            return window.retainFrom();
-        }
-
-        @Override
-        public void write(StateWriter out) {
-            out.putInt(bits);
-            window.write(out);
-        }
-
-        @Override
-        public void read(StateReader in) {
-            bits = in.getInt();
-            window.read(in);
-        }
+        return new WindowBook(
+                SlidingWindow.byWork(context, factor), false, direct ? DirectPayment.BY_WEIGHT : DirectPayment.NONE);
     }
 }

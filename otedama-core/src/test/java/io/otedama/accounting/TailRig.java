@@ -38,9 +38,17 @@ final class TailRig implements AutoCloseable {
         memory.retain(1);
         tail = new JournalTail(
                 journal,
-                worker -> {
-                    askers.add(Thread.currentThread());
-                    return worker + ACCOUNT_OFFSET;
+                new ShareOwners() {
+                    @Override
+                    public int account(int worker) {
+                        askers.add(Thread.currentThread());
+                        return worker + ACCOUNT_OFFSET;
+                    }
+
+                    @Override
+                    public String name(int worker) {
+                        return "rig" + worker;
+                    }
                 },
                 new PayoutPauses(),
                 reader);
@@ -59,9 +67,9 @@ final class TailRig implements AutoCloseable {
 
     void share(int worker, long hi, long lo, int bits) {
         ShareTarget target = new ShareTarget(Difficulty.ONE, Target.MAX, new Work(hi, lo));
-        long sequence =
-                memory.append(new ShareRecord().encode(bytes, 1, 1, worker, 0, Hash256.ZERO.toBytes(), target, bits));
-        shares.add(new Credited(sequence, worker + ACCOUNT_OFFSET, hi, lo, bits));
+        long sequence = memory.append(
+                new ShareRecord().encode(bytes, lo ^ bits, 1, worker, 0, Hash256.ZERO.toBytes(), target, bits));
+        shares.add(new Credited(sequence, worker + ACCOUNT_OFFSET, hi, lo, bits, "rig" + worker, lo ^ bits));
     }
 
     TailRig shares(int count) {
@@ -95,7 +103,14 @@ final class TailRig implements AutoCloseable {
     /** What it gives. */
     Credited next() {
         CreditedShare share = tail.next();
-        return new Credited(share.sequence(), share.account(), share.workHi(), share.workLo(), share.bits());
+        return new Credited(
+                share.sequence(),
+                share.account(),
+                share.workHi(),
+                share.workLo(),
+                share.bits(),
+                share.worker(),
+                share.epochMillis());
     }
 
     @Override
@@ -104,5 +119,5 @@ final class TailRig implements AutoCloseable {
     }
 
     /** A share by value. */
-    record Credited(long sequence, int account, long workHi, long workLo, int bits) {}
+    record Credited(long sequence, int account, long workHi, long workLo, int bits, String worker, long epochMillis) {}
 }

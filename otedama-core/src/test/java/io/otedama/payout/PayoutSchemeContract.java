@@ -5,17 +5,33 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.SeededRandom;
 import io.otedama.error.ConfigurationException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.math.BigInteger;
+import java.net.URL;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link PayoutScheme} promises. Extend it to prove your own. */
 public abstract class PayoutSchemeContract {
     private static final int STEPS = 3_000;
     private static final long[] AMOUNTS = {1, 7, 1000, 312_500_000, 1_000_000_000_000L};
+
+    /** 84 years, after which weekdays and leap years repeat: from before today to behind it. */
+    private static final Duration ACROSS_TODAY = Duration.ofDays(30_681);
+
+    /** As {@code javap} names them. */
+    private static final Pattern CLOCKS = Pattern.compile(
+            "System\\.(currentTimeMillis|nanoTime)|java/time/\\w+\\.(now|system\\w*)|PoolClock\\.system");
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
 
@@ -52,9 +68,11 @@ public abstract class PayoutSchemeContract {
 
     @Test
     void partsAndWhatIsRetainedAddUpToEveryBlockAndNoneIsNegative() {
-        List<BlockWeights> blocks = new ArrayList<>();
         SchemeHistory history = SchemeHistory.random(random, STEPS);
-        blocks.addAll(history.play(bench(), 0, history.length(), 1));
+        assertAddUp(history.play(bench(), 0, history.length(), 1));
+    }
+
+    private static void assertAddUp(List<BlockWeights> blocks) {
         assertThat(blocks).isNotEmpty();
         for (BlockWeights weights : blocks) {
             assertThat(weights.byAccount().values()).allMatch(w -> w.signum() > 0);
@@ -119,12 +137,16 @@ public abstract class PayoutSchemeContract {
 
     @Test
     void aBookThatWasWrittenAndReadGoesOnAsIfNothingHadHappened() {
-        SchemeHistory history = SchemeHistory.random(random, STEPS);
-        SchemeBench whole = bench(100);
-        List<BlockWeights> expected = history.play(whole, 0, history.length(), 1);
-        SchemeBench part = bench(100);
+        playWithRestarts(SchemeHistory.random(random, STEPS), 0, bench(100), bench(100));
+    }
+
+    /** Plays the rest of a history on two equal benches, one of which is written and read again and again. */
+    private List<BlockWeights> playWithRestarts(
+            SchemeHistory history, int from, SchemeBench whole, SchemeBench restarted) {
+        List<BlockWeights> expected = history.play(whole, from, history.length(), 1);
+        SchemeBench part = restarted;
         List<BlockWeights> found = new ArrayList<>();
-        int at = 0;
+        int at = from;
         while (at < history.length()) {
             int to = Math.min(history.length(), at + 1 + random.nextInt(97));
             found.addAll(history.play(part, at, to, 1));
@@ -138,6 +160,73 @@ public abstract class PayoutSchemeContract {
         assertSameBlocks(found, expected);
         assertThat(part.state()).isEqualTo(whole.state());
         assertThat(part.credited()).isEqualTo(whole.credited());
+        return expected;
+    }
+
+    @Test
+    void aClockThatStepsBackBreaksNothing() {
+        assertBears(SchemeHistory::withStepsBack);
+    }
+
+    @Test
+    void aClockThatJumpsAYearAndIsPutRightBreaksNothing() {
+        assertBears(SchemeHistory::withJumpOfAYear);
+    }
+
+    /** A scheme that always counts a block's own share must not stand still, waiting for a time that it has seen before. */
+    private void assertBears(UnaryOperator<SchemeHistory> wrongClock) {
+        SchemeHistory history = SchemeHistory.random(random, STEPS);
+        List<BlockWeights> blocks = playWithRestarts(wrongClock.apply(history), 0, bench(), bench());
+        assertAddUp(blocks);
+        if (withoutFinder(history, history.play(bench(), 0, history.length(), 1)) == 0) {
+            assertThat(withoutFinder(history, blocks))
+                    .as("blocks whose own share does not count when the clock is wrong")
+                    .isZero();
+        }
+    }
+
+    private static long withoutFinder(SchemeHistory history, List<BlockWeights> blocks) {
+        List<Integer> finders = history.finders();
+        return IntStream.range(0, blocks.size())
+                .filter(i -> blocks.get(i).weight(finders.get(i)).signum() == 0)
+                .count();
+    }
+
+    /** For a scheme with a fixed date in it, which must answer differently before and after, return false. */
+    protected boolean isTheSameInEveryYear() {
+        return true;
+    }
+
+    @Test
+    void nowIsTheTimeOfTheLastShareAndNoClockIsRead() {
+        for (Class<?> type : List.of(scheme().getClass(), bench().book().getClass())) {
+            URL file = type.getResource("/" + type.getName().replace('.', '/') + ".class");
+            StringWriter code = new StringWriter();
+            PrintWriter out = new PrintWriter(code);
+            ToolProvider.findFirst("javap").ifPresent(javap -> javap.run(out, out, "-v", "-p", String.valueOf(file)));
+            assertThat(CLOCKS.matcher(code.toString()).results().map(MatchResult::group))
+                    .as("clocks that %s reads", type.getName())
+                    .isEmpty();
+        }
+        if (isTheSameInEveryYear()) {
+            SchemeHistory history = SchemeHistory.random(random, STEPS);
+            SchemeBench future = bench();
+            future.pass(ACROSS_TODAY);
+            assertSameBlocks(
+                    history.play(future, 0, history.length(), 1), history.play(bench(), 0, history.length(), 1));
+        }
+    }
+
+    /** It sees neither account nor worker of later shares, at its head or at its tail. */
+    @Test
+    void aBookGoesOnBesideTheSchemeThatReplacesIt() {
+        SchemeHistory history = SchemeHistory.random(random, STEPS);
+        SchemeBench bench = bench();
+        assertAddUp(history.play(bench, 0, STEPS / 2, 1));
+        if (!bench.book().bearsRisk()) {
+            bench.replaceScheme();
+            assertAddUp(playWithRestarts(history, STEPS / 2, bench, bench.continued()));
+        }
     }
 
     @Test

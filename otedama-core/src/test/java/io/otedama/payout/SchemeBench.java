@@ -1,44 +1,49 @@
 package io.otedama.payout;
 
+import io.otedama.accounting.SchemeJournal;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.error.JournalException;
 import io.otedama.ledger.LargestRemainder;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.payout.SlidingWindow.Worker;
 import java.math.BigInteger;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An engine in miniature around one book: hands it shares, terms and blocks, lets it read shares again as far back as it said it
- * would, and holds its reserve. One thread.
+ * An engine in miniature around one book: hands it shares, terms and blocks, lets it read shares again through the engine's own tail,
+ * as far back as it said it would, and holds its reserve. One thread.
  */
 public final class SchemeBench implements ReserveAccount {
+    /** What the clock shows at first: the begin of 2004. */
+    public static final long BEGIN_MILLIS = 1_072_915_200_000L;
+
     private final PayoutScheme scheme;
     private final Map<String, String> parameters;
     private final int feeBasisPoints;
-    private final List<CreditedShare> shares;
+    private final SchemeJournal journal;
     private final TreeMap<Integer, Long> credited = new TreeMap<>();
     private final PayoutBook book;
     private long readableFrom = Long.MAX_VALUE;
     private long balance;
     private int bits;
     private long subsidy;
+    private long millis = BEGIN_MILLIS;
 
     public SchemeBench(PayoutScheme scheme, Map<String, String> parameters, int feeBasisPoints) {
-        this(scheme, parameters, feeBasisPoints, new ArrayList<>());
+        this(scheme, parameters, feeBasisPoints, new SchemeJournal());
         balance = book.deposit();
     }
 
     private SchemeBench(
-            PayoutScheme scheme, Map<String, String> parameters, int feeBasisPoints, List<CreditedShare> shares) {
+            PayoutScheme scheme, Map<String, String> parameters, int feeBasisPoints, SchemeJournal journal) {
         this.scheme = scheme;
         this.parameters = parameters;
         this.feeBasisPoints = feeBasisPoints;
-        this.shares = shares;
+        this.journal = journal;
         this.book = scheme.open(new SchemeParameters(scheme.name(), parameters), new Context());
     }
 
@@ -54,13 +59,31 @@ public final class SchemeBench implements ReserveAccount {
         readableFrom = book.retainFrom();
     }
 
-    /** A share on a job of the last terms. */
+    /** The clock moves on, or back by a negative time. Without this call it stands still. */
+    public void pass(Duration time) {
+        millis += time.toMillis();
+    }
+
+    /** A worker that the pool had forgotten logs in again: the journal gives it a new id, in a record that is no share. */
+    public void returns(int account, String worker) {
+        journal.introduce(new Worker(account, worker), millis);
+    }
+
+    /** Another scheme follows: this one sees neither account nor worker of later shares. */
+    public void replaceScheme() {
+        journal.replaceScheme();
+    }
+
+    /** A share of the account's worker {@code rig}. */
     public void share(int account, BigInteger work) {
-        Work w = Work.of(work);
-        CreditedShare share = new CreditedShare().set(shares.size() + 1L, account, w.hi(), w.lo(), bits, subsidy);
-        shares.add(share);
+        share(account, "rig", work);
+    }
+
+    /** A share on a job of the last terms. */
+    public void share(int account, String worker, BigInteger work) {
+        CreditedShare share = journal.share(new Worker(account, worker), Work.of(work), bits, subsidy, millis);
         readableFrom = Math.min(readableFrom, share.sequence());
-        book.onShare(new CreditedShare().set(share));
+        book.onShare(share);
         readableFrom = book.retainFrom();
     }
 
@@ -98,7 +121,7 @@ public final class SchemeBench implements ReserveAccount {
 
     /** The same with a new book that has read the state of this one. */
     public SchemeBench continued() {
-        SchemeBench next = new SchemeBench(scheme, parameters, feeBasisPoints, new ArrayList<>(shares));
+        SchemeBench next = new SchemeBench(scheme, parameters, feeBasisPoints, journal.copy());
         StateReader in = new StateReader(state());
         next.book.read(in);
         in.end();
@@ -107,6 +130,7 @@ public final class SchemeBench implements ReserveAccount {
         next.balance = balance;
         next.bits = bits;
         next.subsidy = subsidy;
+        next.millis = millis;
         return next;
     }
 
@@ -147,21 +171,21 @@ public final class SchemeBench implements ReserveAccount {
     }
 
     private final class Tail implements ShareTail {
-        private final CreditedShare current = new CreditedShare();
-        private long next = 1;
+        private final ShareTail real = journal.openTail();
 
         @Override
         public void seek(long sequence) {
-            next = sequence;
+            real.seek(sequence);
         }
 
         @Override
         public CreditedShare next() {
-            if (next < readableFrom || next > shares.size()) {
-                throw new JournalException(
-                        "share " + next + " is read, but the book said it would read from " + readableFrom + " on");
+            CreditedShare share = real.next();
+            if (share.sequence() < readableFrom) {
+                throw new JournalException("share " + share.sequence()
+                        + " is read, but the book said it would read from " + readableFrom + " on");
             }
-            return current.set(shares.get((int) next++ - 1));
+            return share;
         }
     }
 }

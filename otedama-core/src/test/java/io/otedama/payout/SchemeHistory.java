@@ -1,49 +1,91 @@
 package io.otedama.payout;
 
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntFunction;
 
-/** A random course of things that can be had again, also at another scale of all work. */
+/** A random course of things that can be had again, also at another scale of all work, or by a clock that goes wrong. */
 final class SchemeHistory {
     private static final int MINERS = 12;
     private static final int[] NETWORK_WORK = {700, 900, 1000, 1300, 1900};
+    private static final Duration YEAR = Duration.ofDays(365);
 
-    private final List<Step> steps = new ArrayList<>();
+    /** Of the steps back: a correction, another leader, a wrong time zone, a dead battery. */
+    private static final List<Duration> BACK =
+            List.of(Duration.ofMillis(1), Duration.ofSeconds(40), Duration.ofHours(2), YEAR);
 
-    private SchemeHistory() {}
+    private final List<Step> steps;
 
-    /** Begins with the terms of a first job; a block comes right after its share. */
+    private SchemeHistory(List<Step> steps) {
+        this.steps = steps;
+    }
+
+    /** Begins with the terms of a first job; a block comes right after its share. Some days pass, mostly in seconds. */
     static SchemeHistory random(Random random, int length) {
-        SchemeHistory history = new SchemeHistory();
-        history.steps.add(new Step(Kind.TERMS, 0, 1000));
-        while (history.steps.size() < length) {
+        List<Step> steps = new ArrayList<>();
+        steps.add(new Step(Kind.TERMS, 0, "", 1000, Duration.ZERO));
+        while (steps.size() < length) {
             int dice = random.nextInt(100);
             int miner = random.nextInt(MINERS);
+            String worker = "rig" + random.nextInt(3);
+            Duration time = Duration.ofMillis(random.nextInt(dice == 99 ? 21_600_000 : 20_000) * (long) (dice % 2));
             if (dice < 2) {
-                history.steps.add(new Step(Kind.TERMS, 0, NETWORK_WORK[random.nextInt(NETWORK_WORK.length)]));
+                steps.add(new Step(Kind.TERMS, 0, "", NETWORK_WORK[random.nextInt(NETWORK_WORK.length)], time));
+            } else if (dice == 50) {
+                steps.add(new Step(Kind.RETURN, miner, worker, 0, time));
             } else {
-                history.steps.add(new Step(Kind.SHARE, miner, 1 + random.nextInt(60)));
+                steps.add(new Step(Kind.SHARE, miner, worker, 1 + random.nextInt(60), time));
                 if (dice < 6) {
-                    history.steps.add(new Step(Kind.BLOCK, miner, 0));
+                    steps.add(new Step(Kind.BLOCK, miner, worker, 0, Duration.ZERO));
                 }
             }
         }
-        return history;
+        return new SchemeHistory(steps);
+    }
+
+    SchemeHistory withStepsBack() {
+        return withError(i -> i % 101 == 100 ? BACK.get(i / 101 % BACK.size()).negated() : Duration.ZERO);
+    }
+
+    /** The clock is a year ahead during the second third. */
+    SchemeHistory withJumpOfAYear() {
+        int third = length() / 3;
+        return withError(i -> i == third ? YEAR : i == 2 * third ? YEAR.negated() : Duration.ZERO);
+    }
+
+    private SchemeHistory withError(IntFunction<Duration> errorAt) {
+        List<Step> wrong = new ArrayList<>();
+        for (Step step : steps) {
+            Duration time = step.after.plus(errorAt.apply(wrong.size()));
+            wrong.add(new Step(step.kind, step.miner, step.worker, step.work, time));
+        }
+        return new SchemeHistory(wrong);
     }
 
     int length() {
         return steps.size();
     }
 
+    /** Of all blocks, in their order. */
+    List<Integer> finders() {
+        return steps.stream()
+                .filter(step -> step.kind == Kind.BLOCK)
+                .map(Step::miner)
+                .toList();
+    }
+
     /** Plays the steps of a range and returns what its blocks weigh. */
     List<BlockWeights> play(SchemeBench bench, int from, int to, int scale) {
         List<BlockWeights> blocks = new ArrayList<>();
         for (Step step : steps.subList(from, to)) {
+            bench.pass(step.after);
             switch (step.kind) {
                 case TERMS -> bench.terms(NetworkBits.ofWork((long) step.work * scale), 312_500_000);
-                case SHARE -> bench.share(step.miner, BigInteger.valueOf((long) step.work * scale));
+                case RETURN -> bench.returns(step.miner, step.worker);
+                case SHARE -> bench.share(step.miner, step.worker, BigInteger.valueOf((long) step.work * scale));
                 case BLOCK -> blocks.add(bench.block(step.miner));
             }
         }
@@ -52,9 +94,10 @@ final class SchemeHistory {
 
     private enum Kind {
         TERMS,
+        RETURN,
         SHARE,
         BLOCK
     }
 
-    private record Step(Kind kind, int miner, int work) {}
+    private record Step(Kind kind, int miner, String worker, int work, Duration after) {}
 }

@@ -1,0 +1,69 @@
+package io.otedama.payout;
+
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import java.math.BigInteger;
+import java.time.Duration;
+
+/**
+ * A window up to an age. Head and tail pass the same shares, so the tail takes off exactly the steps that the head has added, and no
+ * share's age has to be stored.
+ */
+final class TimeWindow extends SlidingWindow {
+    private final long lengthMillis;
+    private long headMillis;
+
+    /** Age of the oldest share. */
+    private long spanMillis;
+
+    TimeWindow(SchemeContext context, Duration length) {
+        super(context, null);
+        this.lengthMillis = length.toMillis();
+        if (lengthMillis <= 0) {
+            throw new IllegalArgumentException("a window lasts at least a millisecond, found " + length);
+        }
+    }
+
+    @Override
+    public void onShare(CreditedShare share) {
+        long step = step(headMillis, share.epochMillis());
+        headMillis = share.epochMillis();
+        spanMillis += step;
+        if (tailSequence == 0 || step >= lengthMillis) { // all leave at once, without being read
+            dropAll();
+            moveTail(share.sequence());
+            spanMillis = 0;
+        }
+        measure(share);
+        enter(share);
+        while (spanMillis >= lengthMillis) {
+            readTail();
+            long leftMillis = tailMillis;
+            dropTail();
+            readTail();
+            spanMillis -= step(leftMillis, tailMillis);
+        }
+    }
+
+    private static long step(long fromMillis, long toMillis) {
+        return Math.max(0, toMillis - fromMillis);
+    }
+
+    @Override
+    BigInteger room() {
+        return BigInteger.ZERO;
+    }
+
+    @Override
+    public void write(StateWriter out) {
+        super.write(out);
+        out.putLong(headMillis).putLong(spanMillis);
+    }
+
+    @Override
+    public void read(StateReader in) {
+        super.read(in);
+        headMillis = in.getLong();
+        spanMillis = in.getLong();
+    }
+}

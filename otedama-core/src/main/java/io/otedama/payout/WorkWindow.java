@@ -1,0 +1,143 @@
+package io.otedama.payout;
+
+import io.otedama.chain.Work;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.ledger.WorkSums;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A window up to a limit of weight. The oldest share is kept whole while a part of it is inside; the part outside is cut off when the
+ * window is weighed. Walks by sequence, never by time (Rosenfeld, arXiv 1112.4980, section 5: PPLNS done correctly).
+ */
+final class WorkWindow extends SlidingWindow {
+    private final BigDecimal blocks;
+
+    /** Remembers what was before the window, so that the limit can grow; null for scores, whose limit is fixed. */
+    private final @Nullable WindowHistory history;
+
+    private int bits;
+
+    // no limit until the first job says how much work a block is
+    private long limitHi = -1;
+    private long limitLo = -1;
+
+    WorkWindow(SchemeContext context, BigDecimal blocks, @Nullable ScoreTable scores) {
+        super(context, scores);
+        if (blocks.signum() <= 0) {
+            throw new IllegalArgumentException("a window is longer than 0 blocks, found " + blocks);
+        }
+        this.blocks = blocks;
+        this.history = scores == null ? new WindowHistory() : null;
+        if (scores != null) {
+            setLimit(BigInteger.ONE.shiftLeft(ScoreTable.SCALE_BITS));
+        }
+    }
+
+    private Work setLimit(BigInteger ofOneBlock) {
+        Work limit = Work.of(
+                new BigDecimal(ofOneBlock).multiply(blocks).toBigInteger().max(BigInteger.ONE));
+        limitHi = limit.hi();
+        limitLo = limit.lo();
+        return limit;
+    }
+
+    @Override
+    public void onShare(CreditedShare share) {
+        if (tailSequence == 0) {
+            moveTail(share.sequence());
+        }
+        measure(share);
+        if (history != null) {
+            history.onShare(share.sequence(), weightHi, weightLo);
+        }
+        enter(share);
+        shrink();
+    }
+
+    /** Drops shares as long as the window is full without them. */
+    private void shrink() {
+        while (!WorkSums.less(sums.totalHi(), sums.totalLo(), limitHi, limitLo)) {
+            readTail();
+            long restHi = sums.totalHi() - tailHi - (Long.compareUnsigned(sums.totalLo(), tailLo) < 0 ? 1 : 0);
+            if (WorkSums.less(restHi, sums.totalLo() - tailLo, limitHi, limitLo)) {
+                return;
+            }
+            dropTail();
+        }
+    }
+
+    /** A smaller limit drops shares; a larger one takes back what is still known. */
+    @Override
+    public void onTerms(JobTerms terms, ReserveAccount reserve) {
+        if (history == null || terms.bits() == bits) {
+            return;
+        }
+        bits = terms.bits();
+        Work before = new Work(limitHi, limitLo);
+        Work limit = setLimit(terms.networkWork().toBigInteger());
+        history.onLimit(limit);
+        if (WorkSums.less(before.hi(), before.lo(), limitHi, limitLo)) {
+            takeBack(history, limit);
+        } else {
+            shrink();
+        }
+    }
+
+    /**
+     * Reads what comes back on the thread of the books, which waits for it; the tail is read ahead meanwhile. As rare as a rise of
+     * the difficulty.
+     */
+    private void takeBack(WindowHistory known, Work limit) {
+        long from = known.positionFor(limit);
+        if (from == 0 || from >= tailSequence) {
+            return;
+        }
+        long oldest = tailSequence;
+        tail.seek(from);
+        for (CreditedShare share = tail.next(); share.sequence() < tailSequence; share = tail.next()) {
+            measure(share);
+            if (oldest < tailSequence || known.isInside(limit, weightHi, weightLo)) {
+                oldest = Math.min(oldest, share.sequence());
+                enter(share);
+            }
+        }
+        moveTail(oldest);
+        shrink();
+    }
+
+    @Override
+    BigInteger room() {
+        return new Work(limitHi, limitLo).toBigInteger().subtract(sums.total());
+    }
+
+    @Override
+    public long retainFrom() {
+        return Math.min(super.retainFrom(), history == null ? Long.MAX_VALUE : history.firstSequence());
+    }
+
+    @Override
+    public void write(StateWriter out) {
+        if (history != null) {
+            out.putInt(bits);
+        }
+        super.write(out);
+        out.putLong(limitHi).putLong(limitLo);
+        if (history != null) {
+            history.write(out);
+        }
+    }
+
+    @Override
+    public void read(StateReader in) {
+        bits = history == null ? 0 : in.getInt();
+        super.read(in);
+        limitHi = in.getLong();
+        limitLo = in.getLong();
+        if (history != null) {
+            history.read(in);
+        }
+    }
+}
