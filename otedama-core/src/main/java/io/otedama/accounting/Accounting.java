@@ -53,7 +53,7 @@ public final class Accounting implements AutoCloseable {
     private final JournalOrigin origin = new JournalOrigin(rules);
     private final Ledger ledger;
     private final PaymentBook payments;
-    private final SchemeInForce inForce;
+    private final ActiveSchemes inForce;
     private final PayoutOutlook outlook;
     private final CarriedDebts carries;
     private final BlockWeigher weigher;
@@ -78,7 +78,7 @@ public final class Accounting implements AutoCloseable {
     public Accounting(JournalSource journal, PostingListener postings) {
         ledger = new Ledger(accounts, postings);
         payments = new PaymentBook(ledger, rules::recall);
-        inForce = new SchemeInForce(accounts, ledger, journal, workers, this::hasOpenRounds);
+        inForce = new ActiveSchemes(accounts, ledger, journal, workers, this::hasOpenRounds);
         carries = new CarriedDebts(ledger);
         intents = new PaymentIntents(accounts, ledger, payments, carries);
         decisions = new OperatorRecords(rules, accounts, ledger, inForce, payments, carries);
@@ -157,7 +157,7 @@ public final class Accounting implements AutoCloseable {
         life.onRecord(block, workers.account(block.workerId()));
         life.forgetOrphans(blocks, block.height());
         if (block.status() == Status.MATURE) {
-            inForce.earlier().onMature(life.lastMatured());
+            inForce.replaced().onMature(life.lastMatured());
         }
         inForce.tell();
     }

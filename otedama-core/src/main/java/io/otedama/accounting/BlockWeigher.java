@@ -26,7 +26,7 @@ import java.util.function.Function;
  *
  * @param isPoolPaid as {@link io.otedama.spi.JournalSource#isPoolPaid()}
  */
-record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable accounts, Ledger ledger, boolean isPoolPaid) {
+record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable accounts, Ledger ledger, boolean isPoolPaid) {
     /** Once per block: rounds end with it. */
     UnsettledBlock weigh(Hash256 hash, int finder) {
         return weigh(hash, finder, ledger.sequence());
@@ -44,7 +44,7 @@ record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable account
     /** First share that a block would count now; 0 when there is none, or no scheme goes by shares. */
     long firstShare() {
         PayoutBook now = inForce.book();
-        return inForce.earlier().firstShare(now == null ? 0 : now.firstShare());
+        return inForce.replaced().firstShare(now == null ? 0 : now.firstShare());
     }
 
     /** Whether coinbases pay accounts themselves now. */
@@ -61,9 +61,9 @@ record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable account
                     if (!part.isRound() || part.isEmpty() || !whole.isSame(part, lastShare, ended.moment())) {
                         return part;
                     }
-                    int by = part.lastShare() == SchemePart.IN_FORCE ? finder : EarlierScheme.LATER;
+                    int by = part.lastShare() == SchemePart.IN_FORCE ? finder : ReplacedScheme.LATER;
                     BlockWeights begin = inForce.weigh(book, by);
-                    return part.minus(whole.isScaled() ? EarlierScheme.scale(begin) : begin, by);
+                    return part.minus(whole.isScaled() ? ReplacedScheme.scale(begin) : begin, by);
                 }));
         return new BlockWeighing(
                 List.copyOf(schemes), whole.isOlder(), whole.isScaled(), whole.shareFee(), whole.isAmongNamed());
@@ -79,7 +79,7 @@ record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable account
         }
         long firstShare = firstShare();
         BlockTerms terms = terms(now, by);
-        BlockWeighing weighing = weighing(now, by, book -> book.weigh(book == now ? finder : EarlierScheme.LATER));
+        BlockWeighing weighing = weighing(now, by, book -> book.weigh(book == now ? finder : ReplacedScheme.LATER));
         return new UnsettledBlock(
                 hash, finder, terms, rules.weighWhenFound() ? weighing : asBefore(weighing, terms), firstShare, moment);
     }
@@ -89,16 +89,17 @@ record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable account
         int donation = by.donationAccount().isEmpty() ? AccountTable.ROUNDING : accounts.acquire(by.donationAccount());
         boolean isAllKept = now.bearsRisk() && !modern;
         int fee = now.bearsRisk() && modern ? 0 : by.feeBasisPoints(); // the price of a share leaves it in the reserve
-        boolean isRoundBased = now.isRoundBased() || inForce.earlier().haveRounds();
+        boolean isRoundBased = now.isRoundBased() || inForce.replaced().haveRounds();
         return new BlockTerms(fee, by.donationBasisPoints(), donation, isAllKept, isRoundBased, modern);
     }
 
     private BlockWeighing weighing(PayoutBook now, PayoutTerms by, Function<PayoutBook, BlockWeights> ask) {
         List<SchemePart> schemes = new ArrayList<>();
-        inForce.earlier().forEach(before -> schemes.add(part(before.lastShare(), before.book(), ask)));
+        inForce.replaced().forEach(before -> schemes.add(part(before.lastShare(), before.book(), ask)));
         schemes.add(part(SchemePart.IN_FORCE, now, ask));
         int shareFee = now.bearsRisk() && schemes.size() > 1 ? by.feeBasisPoints() : 0;
-        boolean isAmongNamed = PplnsScheme.isAmongNamed(by) || inForce.earlier().areAmongNamed();
+        boolean isAmongNamed =
+                PplnsScheme.isAmongNamed(by) || inForce.replaced().areAmongNamed();
         return new BlockWeighing(List.copyOf(schemes), false, false, shareFee, isAmongNamed);
     }
 
@@ -142,21 +143,21 @@ record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable account
         List<BlockWeights> paying = new ArrayList<>();
         for (int i = 0; i < weights.size(); i++) {
             BlockWeights own = weights.get(i);
-            if (i == weights.size() - 1 || !EarlierScheme.isPaid(own)) {
-                paying.add(paying.isEmpty() ? own : EarlierScheme.withoutReserve(own));
+            if (i == weights.size() - 1 || !ReplacedScheme.isPaid(own)) {
+                paying.add(paying.isEmpty() ? own : ReplacedScheme.withoutReserve(own));
             }
         }
         BlockWeights all = paying.get(paying.size() - 1);
         for (int i = paying.size() - 2; i >= 0; i--) {
-            all = EarlierScheme.share(paying.get(i), all);
+            all = ReplacedScheme.share(paying.get(i), all);
         }
         if (block.shareFee() > 0 || block.isAmongNamed()) { // both divide by what they are multiplied with here
             BigInteger filled = all.total().subtract(all.retained()).max(BigInteger.ONE);
             BigInteger rest =
                     BigInteger.valueOf(PayoutTerms.ALL_BASIS_POINTS - donation).max(BigInteger.ONE);
-            all = EarlierScheme.times(all, filled.multiply(rest), BigInteger.ONE);
+            all = ReplacedScheme.times(all, filled.multiply(rest), BigInteger.ONE);
         }
-        return byOwner(EarlierSchemes.takeFee(all, block.shareFee(), donation), block.isAmongNamed());
+        return byOwner(ReplacedSchemes.takeFee(all, block.shareFee(), donation), block.isAmongNamed());
     }
 
     /** By older rules, rounded. */
@@ -166,9 +167,10 @@ record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable account
         BlockWeights all = schemes.get(newest).weights();
         for (int i = newest - 1; i >= 0; i--) {
             SchemePart part = schemes.get(i);
-            all = EarlierScheme.share(part.weights(), all, i < newest - 1, part.isRound());
+            all = ReplacedScheme.share(part.weights(), all, i < newest - 1, part.isRound());
         }
-        all = byOwner(EarlierSchemes.takeFee(all, block.shareFee(), terms.donationBasisPoints()), block.isAmongNamed());
+        all = byOwner(
+                ReplacedSchemes.takeFee(all, block.shareFee(), terms.donationBasisPoints()), block.isAmongNamed());
         return BlockWeighing.older(all, newest > 0, terms.roundBased());
     }
 
@@ -187,7 +189,7 @@ record BlockWeigher(BookRules rules, SchemeInForce inForce, AccountTable account
                 by,
                 book -> book.isRoundBased()
                         ? BlockWeights.reserve()
-                        : book.weigh(book == now ? AccountTable.POOL : EarlierScheme.LATER));
+                        : book.weigh(book == now ? AccountTable.POOL : ReplacedScheme.LATER));
         return together(next, next.weights(), by.donationBasisPoints());
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param schemes all that had shares to pay for, oldest first; one for blocks that {@linkplain BookRules older rules} weighed
  * @param isOlder whether older rules did so: then the weights are those of the block, whatever schemes they come of
- * @param isScaled whether those weights are in the measure of {@link EarlierScheme#share}
+ * @param isScaled whether those weights are in the measure of {@link ReplacedScheme#share}
  * @param shareFee basis points of every account's part that the pool takes, where its scheme has the fee in the price of a share
  * @param isAmongNamed whether what is kept shrinks with the part of those who have no account
  */
@@ -49,7 +49,7 @@ record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled
 
     /** Of a scheme's round in the measure that is common to all that are added up. */
     BlockWeights weights(SchemePart part, boolean scaled) {
-        return scaled && !isScaled ? EarlierScheme.scale(part.weights()) : part.weights();
+        return scaled && !isScaled ? ReplacedScheme.scale(part.weights()) : part.weights();
     }
 
     void write(StateWriter out, int format) {

@@ -23,7 +23,7 @@ record BooksState(
         CoinbaseSplits splits,
         CarriedDebts carries,
         PaymentBook payments,
-        SchemeInForce inForce,
+        ActiveSchemes inForce,
         BlockLife life) {
     byte[] write(int format, long lastSequence) {
         boolean newer = format >= BookRules.KEEP_WORK;

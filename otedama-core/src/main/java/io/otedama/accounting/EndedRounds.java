@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param moment last record of them
  * @param knownBlocks blocks that the books knew then: rounds with the same number have the same begin
  * @param isOlder whether {@linkplain BookRules older rules} held then, which did not recall how far mature blocks have paid
- * @param books each as {@link EarlierScheme#write} gives it, by {@link SchemePart#lastShare}
+ * @param books each as {@link ReplacedScheme#write} gives it, by {@link SchemePart#lastShare}
  */
 record EndedRounds(long moment, int knownBlocks, boolean isOlder, Map<Long, byte[]> books) {
     static void write(StateWriter out, @Nullable EndedRounds rounds) {

@@ -7,14 +7,14 @@ import io.otedama.spi.JournalSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads credited shares from the journal again, from blocks that a {@link TailReader} has filled ahead of time where there is
+ * Reads credited shares from the journal again, from batches that a {@link TailReader} has filled ahead of time where there is
  * one. One thread: that of the books. Opens the journal when it is first needed.
  */
 final class JournalTail implements ShareTail, AutoCloseable {
     private static final long BEGIN = 1;
 
     /** Shares after which the reader is woken: waking costs more than many shares, and it has far more than these ready. */
-    private static final int WAKE_STEP = ShareBlock.CAPACITY;
+    private static final int WAKE_STEP = ShareBatch.CAPACITY;
 
     private final JournalSource journal;
     private final ShareOwners owners;
@@ -22,7 +22,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
     private final TailReader reader;
     private final CreditedShare share;
     private final LaterShare later = new LaterShare();
-    private ShareBlock block = new ShareBlock();
+    private ShareBatch batch = new ShareBatch();
     private long from = BEGIN;
     private int sinceWake;
     private long toldApartUntil = Long.MAX_VALUE;
@@ -62,10 +62,10 @@ final class JournalTail implements ShareTail, AutoCloseable {
 
     @Override
     public CreditedShare next() {
-        if (block.isEmpty()) {
+        if (batch.isEmpty()) {
             refill();
         }
-        block.take(share, owners);
+        batch.take(share, owners);
         long behind = pauses.after(share.sequence());
         if (behind != 0) {
             seek(behind);
@@ -76,11 +76,11 @@ final class JournalTail implements ShareTail, AutoCloseable {
 
     private void refill() {
         ReadAhead open = ahead;
-        block = (open == null ? open() : open).exchange(block);
-        if (block.isEmpty()) {
+        batch = (open == null ? open() : open).exchange(batch);
+        if (batch.isEmpty()) {
             throw new JournalException("the journal ends before the share at the window's tail, from record " + from);
         }
-        sinceWake += block.size();
+        sinceWake += batch.size();
         if (sinceWake >= WAKE_STEP) {
             sinceWake = 0;
             reader.wake();
@@ -89,7 +89,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
 
     @Override
     public void close() {
-        block.clear();
+        batch.clear();
         if (ahead != null) {
             reader.remove(ahead);
             ahead = null;

@@ -12,7 +12,7 @@ final class LaterShare {
     CreditedShare of(CreditedShare share) {
         return nobodys.set(
                         share.sequence(),
-                        EarlierScheme.LATER,
+                        ReplacedScheme.LATER,
                         share.workHi(),
                         share.workLo(),
                         share.bits(),

@@ -12,7 +12,7 @@ import io.otedama.spi.JoinRecord;
 final class OperatorRecords {
     private final AccountTable accounts;
     private final Ledger ledger;
-    private final SchemeInForce inForce;
+    private final ActiveSchemes inForce;
     private final PaymentBook payments;
     private final CarriedDebts carries;
     private final BookRules rules;
@@ -22,7 +22,7 @@ final class OperatorRecords {
             BookRules rules,
             AccountTable accounts,
             Ledger ledger,
-            SchemeInForce inForce,
+            ActiveSchemes inForce,
             PaymentBook payments,
             CarriedDebts carries) {
         this.rules = rules;
@@ -54,7 +54,7 @@ final class OperatorRecords {
      */
     private static boolean isGarbled(ConfigRecord terms) {
         return terms.parameters().contains("?")
-                && !SchemeInForce.termsOf(terms).problems().isEmpty();
+                && !ActiveSchemes.termsOf(terms).problems().isEmpty();
     }
 
     /** One that comes behind a payment of the same money moves nothing, in every replay alike. */

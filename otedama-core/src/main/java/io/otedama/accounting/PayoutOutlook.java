@@ -6,9 +6,9 @@ import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutTerms;
 
 /** What is ahead: how the next block would be shared, and what other terms would do to shares that are not paid for. One thread. */
-public record PayoutOutlook(SchemeInForce inForce, BlockWeigher weigher) {
+public record PayoutOutlook(ActiveSchemes inForce, BlockWeigher weigher) {
     /** So often the scheme can change within the shares that are not paid for yet; with one more change the oldest are lost. */
-    public static final int MAX_EARLIER_SCHEMES = EarlierSchemes.MAX_KEPT;
+    public static final int MAX_EARLIER_SCHEMES = ReplacedSchemes.MAX_KEPT;
 
     /** How a block would be shared now. */
     public BlockWeights forecast() {
@@ -22,7 +22,7 @@ public record PayoutOutlook(SchemeInForce inForce, BlockWeigher weigher) {
     public DirectPayment direct() {
         PayoutBook book = inForce.book();
         DirectPayment direct = book == null ? DirectPayment.NONE : book.direct();
-        return direct == DirectPayment.OWNER && !inForce.earlier().isEmpty() ? DirectPayment.BY_WEIGHT : direct;
+        return direct == DirectPayment.OWNER && !inForce.replaced().isEmpty() ? DirectPayment.BY_WEIGHT : direct;
     }
 
     /** What becomes of shares that are not paid for yet when these terms are recorded now. */
@@ -37,7 +37,7 @@ public record PayoutOutlook(SchemeInForce inForce, BlockWeigher weigher) {
 
     /** Schemes before the one in force that have shares to pay for; 0 to {@link #MAX_EARLIER_SCHEMES}. */
     public int earlierSchemes() {
-        return inForce.earlier().size();
+        return inForce.replaced().size();
     }
 
     /** Whether a share counts for a scheme; not while the pool keeps everything. */

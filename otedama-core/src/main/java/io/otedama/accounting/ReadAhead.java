@@ -10,13 +10,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shares of the journal from one place on, read by two threads with one cursor: who holds the lock reads, so that blocks
+ * The shares of the journal from one place on, read by two threads with one cursor: who holds the lock reads, so that batches
  * have the order of the journal whoever filled them.
  *
  * <pre>
- *                    +--> filled blocks, oldest first --+
+ *                    +--> filled batches, oldest first -+
  *   TailReader --fill+                                  +--> the owner: the thread of the books
- *        ^           +--- free blocks <-----------------+        | nothing filled: waits for the lock, looks again,
+ *        ^           +--- free batches <----------------+        | nothing filled: waits for the lock, looks again,
  *        |                                                       v then reads a few shares itself
  *        +------------------- lock, cursor ----------------------+
  * </pre>
@@ -26,17 +26,17 @@ import org.jspecify.annotations.Nullable;
  * its cursor; the owner reads the same place again when it gets there, and throws it then or does not meet it at all.
  */
 final class ReadAhead {
-    /** Blocks beside the one that the owner takes from: 16,384 shares, 640 KiB. */
-    static final int BLOCKS = 32;
+    /** Batches beside the one that the owner takes from: 16,384 shares, 640 KiB. */
+    static final int BATCHES = 32;
 
     /** Shares that the owner reads at once itself. */
     static final int OWN_SHARES = 64;
 
     private final JournalSource journal;
-    private final ArrayBlockingQueue<ShareBlock> filled = new ArrayBlockingQueue<>(BLOCKS);
-    private final ArrayBlockingQueue<ShareBlock> free = new ArrayBlockingQueue<>(BLOCKS);
+    private final ArrayBlockingQueue<ShareBatch> filled = new ArrayBlockingQueue<>(BATCHES);
+    private final ArrayBlockingQueue<ShareBatch> free = new ArrayBlockingQueue<>(BATCHES);
 
-    /** Fair: a reader that is quick to come back must not keep the owner from a block that is ready. */
+    /** Fair: a reader that is quick to come back must not keep the owner from a batch that is ready. */
     private final ReentrantLock lock = new ReentrantLock(true);
 
     // under the lock
@@ -55,13 +55,13 @@ final class ReadAhead {
     /**
      * The owner's call.
      *
-     * @param used its last block, all taken
-     * @return the block that follows; the same one and empty when the journal ends there
+     * @param used its last batch, all taken
+     * @return the batch that follows; the same one and empty when the journal ends there
      * @throws io.otedama.error.JournalException when the next share cannot be read
      */
-    ShareBlock exchange(ShareBlock used) {
+    ShareBatch exchange(ShareBatch used) {
         used.clear();
-        ShareBlock ready = filled.poll();
+        ShareBatch ready = filled.poll();
         if (ready == null) {
             lock.lock();
             try {
@@ -79,15 +79,15 @@ final class ReadAhead {
     }
 
     /**
-     * The reader's call: fills one block.
+     * The reader's call: fills one batch.
      *
      * @return false when there is nothing more to do at the moment
      */
     boolean fillOne() {
         lock.lock();
         try {
-            ShareBlock block = closed ? null : spare();
-            return block != null && fillSpare(block);
+            ShareBatch batch = closed ? null : spare();
+            return batch != null && fillSpare(batch);
         } finally {
             lock.unlock();
             if (closed) {
@@ -96,46 +96,46 @@ final class ReadAhead {
         }
     }
 
-    private boolean fillSpare(ShareBlock block) {
-        block.clear();
+    private boolean fillSpare(ShareBatch batch) {
+        batch.clear();
         try {
-            fill(block, ShareBlock.CAPACITY);
+            fill(batch, ShareBatch.CAPACITY);
         } catch (RuntimeException | Error e) {
             // the owner's, if it is still there when he comes to this place
         }
-        boolean full = block.size() == ShareBlock.CAPACITY;
-        (block.isEmpty() ? free : filled).add(block); // from here on it may be the owner's
+        boolean full = batch.size() == ShareBatch.CAPACITY;
+        (batch.isEmpty() ? free : filled).add(batch); // from here on it may be the owner's
         return full;
     }
 
-    private @Nullable ShareBlock spare() {
-        ShareBlock block = free.poll();
-        if (block == null && made < BLOCKS) {
+    private @Nullable ShareBatch spare() {
+        ShareBatch batch = free.poll();
+        if (batch == null && made < BATCHES) {
             made++;
-            block = new ShareBlock();
+            batch = new ShareBatch();
         }
-        return block;
+        return batch;
     }
 
     /** What was read before an error counts; then the error comes with the next call. */
-    private void fill(ShareBlock block, int limit) {
+    private void fill(ShareBatch batch, int limit) {
         try {
             JournalCursor open = cursor;
             if (open == null) {
                 open = journal.readFrom(next);
                 cursor = open;
             }
-            while (block.size() < limit && open.next()) {
+            while (batch.size() < limit && open.next()) {
                 RecordView record = open.record();
                 if (record.type() == RecordType.SHARE) {
                     share.wrap(record);
-                    block.add(share);
+                    batch.add(share);
                 }
                 next = record.sequence() + 1;
             }
         } catch (RuntimeException | Error e) {
             closeCursor();
-            if (block.isEmpty()) {
+            if (batch.isEmpty()) {
                 throw e;
             }
         }

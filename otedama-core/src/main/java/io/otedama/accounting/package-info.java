@@ -4,9 +4,9 @@
  * <pre>
  *   journal record --apply--> Accounting -> CreditBook      work per worker
  *                                        -> WorkerAccounts  whose account a worker's shares go to
- *                                        -> SchemeInForce   the payout scheme in force; its windows read old shares by JournalTail,
+ *                                        -> ActiveSchemes   the payout scheme in force; its windows read old shares by JournalTail,
  *                                           |                which TailReader fills ahead of time on a thread of its own
- *                                           | EarlierSchemes: those before it that have shares to pay for; PayoutPauses: times without any
+ *                                           | ReplacedSchemes: those before it that have shares to pay for; PayoutPauses: times without any
  *                                        -> BlockLife       weights (BlockWeigher), then postings, of every block that is not final
  *                                           | LateRounds: blocks that are told late, with the LateWeighing of their own time
  *                                        -> CoinbaseSplits  whom coinbases of recent jobs pay directly

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class JournalTailIT {
     private static final int STEPS = SeededRandom.rounds(1_000, 3_000);
-    private static final int BLOCK = ShareBlock.CAPACITY;
+    private static final int BLOCK = ShareBatch.CAPACITY;
 
     private final SeededRandom random = SeededRandom.forTest(getClass());
     private final TailRig rig = new TailRig();
@@ -172,7 +172,7 @@ class JournalTailIT {
 
     @Test
     void theReaderStopsAtItsLimit() throws InterruptedException {
-        int limit = ReadAhead.BLOCKS * BLOCK;
+        int limit = ReadAhead.BATCHES * BLOCK;
         rig.shares(limit + 2 * BLOCK);
         CountDownLatch full = new CountDownLatch(1);
         AtomicInteger last = new AtomicInteger();

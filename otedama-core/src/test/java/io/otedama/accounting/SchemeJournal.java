@@ -20,7 +20,7 @@ import java.util.List;
 /** Journal records in a list, given to a book by the engine's own tail. For {@link io.otedama.payout.SchemeBench}. One thread. */
 public final class SchemeJournal implements JournalSource, ShareOwners {
     /** The account of the shares that come behind {@link #replaceScheme()}. */
-    public static final int LATER = EarlierScheme.LATER;
+    public static final int LATER = ReplacedScheme.LATER;
 
     private final List<RecordView> records = new ArrayList<>();
 

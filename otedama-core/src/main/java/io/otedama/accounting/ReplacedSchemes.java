@@ -19,15 +19,15 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Schemes before the one in force that have not paid for all of their shares, oldest first. One thread. */
-final class EarlierSchemes {
+final class ReplacedSchemes {
     /** Changes of scheme within the shares that are not paid for yet; with one more the oldest leaves. A start allows no more. */
     static final int MAX_KEPT = 8;
 
-    private final List<EarlierScheme> all = new ArrayList<>();
+    private final List<ReplacedScheme> all = new ArrayList<>();
 
-    EarlierSchemes() {}
+    ReplacedSchemes() {}
 
-    void add(EarlierScheme scheme) {
+    void add(ReplacedScheme scheme) {
         all.add(scheme);
         if (all.size() > MAX_KEPT) {
             all.remove(0).close();
@@ -51,7 +51,7 @@ final class EarlierSchemes {
 
     void onTerms(JobTerms terms, ReserveAccount reserve) {
         all.forEach(scheme -> scheme.book().onTerms(terms, reserve));
-        leave(EarlierScheme::isPaid);
+        leave(ReplacedScheme::isPaid);
     }
 
     /**
@@ -63,14 +63,14 @@ final class EarlierSchemes {
         leave(scheme -> block != null && scheme.endsWith(block));
     }
 
-    private void leave(Predicate<EarlierScheme> isOver) {
-        all.stream().filter(isOver).forEach(EarlierScheme::close);
+    private void leave(Predicate<ReplacedScheme> isOver) {
+        all.stream().filter(isOver).forEach(ReplacedScheme::close);
         all.removeIf(isOver);
     }
 
     /** Whether one of them shares a block {@linkplain PplnsScheme#isAmongNamed among those with an address}. */
     boolean areAmongNamed() {
-        return all.stream().anyMatch(EarlierScheme::isAmongNamed);
+        return all.stream().anyMatch(ReplacedScheme::isAmongNamed);
     }
 
     /** Whether an orphan's round counts for the next block. */
@@ -93,7 +93,7 @@ final class EarlierSchemes {
     }
 
     /** Oldest first. */
-    void forEach(Consumer<EarlierScheme> action) {
+    void forEach(Consumer<ReplacedScheme> action) {
         all.forEach(action);
     }
 
@@ -126,7 +126,7 @@ final class EarlierSchemes {
     }
 
     void close() {
-        all.forEach(EarlierScheme::close);
+        all.forEach(ReplacedScheme::close);
     }
 
     void write(StateWriter out) {
@@ -134,9 +134,9 @@ final class EarlierSchemes {
         all.forEach(scheme -> scheme.write(out));
     }
 
-    void read(StateReader in, OpenScheme.Opener opener) {
+    void read(StateReader in, SchemeInstance.Opener opener) {
         for (int i = in.getInt(); i > 0; i--) {
-            all.add(EarlierScheme.read(in, opener));
+            all.add(ReplacedScheme.read(in, opener));
         }
     }
 }

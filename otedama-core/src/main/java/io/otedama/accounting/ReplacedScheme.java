@@ -26,14 +26,14 @@ import java.util.TreeMap;
  * <p>It leaves when no share from before counts any more: with a window when the last one has left it, with rounds when a block that came
  * after it is final, so that an orphan on the way costs nobody his round.
  */
-final class EarlierScheme {
+final class ReplacedScheme {
     /** Later shares go by this account, which no share has. */
     static final int LATER = AccountTable.CHAIN;
 
     /** Weights that {@link #share} gives are whole multiples of 2^-64 of the book's. */
     static final int SCALE_BITS = 64;
 
-    private final OpenScheme scheme;
+    private final SchemeInstance scheme;
     private final PayoutBook book;
     private final long lastShare;
     private final LaterShare later = new LaterShare();
@@ -41,7 +41,7 @@ final class EarlierScheme {
     /**
      * @param lastShare last sequence whose shares are told apart
      */
-    EarlierScheme(OpenScheme scheme, long lastShare) {
+    ReplacedScheme(SchemeInstance scheme, long lastShare) {
         this.scheme = scheme;
         this.book = scheme.book();
         this.lastShare = lastShare;
@@ -77,7 +77,7 @@ final class EarlierScheme {
     }
 
     /**
-     * How a block is shared by an earlier scheme and those after it: exactly in proportion.
+     * How a block is shared by a replaced scheme and those after it: exactly in proportion.
      *
      * @param own weights by the book of this one
      * @param after by those after it, each {@link #withoutReserve}
@@ -154,11 +154,11 @@ final class EarlierScheme {
         book.write(out);
     }
 
-    static EarlierScheme read(StateReader in, OpenScheme.Opener opener) {
+    static ReplacedScheme read(StateReader in, SchemeInstance.Opener opener) {
         String name = in.getText();
         PayoutTerms terms = new PayoutTerms(name, PayoutTerms.parametersOf(in.getText()), 0, 0, "");
-        EarlierScheme earlier = new EarlierScheme(opener.open(terms, 0), in.getLong());
-        earlier.book.read(in);
-        return earlier;
+        ReplacedScheme replaced = new ReplacedScheme(opener.open(terms, 0), in.getLong());
+        replaced.book.read(in);
+        return replaced;
     }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A scheme with its terms, its book, and what that reads the journal with. */
-record OpenScheme(PayoutTerms terms, PayoutBook book, List<JournalTail> tails) {
+record SchemeInstance(PayoutTerms terms, PayoutBook book, List<JournalTail> tails) {
     void close() {
         tails.forEach(JournalTail::close);
     }
@@ -21,7 +21,7 @@ record OpenScheme(PayoutTerms terms, PayoutBook book, List<JournalTail> tails) {
         /**
          * @param taken basis points of every block that the pool takes
          */
-        OpenScheme open(PayoutTerms terms, int taken) {
+        SchemeInstance open(PayoutTerms terms, int taken) {
             List<JournalTail> tails = new ArrayList<>();
             SchemeContext context = new SchemeContext() {
                 @Override
@@ -38,7 +38,7 @@ record OpenScheme(PayoutTerms terms, PayoutBook book, List<JournalTail> tails) {
             };
             PayoutBook book = PayoutSchemes.byName(terms.scheme())
                     .open(new SchemeParameters(terms.scheme(), terms.parameters()), context);
-            return new OpenScheme(terms, book, tails);
+            return new SchemeInstance(terms, book, tails);
         }
     }
 }

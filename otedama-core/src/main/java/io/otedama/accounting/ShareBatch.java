@@ -12,7 +12,7 @@ import io.otedama.spi.ShareRecord;
  *
  * <p>It holds the worker and not the account: whose a worker is, only the thread of the books may ask.
  */
-final class ShareBlock {
+final class ShareBatch {
     /** Shares that fit. */
     static final int CAPACITY = 512;
 
@@ -23,7 +23,7 @@ final class ShareBlock {
     private int filled;
     private int taken;
 
-    ShareBlock() {}
+    ShareBatch() {}
 
     void clear() {
         filled = 0;

@@ -28,19 +28,19 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   CONFIG 1  an empty book, whatever changed: so older versions meant it
  *   CONFIG 2  shares count as before    the book goes on; fee, donation and way of payment are those of the next block
- *             another way of counting   {@link EarlierScheme} beside an empty book
+ *             another way of counting   {@link ReplacedScheme} beside an empty book
  *             no scheme                 the pool keeps its blocks; every book waits, {@link PayoutPauses}
  * </pre>
  */
-final class SchemeInForce implements ReserveAccount {
+final class ActiveSchemes implements ReserveAccount {
     private final AccountTable accounts;
     private final Ledger ledger;
-    private final OpenScheme.Opener opener;
+    private final SchemeInstance.Opener opener;
     private final BooleanSupplier openRounds;
     private final PayoutPauses pauses = new PayoutPauses();
     private final JobSubsidies subsidies = new JobSubsidies();
-    private final EarlierSchemes earlier = new EarlierSchemes();
-    private @Nullable OpenScheme seated;
+    private final ReplacedSchemes replaced = new ReplacedSchemes();
+    private @Nullable SchemeInstance current;
     private @Nullable JobTerms jobTerms;
     private Hash256 previousBlock = Hash256.ZERO;
     private long deposited;
@@ -49,7 +49,7 @@ final class SchemeInForce implements ReserveAccount {
     /**
      * @param openRounds whether there are blocks whose rounds may still count for another one
      */
-    SchemeInForce(
+    ActiveSchemes(
             AccountTable accounts,
             Ledger ledger,
             JournalSource journal,
@@ -58,7 +58,7 @@ final class SchemeInForce implements ReserveAccount {
         this.openRounds = openRounds;
         this.accounts = accounts;
         this.ledger = ledger;
-        this.opener = new OpenScheme.Opener(journal, owners, pauses, new TailReader());
+        this.opener = new SchemeInstance.Opener(journal, owners, pauses, new TailReader());
     }
 
     /** Reads ahead where payout windows end. */
@@ -69,12 +69,12 @@ final class SchemeInForce implements ReserveAccount {
     /** The terms in force; null when the pool keeps everything. */
     @Nullable
     PayoutTerms terms() {
-        return seated == null || pauses.isNow() ? null : seated.terms();
+        return current == null || pauses.isNow() ? null : current.terms();
     }
 
     @Nullable
     PayoutBook book() {
-        return seated == null || pauses.isNow() ? null : seated.book();
+        return current == null || pauses.isNow() ? null : current.book();
     }
 
     /** Whether the terms are those of a record that keeps unpaid work. */
@@ -83,8 +83,8 @@ final class SchemeInForce implements ReserveAccount {
     }
 
     /** Schemes before this one that have shares to pay for. */
-    EarlierSchemes earlier() {
-        return earlier;
+    ReplacedSchemes replaced() {
+        return replaced;
     }
 
     /** Whether a share counts for anybody. */
@@ -94,9 +94,9 @@ final class SchemeInForce implements ReserveAccount {
 
     void onShare(CreditedShare share) {
         if (!pauses.isNow()) {
-            earlier.onShare(share);
-            if (seated != null) {
-                seated.book().onShare(share);
+            replaced.onShare(share);
+            if (current != null) {
+                current.book().onShare(share);
             }
         }
     }
@@ -112,7 +112,7 @@ final class SchemeInForce implements ReserveAccount {
     void onTerms(ConfigRecord record) {
         modern = true;
         if (record.scheme().isEmpty()) {
-            if (seated != null && seated.book().bearsRisk()) {
+            if (current != null && current.book().bearsRisk()) {
                 end();
             }
             pauses.begin(ledger.sequence());
@@ -135,7 +135,7 @@ final class SchemeInForce implements ReserveAccount {
 
     /** What such a record would do to the shares that are not paid for yet. */
     UnpaidWork unpaidWork(PayoutTerms next) {
-        OpenScheme now = seated;
+        SchemeInstance now = current;
         if (now == null || now.book().bearsRisk()) {
             return UnpaidWork.NONE;
         }
@@ -145,7 +145,7 @@ final class SchemeInForce implements ReserveAccount {
         return hasUnpaid(now) ? UnpaidWork.PAID_BESIDE : UnpaidWork.NONE;
     }
 
-    private boolean hasUnpaid(OpenScheme now) {
+    private boolean hasUnpaid(SchemeInstance now) {
         if (now.book().firstShare() != 0 || !now.book().isRoundBased()) {
             return now.book().firstShare() != 0;
         }
@@ -162,23 +162,23 @@ final class SchemeInForce implements ReserveAccount {
     /** The books of all schemes that have rounds, by {@link SchemePart#lastShare}; for {@link #weigh}. */
     Map<Long, byte[]> rounds() {
         Map<Long, byte[]> rounds = new TreeMap<>();
-        Consumer<EarlierScheme> keep = scheme -> {
+        Consumer<ReplacedScheme> keep = scheme -> {
             if (scheme.book().isRoundBased()) {
                 StateWriter out = new StateWriter();
                 scheme.write(out);
                 rounds.put(scheme.lastShare(), out.toBytes());
             }
         };
-        earlier.forEach(keep);
-        if (seated != null) {
-            keep.accept(new EarlierScheme(seated, SchemePart.IN_FORCE));
+        replaced.forEach(keep);
+        if (current != null) {
+            keep.accept(new ReplacedScheme(current, SchemePart.IN_FORCE));
         }
         return rounds;
     }
 
     /** How one of those would share a block of that finder. */
     BlockWeights weigh(byte[] round, int finder) {
-        EarlierScheme scheme = EarlierScheme.read(new StateReader(round), opener);
+        ReplacedScheme scheme = ReplacedScheme.read(new StateReader(round), opener);
         try {
             return scheme.book().weigh(finder);
         } finally {
@@ -187,7 +187,7 @@ final class SchemeInForce implements ReserveAccount {
     }
 
     private void change(PayoutTerms next) {
-        OpenScheme before = seated;
+        SchemeInstance before = current;
         UnpaidWork work = unpaidWork(next);
         if (before == null || work == UnpaidWork.NONE) {
             end();
@@ -196,16 +196,16 @@ final class SchemeInForce implements ReserveAccount {
             before.close();
             open(next).read(new StateReader(state(before.book())));
         } else {
-            earlier.add(new EarlierScheme(before, ledger.sequence()));
+            replaced.add(new ReplacedScheme(before, ledger.sequence()));
             open(next);
         }
     }
 
     private void end() {
-        if (seated != null) {
-            seated.book().end(this);
-            seated.close();
-            seated = null;
+        if (current != null) {
+            current.book().end(this);
+            current.close();
+            current = null;
         }
     }
 
@@ -214,13 +214,13 @@ final class SchemeInForce implements ReserveAccount {
             accounts.acquire(next.donationAccount());
         }
         int taken = modern ? next.feeBasisPoints() + next.donationBasisPoints() : next.feeBasisPoints();
-        OpenScheme opened = opener.open(next, taken);
-        seated = opened;
+        SchemeInstance opened = opener.open(next, taken);
+        current = opened;
         return opened.book();
     }
 
     private void deposit() {
-        long now = seated == null ? 0 : seated.book().deposit();
+        long now = current == null ? 0 : current.book().deposit();
         ledger.post(AccountTable.RESERVE, Bucket.PAYABLE, now - deposited);
         ledger.post(AccountTable.CHAIN, Bucket.PAYABLE, deposited - now);
         deposited = now;
@@ -245,9 +245,9 @@ final class SchemeInForce implements ReserveAccount {
     /** Something happened that the scheme may go by. */
     void tell() {
         if (jobTerms != null && !pauses.isNow()) {
-            earlier.onTerms(jobTerms, this);
-            if (seated != null) {
-                seated.book().onTerms(jobTerms, this);
+            replaced.onTerms(jobTerms, this);
+            if (current != null) {
+                current.book().onTerms(jobTerms, this);
             }
         }
     }
@@ -268,24 +268,24 @@ final class SchemeInForce implements ReserveAccount {
     /** First journal sequence that is read again; {@link Long#MAX_VALUE} when none. */
     long retainFrom() {
         return Math.min(
-                earlier.retainFrom(),
-                seated == null ? Long.MAX_VALUE : seated.book().retainFrom());
+                replaced.retainFrom(),
+                current == null ? Long.MAX_VALUE : current.book().retainFrom());
     }
 
     private long firstNeeded() {
-        long first = earlier.firstShare(seated == null ? 0 : seated.book().firstShare());
+        long first = replaced.firstShare(current == null ? 0 : current.book().firstShare());
         return first == 0 ? retainFrom() : Math.min(first, retainFrom());
     }
 
     void close() {
-        earlier.close();
-        if (seated != null) {
-            seated.close();
+        replaced.close();
+        if (current != null) {
+            current.close();
         }
     }
 
     void write(StateWriter out, boolean newer) {
-        OpenScheme now = seated;
+        SchemeInstance now = current;
         subsidies.write(out);
         out.putHash(previousBlock).putLong(deposited).putBoolean(jobTerms != null);
         if (jobTerms != null) {
@@ -294,7 +294,7 @@ final class SchemeInForce implements ReserveAccount {
         if (newer) {
             out.putBoolean(modern);
             pauses.write(out);
-            earlier.write(out);
+            replaced.write(out);
         }
         out.putBoolean(now != null);
         if (now != null) {
@@ -315,7 +315,7 @@ final class SchemeInForce implements ReserveAccount {
         if (newer) {
             modern = in.getBoolean();
             pauses.read(in);
-            earlier.read(in, opener);
+            replaced.read(in, opener);
         }
         if (in.getBoolean()) {
             String scheme = in.getText();
