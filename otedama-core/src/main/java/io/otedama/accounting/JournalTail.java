@@ -25,6 +25,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
     private ShareBatch batch = new ShareBatch();
     private long from = BEGIN;
     private int sinceWake;
+    private int firstPause;
     private long toldApartUntil = Long.MAX_VALUE;
 
     private @Nullable ReadAhead ahead;
@@ -38,6 +39,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
         this.owners = owners;
         this.share = new CreditedShare(owners::name);
         this.pauses = pauses;
+        this.firstPause = pauses.kept();
         this.reader = reader;
     }
 
@@ -48,6 +50,11 @@ final class JournalTail implements ShareTail, AutoCloseable {
 
     @Override
     public void seek(long sequence) {
+        firstPause = pauses.kept();
+        moveTo(sequence);
+    }
+
+    private void moveTo(long sequence) {
         close();
         from = sequence;
         open();
@@ -66,9 +73,9 @@ final class JournalTail implements ShareTail, AutoCloseable {
             refill();
         }
         batch.take(share, owners);
-        long behind = pauses.after(share.sequence());
+        long behind = pauses.after(share.sequence(), firstPause);
         if (behind != 0) {
-            seek(behind);
+            moveTo(behind);
             return next();
         }
         return share.sequence() <= toldApartUntil ? share : later.of(share);
