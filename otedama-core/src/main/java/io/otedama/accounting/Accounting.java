@@ -314,6 +314,16 @@ public final class Accounting implements AutoCloseable {
      * @throws IllegalStateException when the bytes are not such a state
      */
     public void restore(byte[] bytes) {
+        StateReader in = readWorkers(bytes);
+        state.read(in, rules.number());
+    }
+
+    /** As {@link #restore}, but no more than workers and accounts, which takes no payout scheme. Nothing may be applied afterwards. */
+    public void restoreWorkers(byte[] bytes) {
+        var unused = readWorkers(bytes);
+    }
+
+    private StateReader readWorkers(byte[] bytes) {
         StateReader in = new StateReader(bytes);
         int itsFormat = in.getInt();
         if (!isKnownFormat(itsFormat) || lastSequence != 0) {
@@ -321,7 +331,10 @@ public final class Accounting implements AutoCloseable {
         }
         rules.begin(itsFormat);
         lastSequence = in.getLong();
-        state.read(in, itsFormat);
+        origin.read(in);
+        accounts.read(in);
+        workers.read(in);
+        return in;
     }
 
     private boolean hasOpenRounds() {

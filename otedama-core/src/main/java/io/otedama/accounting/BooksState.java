@@ -49,12 +49,10 @@ record BooksState(
         return out.toBytes();
     }
 
-    /** What comes behind format and sequence. */
+    /** What comes behind the workers. */
     void read(StateReader in, int format) {
         boolean newer = format >= BookRules.KEEP_WORK;
-        origin.read(in);
-        accounts.read(in);
-        workers.read(in);
+
         credits.read(in);
         if (format >= BookRules.RECALL) {
             bests.read(in);

@@ -24,7 +24,8 @@ public final class WorkerAccounts implements ShareOwners {
         this.accounts = accounts;
     }
 
-    void add(RecordView view) {
+    /** Takes a {@link WorkerRecord}. */
+    public void add(RecordView view) {
         record.wrap(view);
         names.put(record.workerId(), record.workerName());
         if (!accountById.containsKey(record.workerId())) { // windows count on it: once credited, always credited there

@@ -124,10 +124,19 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         return catalog;
     }
 
-    /** The first sequence still held. */
+    /** The first sequence still held; a running pool may have deleted some since this reader was opened. */
     @Override
-    public long firstSequence() {
-        return current().firstSequence();
+    public synchronized long firstSequence() {
+        try {
+            try {
+                disk.open(present(catalog.segments().get(0)).name(), false).close();
+            } catch (NoSuchFileException e) {
+                catalog = SegmentCatalog.read(disk);
+            }
+            return catalog.firstSequence();
+        } catch (IOException e) {
+            throw unreadable(disk, e);
+        }
     }
 
     /**

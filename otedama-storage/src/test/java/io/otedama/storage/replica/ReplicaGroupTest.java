@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.ShareFeed;
+import io.otedama.ShareFeed.Share;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.ShareTarget;
 import io.otedama.internal.LittleEndian;
 import io.otedama.security.TlsFiles;
+import io.otedama.spi.ShareRecord;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.replica.Membership.MemberState;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
@@ -23,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -127,6 +134,41 @@ class ReplicaGroupTest {
         assertThat(pool.ended()).isDone();
         write(other.awaitLeadership(), 1);
         assertThat(b.durableSequence()).isEqualTo(112);
+    }
+
+    @Test
+    void aFeedOfSharesReadsAFollowersFolderFromTheLeadersPosition() throws Exception {
+        Replica first = Replica.found(config("a", 1), journal("a"));
+        open.add(0, first);
+        ReplicatedJournal pool = first.awaitLeadership();
+        write(pool, 1);
+        Replica.copyJournal(config("b", 2), directory.resolve("b").resolve("journal"), sequence -> {});
+        open.add(0, Replica.join(config("b", 2), journal("b")));
+        share(pool, 5);
+        try (ShareFeed leaders = feed("a", 0)) {
+            assertThat(leaders.poll().orElseThrow().time().toEpochMilli()).isEqualTo(5);
+            await().until(() ->
+                    JournalReader.open(directory.resolve("b/journal")).lastSequence() == leaders.position());
+            try (ShareFeed followers = feed("b", leaders.position())) {
+                assertThat(followers.poll()).isEmpty();
+                share(pool, 4);
+                assertThat(await().until(followers::poll, Optional::isPresent))
+                        .isEqualTo(leaders.poll())
+                        .map(Share::worker)
+                        .contains("w0");
+            }
+        }
+    }
+
+    private ShareFeed feed(String member, long position) {
+        return ShareFeed.open(JournalReader.open(directory.resolve(member).resolve("journal")), null, position);
+    }
+
+    private static void share(ReplicatedJournal journal, long millis) {
+        ShareTarget target = ShareTarget.of(Difficulty.ONE, 1);
+        var unused = journal.append(
+                new ShareRecord().encode(LittleEndian.bytes(256), millis, 1, 1, 0, new byte[32], target, 1));
+        journal.flush();
     }
 
     private void giveTheObserverItsVote() {

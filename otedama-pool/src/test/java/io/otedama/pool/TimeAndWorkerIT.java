@@ -1,0 +1,225 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.OfflineLedger;
+import io.otedama.ShareFeed;
+import io.otedama.ShareFeed.Share;
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.MergedJournal;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
+import io.otedama.internal.LittleEndian;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.CommandThread;
+import io.otedama.pool.testkit.QuickDemo;
+import io.otedama.pool.testkit.TimeAndWorkerScheme;
+import io.otedama.pool.testkit.TimeAndWorkerScheme.Book;
+import io.otedama.pool.testkit.TimeAndWorkerScheme.Seen;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerSnapshot;
+import io.otedama.spi.LedgerStore;
+import io.otedama.spi.MergedRecord;
+import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.WorkerRecord;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Schemes and feeds get the same time and worker of a share, on whichever way the books come to it. */
+@Timeout(300)
+class TimeAndWorkerIT extends ReleasedDirectories {
+    private static final int SHARES = 150;
+    private static final long YEAR_MILLIS = Duration.ofDays(365).toMillis();
+
+    private final ByteBuffer bytes = LittleEndian.bytes(1_024);
+    private final List<Seen> written = new ArrayList<>();
+
+    @ParameterizedTest
+    @ValueSource(strings = {WALLET, COINBASE, MERGED, ARCHIVE})
+    void fromTheFirstRecordFromEverySnapshotAndFromArchives(String name) throws IOException {
+        Path data = unpack(name);
+        Path files = DataDirectory.journal(data);
+        LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(data));
+        LedgerSnapshot old = snapshots.load(snapshots.sequences().get(0));
+        assertThat(drain(ShareFeed.open(JournalReader.open(files), snapshots, 0)))
+                .hasSize((int) OfflineLedger.replay(JournalReader.open(files), sequence -> {})
+                        .creditedShares())
+                .isEqualTo(drain(ShareFeed.open(JournalReader.open(files), null, 0)))
+                .allMatch(share -> !share.worker().isEmpty());
+
+        try (FileJournal journal =
+                FileJournal.open(files, JournalConfig.defaults().withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES))) {
+            Accounting before = books(journal, new byte[0], journal.durableSequence());
+            long begin = journal.durableSequence() + 1;
+            write(journal, before, old);
+            journal.archiveBefore(journal.durableSequence() - SHARES / 3);
+            await().atMost(WAIT).until(() -> Files.notExists(files.resolve("%020d.seg".formatted(begin))));
+
+            assertThat(assertEveryWayAgrees(journal, old.state(), begin))
+                    .isEqualTo(written.subList(SHARES - 9, SHARES));
+            old.coins()
+                    .forEach(coin -> assertThat(assertEveryWayAgrees(
+                                    new MergedJournal(journal, coin.chain(), coin.ticker()), coin.state(), begin))
+                            .extracting(seen -> seen.worker() + seen.millis())
+                            .containsExactlyElementsOf(written.subList(SHARES - 9, SHARES).stream()
+                                    .map(seen -> (seen.worker().contains(coin.ticker() + "=") ? seen.worker() : "")
+                                            + seen.millis())
+                                    .toList()));
+        }
+    }
+
+    /** Shares of the workers of then, some under new ids, by a clock that errs; with changes of scheme and a time without any. */
+    private void write(FileJournal journal, Accounting before, LedgerSnapshot old) {
+        List<Map.Entry<Integer, String>> workers =
+                List.copyOf(before.workers().names().entrySet());
+        Map<Integer, String> changes = Map.of(0, "shares=20", 40, "", 50, "shares=20", 60, "shares=30", 70, "shares=9");
+        for (int i = 0; i < SHARES; i++) {
+            long millis = 1_800_000_000_000L + i * 1_000L - i / 7 * 9_000L + (i / 11 % 2) * YEAR_MILLIS;
+            String change = changes.get(i);
+            if (change != null) {
+                RecordView terms = new ConfigRecord()
+                        .encodeKeeping(
+                                bytes, millis, change.isEmpty() ? "" : TimeAndWorkerScheme.NAME, change, 0, 0, "");
+                journal.append(terms);
+                old.coins().forEach(coin -> journal.append(MergedRecord.of(coin.chain(), terms)));
+            }
+            Map.Entry<Integer, String> worker = workers.get(i % workers.size());
+            int account = before.workers().account(worker.getKey());
+            int id = i % 4 == 0 ? 100_000 + i : worker.getKey();
+            if (i % 4 == 0) {
+                journal.append(new WorkerRecord()
+                        .encode(
+                                bytes,
+                                millis,
+                                id,
+                                worker.getValue(),
+                                before.accounts().name(account)));
+            }
+            ShareTarget target = ShareTarget.of(Difficulty.of("0.000001"), 1);
+            long sequence = journal.append(
+                    new ShareRecord().encode(bytes, millis, 1, id, 0, new byte[Hash256.BYTES], target, 0x207fffff));
+            written.add(new Seen(sequence, account, worker.getValue(), millis));
+            journal.flush();
+        }
+    }
+
+    /** Returns the last shares as the scheme in force has seen them. */
+    private List<Seen> assertEveryWayAgrees(JournalSource journal, byte[] oldState, long begin) {
+        Accounting whole = books(journal, new byte[0], Long.MAX_VALUE);
+        assertThat(books(journal, oldState, Long.MAX_VALUE).state()).isEqualTo(whole.state());
+        for (long moment = begin; moment < whole.lastSequence(); moment += 23) {
+            Accounting then = books(journal, oldState, moment);
+            assertThat(books(journal, then.state(), Long.MAX_VALUE).state()).isEqualTo(whole.state());
+            assertThat(late(books(journal, then.state(), moment + 7)))
+                    .isEqualTo(late(books(journal, oldState, moment + 7)));
+        }
+        return ((Book) Objects.requireNonNull(whole.book())).last();
+    }
+
+    /** How a block of that moment is weighed when it is told late. */
+    private static List<ByteBuffer> late(Accounting then) {
+        return then.weighLate(Hash256.ZERO, 0).records(1).stream()
+                .map(record -> {
+                    ByteBuffer copy = LittleEndian.bytes(record.length());
+                    record.copyTo(copy, 0, 1);
+                    return copy;
+                })
+                .toList();
+    }
+
+    private static Accounting books(JournalSource journal, byte[] state, long until) {
+        try (Accounting books = new Accounting(journal)) {
+            if (state.length > 0) {
+                books.restore(state);
+            }
+            try (JournalCursor records = journal.readFrom(books.lastSequence() + 1)) {
+                while (books.lastSequence() < until && records.next()) {
+                    books.apply(records.record());
+                }
+            }
+            return books;
+        }
+    }
+
+    private static List<Share> drain(ShareFeed feed) {
+        try (feed) {
+            return Stream.generate(feed::poll)
+                    .takeWhile(Optional::isPresent)
+                    .map(Optional::get)
+                    .toList();
+        }
+    }
+
+    /** The pool writes a digest of its books when it closes, which {@code ledger verify} has to reach again. */
+    @Test
+    void aRunningPoolAgreesWithItsReplayAndWithAFeedBesideIt() throws Exception {
+        Path data = directory.resolve("demo");
+        LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(data));
+        List<Share> fed = new ArrayList<>();
+        long position = 0;
+        for (String terms : List.of(":shares=7", ":shares=3")) {
+            try (CommandThread demo =
+                    QuickDemo.start(data, "--merged", "--http", "off", "--payout", TimeAndWorkerScheme.NAME + terms)) {
+                assertThat(demo.awaitPort()).isPositive();
+                try (ShareFeed feed =
+                        ShareFeed.open(JournalReader.open(DataDirectory.journal(data)), snapshots, position)) {
+                    long started =
+                            JournalReader.open(DataDirectory.journal(data)).lastSequence();
+                    await().atMost(WAIT).pollInSameThread().until(() -> {
+                        Stream.generate(feed::poll)
+                                .takeWhile(Optional::isPresent)
+                                .forEach(share -> fed.add(share.orElseThrow()));
+                        return fed.stream()
+                                        .filter(share -> share.sequence() > started)
+                                        .count()
+                                > 10;
+                    });
+                    position = feed.position();
+                }
+            }
+        }
+        assertReplaysAgree(data, snapshots, fed, position);
+    }
+
+    private static void assertReplaysAgree(Path data, LedgerStore snapshots, List<Share> fed, long position) {
+        for (CommandRun verify : List.of(ledger("verify", data), ledger("verify", data, "--coin", "NMC"))) {
+            assertThat(verify.exitCode()).as(verify.err()).isZero();
+        }
+        JournalReader journal = JournalReader.open(DataDirectory.journal(data));
+        fed.addAll(drain(ShareFeed.open(journal, snapshots, position)));
+        assertThat(fed).isEqualTo(drain(ShareFeed.open(journal, null, 0)));
+        Accounting live =
+                books(journal, snapshots.load(snapshots.sequences().get(0)).state(), Long.MAX_VALUE);
+        assertThat(((Book) Objects.requireNonNull(live.book())).last())
+                .isEqualTo(fed.subList(fed.size() - 3, fed.size()).stream()
+                        .map(share -> new Seen(
+                                share.sequence(),
+                                live.accounts().find(share.account()),
+                                share.worker(),
+                                share.time().toEpochMilli()))
+                        .toList());
+    }
+}

@@ -1,0 +1,215 @@
+package io.otedama.storage.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.ShareFeed;
+import io.otedama.ShareFeed.GapException;
+import io.otedama.ShareFeed.Share;
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
+import io.otedama.error.JournalException;
+import io.otedama.internal.LittleEndian;
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.LedgerSnapshot;
+import io.otedama.spi.ShareRecord;
+import io.otedama.spi.WorkerRecord;
+import io.otedama.storage.snapshot.FileLedgerStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A feed beside a journal that is written, archived and deleted. */
+class ShareFeedTest {
+    private static final int WORKERS = 5;
+
+    @TempDir
+    private Path directory;
+
+    private final ByteBuffer bytes = LittleEndian.bytes(512);
+    private final List<Share> written = new ArrayList<>();
+    private FileJournal journal;
+    private FileLedgerStore snapshots;
+
+    @BeforeEach
+    void begin() {
+        journal = open();
+        snapshots = FileLedgerStore.open(directory.resolve("snapshots"));
+    }
+
+    private FileJournal open() {
+        return FileJournal.open(
+                directory.resolve("journal"),
+                JournalConfig.defaults()
+                        .withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES)
+                        .withPreallocationBytes(512)
+                        .withDurability(Durability.OPERATING_SYSTEM));
+    }
+
+    @AfterEach
+    void end() {
+        journal.close();
+    }
+
+    /** Some workers keep their first id, one has a new id for every share. The clock steps back now and then. */
+    private void write(int shares) {
+        for (int n = 0; n < shares; n++) {
+            int i = written.size();
+            int id = i % WORKERS == 0 ? i : i % WORKERS;
+            String account = "miner" + i % WORKERS;
+            long millis = 1_700_000_000_000L + i % 17 * 1_000L + i;
+            if (id == i) {
+                journal.append(new WorkerRecord().encode(bytes, millis, id, account + ".rig", account));
+            }
+            ShareTarget target = ShareTarget.of(Difficulty.of(i % 3 + ".5"), 1);
+            int flags = i % 40 == 7 ? ShareRecord.FLAG_BLOCK : 0;
+            long sequence = journal.append(new ShareRecord()
+                    .encode(
+                            bytes,
+                            millis,
+                            1,
+                            id,
+                            flags,
+                            LedgerSnapshot.digest(new byte[i]).toBytes(),
+                            target,
+                            0x1d00ffff));
+            journal.flush();
+            written.add(new Share(
+                    sequence,
+                    Instant.ofEpochMilli(millis),
+                    account + ".rig",
+                    account,
+                    target.difficulty(),
+                    target.work(),
+                    flags != 0));
+        }
+    }
+
+    private void snapshot() {
+        try (Accounting books = new Accounting(journal);
+                JournalCursor all = journal.readFrom(1)) {
+            while (all.next()) {
+                books.apply(all.record());
+            }
+            long last = books.lastSequence();
+            snapshots.save(new LedgerSnapshot(
+                    last,
+                    books.stateFormat(),
+                    "pool",
+                    Hash256.ZERO,
+                    LedgerSnapshot.digest(books.state()),
+                    last,
+                    last,
+                    books.state()));
+        }
+    }
+
+    private void deleteBefore(long sequence) {
+        journal.retain(sequence);
+        journal.deleteBefore(sequence);
+    }
+
+    private ShareFeed feed(long position) {
+        return ShareFeed.open(JournalReader.open(directory.resolve("journal")), snapshots, position);
+    }
+
+    private static List<Share> drain(ShareFeed feed) {
+        return Stream.generate(feed::poll)
+                .takeWhile(Optional::isPresent)
+                .map(Optional::get)
+                .toList();
+    }
+
+    private List<Share> behind(long position) {
+        return written.stream().filter(share -> share.sequence() > position).toList();
+    }
+
+    @Test
+    void itFollowsThePoolOverItsRestartAndGivesOnlyWhatIsAcknowledged() {
+        try (ShareFeed feed = feed(0)) {
+            assertThat(feed.poll()).isEmpty();
+            write(100);
+            journal.append(new WorkerRecord().encode(bytes, 1, 9_999, "late.rig", "late"));
+            assertThat(drain(feed)).isEqualTo(written);
+            long position = feed.position();
+            assertThat(position).isEqualTo(journal.durableSequence());
+            journal.close();
+            journal = open();
+            write(50);
+            assertThat(drain(feed)).hasSize(50).isEqualTo(behind(position));
+        }
+    }
+
+    @Test
+    void itGoesOnFromEveryPositionInSegmentsAndArchives() {
+        write(60);
+        snapshot();
+        write(60);
+        journal.archiveBefore(100);
+        await().until(() -> Files.notExists(directory.resolve("journal").resolve(Segment.name(1))));
+        for (long position = 0; position <= journal.durableSequence(); position++) {
+            try (ShareFeed feed = feed(position);
+                    ShareFeed inThePool = ShareFeed.open(journal, null, position)) {
+                assertThat(drain(feed)).isEqualTo(behind(position)).isEqualTo(drain(inThePool));
+            }
+        }
+    }
+
+    @Test
+    void itSaysWhatWasDeletedAndKnowsTheWorkersFromThen() throws IOException {
+        write(150);
+        snapshot();
+        write(20);
+        snapshot();
+        Files.write(
+                directory.resolve("snapshots").resolve("%020d.snap".formatted(journal.durableSequence())), new byte[9]);
+        deleteBefore(150);
+        long first = journal.firstSequence();
+
+        GapException gap = catchThrowableOfType(GapException.class, () -> feed(10));
+
+        assertThat(gap).hasMessageStartingWith("records 11 to " + (first - 1) + " ");
+        assertThat(gap.firstMissing()).isEqualTo(11);
+        try (ShareFeed feed = feed(gap.lastMissing())) {
+            assertThat(drain(feed)).isEqualTo(behind(first - 1));
+        }
+        assertThatThrownBy(() -> ShareFeed.open(journal, null, first))
+                .hasMessageContaining("no snapshot names the workers");
+    }
+
+    @Test
+    void aSlowFeedIsToldWhenThePoolDeletesAheadOfIt() {
+        write(200);
+        try (ShareFeed feed = feed(0)) {
+            assertThat(feed.poll()).contains(written.get(0));
+            deleteBefore(200);
+            GapException gap = catchThrowableOfType(GapException.class, () -> drain(feed));
+            assertThat(gap.firstMissing()).isEqualTo(feed.position() + 1);
+            assertThat(gap.lastMissing()).isEqualTo(journal.firstSequence() - 1);
+            assertThatThrownBy(feed::poll).isInstanceOf(GapException.class);
+        }
+    }
+
+    @Test
+    void aPositionThatTheJournalNeverHadIsRefused() {
+        write(3);
+        assertThatThrownBy(() -> feed(7))
+                .isExactlyInstanceOf(JournalException.class)
+                .hasMessageContaining("it holds 1 to 6");
+        assertThatThrownBy(() -> feed(-1)).isInstanceOf(IllegalArgumentException.class);
+    }
+}
