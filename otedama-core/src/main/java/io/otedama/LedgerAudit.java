@@ -4,6 +4,7 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.coin.OfflineReplay;
 import io.otedama.coin.OfflineReplay.Begin;
+import io.otedama.history.StoreComparison;
 import io.otedama.snapshot.BooksDifference;
 import io.otedama.snapshot.StoredSnapshots;
 import io.otedama.spi.JournalSource;
@@ -106,7 +107,7 @@ public record LedgerAudit(
         TreeSet<Long> open = new TreeSet<>(stored.sequences()); // before the journal's end is looked at
         List<Long> compared = new ArrayList<>();
         OfflineReplay replay = new OfflineReplay(journal, store, progress, once);
-        StoreAudit.Comparison comparison = queryStore == null ? null : queryStore.compare(journal);
+        StoreComparison comparison = queryStore == null ? null : queryStore.compare(journal);
         Predicate<Accounting> compare = now -> {
             while (!open.isEmpty() && open.first() <= now.lastSequence()) {
                 long sequence = open.pollFirst();

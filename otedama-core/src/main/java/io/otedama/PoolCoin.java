@@ -5,6 +5,8 @@ import io.otedama.chain.Network;
 import io.otedama.coin.CoinBooks;
 import io.otedama.coin.CoinBooks.NextBlock;
 import io.otedama.coin.MinedCoin;
+import io.otedama.history.StoreFollower;
+import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.SafeClose;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutRun;
@@ -23,7 +25,7 @@ public final class PoolCoin {
     private final LedgerCorrections corrections;
     private final boolean bearsRisk;
     private volatile @Nullable QueryStore store;
-    private volatile @Nullable StoreProjector projector;
+    private volatile @Nullable StoreFollower projector;
 
     PoolCoin(CoinBooks books, PoolClock clock) {
         this.books = books;
@@ -101,16 +103,16 @@ public final class PoolCoin {
     /** Keeps a store up with its books. */
     void fill(QueryStore copy, PoolHealthCheck health) {
         MinedCoin coin = books.coin();
-        StoreProjector follower = new StoreProjector(books.gate().journal(), copy);
+        StoreFollower follower = new StoreFollower(books.gate().journal(), copy);
         store = copy;
         projector = follower;
         health.add(() -> coin.part(follower.health()));
-        follower.start();
+        follower.start(new BackgroundPause());
     }
 
     /** The first journal record that its store needs. */
     long retainFrom() {
-        StoreProjector follower = projector;
+        StoreFollower follower = projector;
         return follower == null ? Long.MAX_VALUE : follower.retainFrom();
     }
 

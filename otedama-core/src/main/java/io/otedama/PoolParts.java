@@ -32,6 +32,7 @@ import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolControl;
+import io.otedama.watch.AttackWatch;
 import io.otedama.watch.NodeWait;
 import io.otedama.watch.PortWatch;
 import io.otedama.watch.WorkWatch;
@@ -91,7 +92,7 @@ final class PoolParts {
         this.health = new PoolHealthCheck(settings, jobs, work, beside);
         this.guard = new Guard(settings.config.guard(), settings.clock, meters.sink(), events::publish);
         this.guardKeeper = settings.guardStore == null ? null : new GuardKeeper(guard, settings.guardStore);
-        this.attacks = new AttackWatch(settings, meters.sink(), workers, events, errors);
+        this.attacks = new AttackWatch(settings.detection, settings.clock, meters.sink(), workers, events, errors);
         this.patience = new NodeWait(node, settings.config.startTimeout());
         this.ports = new PortWatch(settings.config.workTimeout(), health::hasWork, errors);
         this.relay = new PoolRelay(settings, health, attacks);

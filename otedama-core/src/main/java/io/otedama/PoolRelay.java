@@ -14,6 +14,7 @@ import io.otedama.spi.BlockRelay;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.RelayHost;
+import io.otedama.watch.AttackWatch;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -2,17 +2,13 @@ package io.otedama;
 
 import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
-import io.otedama.history.BatchRows;
+import io.otedama.history.StoreComparison;
 import io.otedama.history.StoreContent;
-import io.otedama.history.StoreProjection;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.PoolQuery;
-import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
 import java.util.Optional;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A store against the journal it is a copy of: every account, block, credit, payment and round, at the record that the store goes
@@ -57,70 +53,11 @@ public final class StoreAudit {
      * @throws IllegalStateException when a record contradicts the books
      */
     public Optional<String> firstDifference(JournalSource journal, LongConsumer progress) {
-        Comparison comparison = compare(journal);
-        comparison.afterRecord();
-        try (JournalCursor cursor = journal.readFrom(1)) {
-            while (!comparison.isDone && cursor.next()) {
-                comparison.projection().apply(cursor.record());
-                comparison.afterRecord();
-                if (comparison.sequence() % StoreProjector.MAX_BATCH_RECORDS == 0) {
-                    progress.accept(comparison.sequence());
-                }
-            }
-        }
-        return comparison.firstDifference();
+        return compare(journal).run(progress);
     }
 
     /** Begins to compare with a journal whose records somebody else applies. */
-    Comparison compare(JournalSource journal) {
-        StoreProjector.requireWhole(journal);
-        return new Comparison(new StoreProjection(journal));
-    }
-
-    /** What the store should have, while records are applied. One thread. */
-    final class Comparison {
-        private final StoreProjection projection;
-        private final BatchRows rows = new BatchRows();
-        private boolean isDone;
-        private @Nullable String difference;
-
-        private Comparison(StoreProjection projection) {
-            this.projection = projection;
-        }
-
-        /** Takes every record of the journal, from its first one on. */
-        StoreProjection projection() {
-            return projection;
-        }
-
-        private long sequence() {
-            return projection.books().lastSequence();
-        }
-
-        /** To be called before the first record and after each. */
-        void afterRecord() {
-            boolean isThere = sequence() == position.sequence();
-            if (isThere || sequence() % StoreProjector.MAX_BATCH_RECORDS == 0) {
-                StoreBatch batch = projection.take();
-                if (batch != null && !isDone) {
-                    rows.add(batch);
-                }
-            }
-            if (isThere) {
-                isDone = true;
-                difference = projection.isAt(position)
-                        ? stored.firstDifference(StoreContent.of(rows)).orElse(null)
-                        : "position: record " + sequence() + " is another one in this journal";
-            }
-        }
-
-        /** After the last record; empty when all is equal. */
-        Optional<String> firstDifference() {
-            return Optional.ofNullable(
-                    isDone
-                            ? difference
-                            : "position: the store goes up to record " + position.sequence()
-                                    + "; the journal ends with record " + sequence());
-        }
+    StoreComparison compare(JournalSource journal) {
+        return new StoreComparison(position, stored, journal);
     }
 }

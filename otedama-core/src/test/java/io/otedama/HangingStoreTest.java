@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Hash256;
+import io.otedama.history.StoreFollower;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.GuardStore;
@@ -88,7 +89,7 @@ class HangingStoreTest {
                     }
                     return method.invoke(store, arguments);
                 });
-        StoreProjector projector = new StoreProjector(journal, slow);
+        StoreFollower projector = new StoreFollower(journal, slow);
         projector.start(new BackgroundPause(() -> {}));
         assertThat(called.await(1, TimeUnit.MINUTES)).isTrue();
         Thread closing = new Thread(projector::close);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
+import io.otedama.history.StoreFollower;
 import io.otedama.history.StoreProjection;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.LittleEndian;
@@ -112,7 +113,7 @@ class StoreProjectionTest {
         InMemoryQueryStore store = new InMemoryQueryStore();
         StoreProjector.rebuild(journal, store, sequence -> {});
         AtomicInteger pauses = new AtomicInteger();
-        try (StoreProjector projector = new StoreProjector(journal, store)) {
+        try (StoreFollower projector = new StoreFollower(journal, store)) {
             projector.start(new BackgroundPause(pauses::incrementAndGet));
             await().until(() -> projector.health().status() == ComponentHealth.Status.UP
                     && projector.health().detail().contains("follows"));

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * rounds move to the next block. The books explain a mature block until the next one is mature; its credits then stay as they are.
  * One thread.
  */
-public final class BlockRows {
+final class BlockRows {
     private final Accounting books;
     private final BlockRecord record = new BlockRecord();
 
@@ -40,7 +40,7 @@ public final class BlockRows {
     private final Map<Hash256, StoredBlock> blocks = new LinkedHashMap<>();
     private final Map<Hash256, StoredCredits> credits = new LinkedHashMap<>();
 
-    public BlockRows(Accounting books) {
+    BlockRows(Accounting books) {
         this.books = books;
     }
 
@@ -56,7 +56,7 @@ public final class BlockRows {
     }
 
     /** Gives a block record to the books and notes what came of it. */
-    public void apply(RecordView view) {
+    void apply(RecordView view) {
         books.apply(view);
         record.wrap(view);
         Hash256 hash = record.hash();
@@ -132,16 +132,16 @@ public final class BlockRows {
         return owners;
     }
 
-    public List<StoredBlock> blocks() {
+    List<StoredBlock> blocks() {
         return List.copyOf(blocks.values());
     }
 
-    public List<StoredCredits> credits() {
+    List<StoredCredits> credits() {
         return List.copyOf(credits.values());
     }
 
     /** Forgets the rows, not what they are compared with. */
-    public void clear() {
+    void clear() {
         blocks.clear();
         credits.clear();
     }

@@ -12,9 +12,9 @@ import io.otedama.spi.StoredRound;
 import org.jspecify.annotations.Nullable;
 
 /** Sums over a run of records, and where it ends. One thread. */
-public final class RoundPart {
-    public long lastSequence;
-    public long lastMillis;
+final class RoundPart {
+    long lastSequence;
+    long lastMillis;
     private long shares;
     private Work work = Work.ZERO;
     private Work networkWork = Work.ZERO;
@@ -33,11 +33,11 @@ public final class RoundPart {
         bits = in.getInt();
     }
 
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return shares == 0;
     }
 
-    public void add(ShareRecord share, long sequence) {
+    void add(ShareRecord share, long sequence) {
         endAt(sequence, share.epochMillis());
         shares++;
         work = work.plus(share.work());
@@ -48,7 +48,7 @@ public final class RoundPart {
      *
      * @param target in compact form
      */
-    public void aim(int target) {
+    void aim(int target) {
         if (target != bits) {
             bits = target;
             networkWork = Work.of(Target.ofCompact(bits));
@@ -56,25 +56,25 @@ public final class RoundPart {
     }
 
     /** Adds the sums of another one; ends where it did. */
-    public void addAll(RoundPart other) {
+    void addAll(RoundPart other) {
         shares = Math.addExact(shares, other.shares);
         work = work.plus(other.work);
     }
 
     /** Adds one that follows. */
-    public void append(RoundPart next) {
+    void append(RoundPart next) {
         addAll(next);
         endAt(next.lastSequence, next.lastMillis);
         networkWork = next.networkWork;
     }
 
-    public void endAt(long sequence, long epochMillis) {
+    void endAt(long sequence, long epochMillis) {
         lastSequence = sequence;
         lastMillis = epochMillis;
     }
 
     /** Gives what it has away; that ends with this record. */
-    public RoundPart take(RecordView record) {
+    RoundPart take(RecordView record) {
         RoundPart taken = new RoundPart();
         taken.append(this);
         boolean isLate = record.type() == RecordType.BLOCK && record.epochMillis() < lastMillis;
@@ -84,7 +84,7 @@ public final class RoundPart {
         return taken;
     }
 
-    public StoredRound round(@Nullable Hash256 block, long firstSequence, long startMillis) {
+    StoredRound round(@Nullable Hash256 block, long firstSequence, long startMillis) {
         return new StoredRound(block, firstSequence, lastSequence, startMillis, lastMillis, shares, work, networkWork);
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.history;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.BlockRecord;
@@ -11,7 +12,6 @@ import io.otedama.spi.StoredRound;
 import io.otedama.spi.TargetRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public final class RoundRows {
     private boolean cutsWhenFound;
     private int dead;
 
-    private final Set<Hash256> matured = new LinkedHashSet<>();
+    private final Set<Hash256> matured = RecentMap.set(MAX_DEAD);
 
     /** Final since the last batch. */
     private final List<StoredRound> done = new ArrayList<>();
@@ -159,9 +159,7 @@ public final class RoundRows {
     private void mature(Cut cut) {
         cut.isFinal = true;
         matured.add(cut.hash);
-        if (matured.size() > MAX_DEAD) {
-            matured.remove(matured.iterator().next());
-        }
+
         mergeInto(cut);
         finish();
     }

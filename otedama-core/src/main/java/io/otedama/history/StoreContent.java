@@ -1,9 +1,10 @@
 package io.otedama.history;
 
-import io.otedama.accounting.StateDigest;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
+import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.PoolQuery;
+import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredBlock;
 import io.otedama.spi.StoredCredits;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -31,48 +33,50 @@ public final class StoreContent {
     /** Stores of merged coins that were last open in an older version have that of the pool's own chain, where the journal has none. */
     private static final String NETWORK_WORK = "network work of the round from record ";
 
-    private final Map<String, String> texts = new LinkedHashMap<>();
+    private static final String CREDITS = "credits of block ";
+    private static final String NO_CREDITS = text(new StoredCredits(Hash256.ZERO, List.of()));
 
-    private StoreContent() {}
+    private final Map<String, String> accounts = new LinkedHashMap<>();
+    private final Map<String, String> blocks = new LinkedHashMap<>();
+    private final Map<String, String> credits = new LinkedHashMap<>();
+    private final Map<String, String> payments = new LinkedHashMap<>();
+    private final TreeMap<Long, StoredRound> rounds = new TreeMap<>();
 
-    /** Of all batches together. */
-    public static StoreContent of(BatchRows rows) {
-        StoreContent content = new StoreContent();
-        rows.accounts.values().forEach(content::add);
-        rows.blocks.values().forEach(content::add);
-        String none = text(new StoredCredits(Hash256.ZERO, List.of()));
-        rows.blocks.keySet().forEach(hash -> content.addCredits(hash, rows.credits.getOrDefault(hash, none)));
-        rows.payments.forEach(content::addPayment);
-        rows.rounds.values().forEach(content::add);
-        return content;
+    /** Of an empty store. */
+    StoreContent() {}
+
+    /** Takes a batch as a store does. */
+    void add(StoreBatch batch) {
+        batch.accounts().forEach(this::add);
+        batch.blocks().forEach(this::add);
+        batch.credits().forEach(this::add);
+        batch.payments().forEach(this::add);
+        if (!batch.rounds().isEmpty()) {
+            rounds.tailMap(batch.rounds().get(0).firstSequence(), true).clear();
+            batch.rounds().forEach(this::add);
+        }
     }
 
     /** Of a store that answers from one moment. */
     public static StoreContent of(PoolQuery store) {
         StoreContent content = new StoreContent();
-        everyAccount(store, content::add);
-        everyRow(before -> store.blocks(before, PoolQuery.MAX_PAGE), StoredBlock::sequence, block -> {
+        everyRow("", after -> store.accounts(after, PoolQuery.MAX_PAGE), StoredAccount::name, content::add);
+        everyRow(PoolQuery.NEWEST, before -> store.blocks(before, PoolQuery.MAX_PAGE), StoredBlock::sequence, block -> {
             content.add(block);
-            content.addCredits(block.hash(), text(store.credits(block.hash())));
+            content.add(store.credits(block.hash()));
         });
+        everyRow(PoolQuery.NEWEST, before -> store.payments(before, PAYMENTS_PAGE), StoredPayment::id, content::add);
         everyRow(
-                before -> store.payments(before, PAYMENTS_PAGE),
-                StoredPayment::id,
-                payment -> content.addPayment(payment.id(), text(payment)));
-        everyRow(before -> store.rounds(before, PoolQuery.MAX_PAGE), StoredRound::firstSequence, content::add);
+                PoolQuery.NEWEST,
+                before -> store.rounds(before, PoolQuery.MAX_PAGE),
+                StoredRound::firstSequence,
+                content::add);
         return content;
     }
 
-    private static void everyAccount(PoolQuery store, Consumer<StoredAccount> target) {
-        List<StoredAccount> page = store.accounts("", PoolQuery.MAX_PAGE);
-        while (!page.isEmpty()) {
-            page.forEach(target);
-            page = store.accounts(page.get(page.size() - 1).name(), PoolQuery.MAX_PAGE);
-        }
-    }
-
-    private static <T> void everyRow(Function<Long, List<T>> question, Function<T, Long> cursor, Consumer<T> target) {
-        List<T> page = question.apply(PoolQuery.NEWEST);
+    private static <K, T> void everyRow(
+            K first, Function<K, List<T>> question, Function<T, K> cursor, Consumer<T> target) {
+        List<T> page = question.apply(first);
         while (!page.isEmpty()) {
             page.forEach(target);
             page = question.apply(cursor.apply(page.get(page.size() - 1)));
@@ -80,28 +84,33 @@ public final class StoreContent {
     }
 
     private void add(StoredAccount a) {
-        texts.put(
+        accounts.put(
                 "account " + a.name(),
                 "immature " + a.immature() + ", payable " + a.payable() + ", paying " + a.paying() + ", paid "
                         + a.paid());
     }
 
     private void add(StoredBlock b) {
-        texts.put(
+        blocks.put(
                 "block " + b.hash(),
                 b.status() + ", height " + b.height() + ", value " + b.value() + ", finder " + b.finder());
+        credits.putIfAbsent(CREDITS + b.hash(), NO_CREDITS);
     }
 
-    private void addCredits(Hash256 block, String text) {
-        texts.put("credits of block " + block, text);
+    private void add(StoredCredits row) {
+        credits.put(CREDITS + row.block(), text(row));
     }
 
-    private void addPayment(long id, String text) {
-        texts.put("payment " + id, text);
+    private void add(StoredPayment row) {
+        payments.put("payment " + row.id(), text(row));
+    }
+
+    private void add(StoredRound row) {
+        rounds.put(row.firstSequence(), row);
     }
 
     /** In whatever order they come. */
-    public static String text(StoredCredits credits) {
+    private static String text(StoredCredits credits) {
         List<Credit> all = credits.credits().stream()
                 .sorted(Comparator.comparing(Credit::account))
                 .toList();
@@ -110,7 +119,7 @@ public final class StoreContent {
                 + all.stream().mapToLong(Credit::direct).sum() + ", digest " + digest(all);
     }
 
-    public static String text(StoredPayment p) {
+    private static String text(StoredPayment p) {
         return p.status() + ", transaction " + p.txid() + ", fee " + p.fee() + ", "
                 + p.outputs().size() + " accounts, debited "
                 + p.outputs().stream().mapToLong(Output::debited).sum() + ", sent "
@@ -118,10 +127,17 @@ public final class StoreContent {
     }
 
     private static Hash256 digest(List<? extends Record> rows) {
-        return StateDigest.of(rows.toString().getBytes(StandardCharsets.UTF_8));
+        return LedgerSnapshot.digest(rows.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private void add(StoredRound r) {
+    private Map<String, String> texts() {
+        Map<String, String> texts = new LinkedHashMap<>();
+        List.of(accounts, blocks, credits, payments).forEach(texts::putAll);
+        rounds.values().forEach(round -> describe(round, texts));
+        return texts;
+    }
+
+    private static void describe(StoredRound r, Map<String, String> texts) {
         texts.put(
                 "round from record " + r.firstSequence(),
                 "to record " + r.lastSequence() + ", block " + (r.block() == null ? "none" : r.block()) + ", shares "
@@ -132,8 +148,10 @@ public final class StoreContent {
     }
 
     /** The first thing that this store has and the journal does not say, or the other way round, or that is another. */
-    public Optional<String> firstDifference(StoreContent journal) {
-        for (Map.Entry<String, String> said : journal.texts.entrySet()) {
+    Optional<String> firstDifference(StoreContent journal) {
+        Map<String, String> texts = texts();
+        Map<String, String> expected = journal.texts();
+        for (Map.Entry<String, String> said : expected.entrySet()) {
             String stored = texts.get(said.getKey());
             if (!said.getValue().equals(stored)) {
                 return Optional.of(said.getKey() + ": the store has " + (stored == null ? "nothing" : stored)
@@ -141,7 +159,7 @@ public final class StoreContent {
             }
         }
         return texts.keySet().stream()
-                .filter(key -> !journal.texts.containsKey(key) && !key.startsWith(NETWORK_WORK))
+                .filter(key -> !expected.containsKey(key) && !key.startsWith(NETWORK_WORK))
                 .findFirst()
                 .map(key -> key + ": the store has " + texts.get(key) + "; the journal says nothing of it");
     }

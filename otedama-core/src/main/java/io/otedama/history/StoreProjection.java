@@ -2,6 +2,7 @@ package io.otedama.history;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.StateDigest;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.CreditBook;
@@ -54,7 +55,7 @@ public final class StoreProjection {
     private StorePosition after = StorePosition.NONE;
     private int accountsKnown;
 
-    private ByteBuffer last = ByteBuffer.allocate(INITIAL_RECORD_BYTES);
+    private ByteBuffer last = LittleEndian.bytes(INITIAL_RECORD_BYTES);
     private int lastLength;
 
     public StoreProjection(JournalSource journal) {
@@ -90,21 +91,18 @@ public final class StoreProjection {
         }
         rounds.apply(record);
         remember(record);
-        if (rows) {
-            switch (record.type()) {
-                case SHARE -> addWork(record);
-                case WORKER -> addWorker(record);
-                default -> {}
-            }
+        if (rows && record.type() == RecordType.SHARE) {
+            addWork(record);
+        } else if (rows && record.type() == RecordType.WORKER) {
+            addWorker(record);
         }
     }
 
     private void remember(RecordView record) {
         lastLength = record.length();
         if (lastLength > last.capacity()) {
-            last = ByteBuffer.allocate(lastLength);
+            last = LittleEndian.bytes(lastLength);
         }
-        last.order(ByteOrder.LITTLE_ENDIAN);
         record.copyTo(last, 0, record.sequence());
     }
 

@@ -2,9 +2,12 @@
  * Turns journal records into rows for a {@code QueryStore}, so that a question need not read the journal. Rank 8. Not exported.
  *
  * <pre>
- *   record -> StoreProjection -> BlockRows, PaymentRows, RoundRows -> StoreBatch
- *   store  -> StoreContent &lt;- BatchRows: what differs first
+ *   StoreFollower     reads the journal on a thread of its own, and gives the store one StoreBatch after the other
+ *   StoreProjection   applies each record to books of its own; BlockRows, PaymentRows and RoundRows note what it changed
+ *   StoreComparison   finds the first difference between the StoreContent of a store and that of the journal
  * </pre>
+ *
+ * <p>Applications call them by {@code StoreProjector} and {@code StoreAudit}.
  */
 @NullMarked
 package io.otedama.history;

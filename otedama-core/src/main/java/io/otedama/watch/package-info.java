@@ -5,7 +5,7 @@
  * <pre>
  *   start      NodeWait         how long the node may take
  *   templates  WorkWatch        is work fresh, is the clock right -&gt; health, PortWatch: closes and opens the miners' ports
- *   workers    WatchedWorkers   whose shares are looked at for attacks
+ *   workers    AttackWatch      gives the counts of WatchedWorkers to the detectors, and raises their alarms
  * </pre>
  */
 @NullMarked

@@ -1,4 +1,4 @@
-package io.otedama;
+package io.otedama.watch;
 
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
@@ -14,7 +14,6 @@ import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolControl.Alarm;
-import io.otedama.watch.WatchedWorkers;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  * as one step, which forgets where it had started again in between. What does not: the windows of the other detectors,
  * which fill again within minutes, hashrates' pasts within hours, and the log of alarms.
  */
-final class AttackWatch implements LoginObserver, AutoCloseable {
+public final class AttackWatch implements LoginObserver, AutoCloseable {
     private static final long CLOSE_MS = 2_000;
 
     private final DetectionConfig config;
@@ -43,13 +42,19 @@ final class AttackWatch implements LoginObserver, AutoCloseable {
     private final Map<AlarmKind, Counter> counters = new EnumMap<>(AlarmKind.class);
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-detection");
 
-    AttackWatch(PoolSettings settings, MetricsSink metrics, WorkerTable workers, EventBus events, ErrorHandler errors) {
-        this.config = settings.detection;
+    public AttackWatch(
+            DetectionConfig config,
+            PoolClock clock,
+            MetricsSink metrics,
+            WorkerTable workers,
+            EventBus events,
+            ErrorHandler errors) {
+        this.config = config;
         this.workers = workers;
         this.watched = new WatchedWorkers(workers);
         this.events = events;
         this.errors = errors;
-        this.clock = settings.clock;
+        this.clock = clock;
         this.detectors = new AttackDetectors(config);
         this.log = new AlarmLog(config.reAlarmMs());
         for (AlarmKind kind : AlarmKind.values()) {
@@ -58,7 +63,7 @@ final class AttackWatch implements LoginObserver, AutoCloseable {
     }
 
     /** After the journal was replayed, before the first miner comes. */
-    void start() {
+    public void start() {
         if (config.isOn()) {
             workers.observeLogins(this);
             var unused = thread.scheduleWithFixedDelay(
@@ -82,7 +87,7 @@ final class AttackWatch implements LoginObserver, AutoCloseable {
     }
 
     /** Something that another part has noticed. Any thread. */
-    void raise(AlarmKind kind, String subject, String detail) {
+    public void raise(AlarmKind kind, String subject, String detail) {
         raise(new Alarm(clock.epochMillis(), kind.name(), subject, detail));
     }
 
@@ -98,7 +103,7 @@ final class AttackWatch implements LoginObserver, AutoCloseable {
     }
 
     /** Newest first; bounded. Any thread. */
-    List<Alarm> alarms() {
+    public List<Alarm> alarms() {
         return log.newestFirst();
     }
 

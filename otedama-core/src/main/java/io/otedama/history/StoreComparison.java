@@ -1,0 +1,79 @@
+package io.otedama.history;
+
+import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.StoreBatch;
+import io.otedama.spi.StorePosition;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/** Recomputes what a store should have while the records of its journal are applied, and compares at the store's position. One thread. */
+public final class StoreComparison {
+    private final StorePosition position;
+    private final StoreContent stored;
+    private final JournalSource journal;
+    private final StoreProjection projection;
+    private final StoreContent expected = new StoreContent();
+    private boolean isDone;
+    private Optional<String> difference = Optional.empty();
+
+    /**
+     * @throws io.otedama.error.JournalException when the journal does not begin at its first record
+     */
+    public StoreComparison(StorePosition position, StoreContent stored, JournalSource journal) {
+        StoreFollower.requireWhole(journal);
+        this.position = position;
+        this.stored = stored;
+        this.journal = journal;
+        this.projection = new StoreProjection(journal);
+    }
+
+    /** Applies the records itself, and returns {@link #firstDifference}. */
+    public Optional<String> run(LongConsumer progress) {
+        afterRecord();
+        try (JournalCursor cursor = journal.readFrom(1)) {
+            while (!isDone && cursor.next()) {
+                projection.apply(cursor.record());
+                afterRecord();
+                if (sequence() % StoreFollower.MAX_BATCH_RECORDS == 0) {
+                    progress.accept(sequence());
+                }
+            }
+        }
+        return firstDifference();
+    }
+
+    /** Takes every record of the journal, from its first one on. */
+    public StoreProjection projection() {
+        return projection;
+    }
+
+    private long sequence() {
+        return projection.books().lastSequence();
+    }
+
+    /** To be called before the first record and after each. */
+    public void afterRecord() {
+        boolean isThere = sequence() == position.sequence();
+        if (isThere || sequence() % StoreFollower.MAX_BATCH_RECORDS == 0) {
+            StoreBatch batch = projection.take();
+            if (batch != null && !isDone) {
+                expected.add(batch);
+            }
+        }
+        if (isThere) {
+            isDone = true;
+            difference = projection.isAt(position)
+                    ? stored.firstDifference(expected)
+                    : Optional.of("position: record " + sequence() + " is another one in this journal");
+        }
+    }
+
+    /** After the last record; empty when all is equal. */
+    public Optional<String> firstDifference() {
+        return isDone
+                ? difference
+                : Optional.of("position: the store goes up to record " + position.sequence()
+                        + "; the journal ends with record " + sequence());
+    }
+}
