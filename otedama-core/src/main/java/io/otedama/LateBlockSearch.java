@@ -111,16 +111,15 @@ final class LateBlockSearch {
 
     private boolean hasShare(Start start, BlockRecord block) {
         ShareRecord share = new ShareRecord();
-        byte[] hash = new byte[Hash256.BYTES];
+
         try (JournalCursor cursor =
                 journal.readFrom(job(start, block).orElseThrow().sequence())) {
             while (cursor.next() && cursor.record().sequence() <= start.lastSequence()) {
-                if (cursor.record().type() == RecordType.SHARE
-                        && ((ShareRecord) share.wrap(cursor.record())).isBlock()) {
-                    share.headerHash(hash);
-                    if (block.hash().equals(Hash256.ofInternal(hash.clone()))) {
-                        return true;
-                    }
+                share.wrap(cursor.record());
+                if (share.type() == RecordType.SHARE
+                        && share.isBlock()
+                        && share.headerHash().equals(block.hash())) {
+                    return true;
                 }
             }
         }

@@ -3,7 +3,7 @@ package io.otedama.block;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
-import io.otedama.internal.RecentSet;
+import io.otedama.internal.RecentMap;
 import io.otedama.job.Solution;
 import io.otedama.job.SolutionSink;
 import io.otedama.spi.BlockSubmitter;
@@ -12,6 +12,7 @@ import io.otedama.spi.FoundBlock;
 import io.otedama.spi.SubmitResult;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -41,8 +42,8 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     private final CompetingBlocks siblings = new CompetingBlocks();
     private final UndecidedBlocks unanswered = new UndecidedBlocks();
     private volatile Consumer<FoundBlock> relay = block -> {};
-    private final RecentSet<Hash256> recent = new RecentSet<>(REMEMBERED_HASHES);
-    private final RecentSet<Hash256> forwarded = new RecentSet<>(REMEMBERED_HASHES);
+    private final Set<Hash256> recent = RecentMap.sharedSet(REMEMBERED_HASHES);
+    private final Set<Hash256> forwarded = RecentMap.sharedSet(REMEMBERED_HASHES);
 
     /** Keeps raw blocks in {@code directory}, unless that is null. */
     public BlockSubmission(

@@ -37,7 +37,6 @@ public final class RoundRows {
     private final ShareRecord share = new ShareRecord();
     private final TargetRecord target = new TargetRecord();
     private final BlockRecord block = new BlockRecord();
-    private final byte[] hash = new byte[Hash256.BYTES];
 
     /** Behind the last final round, in the order of the journal. */
     private final Map<Hash256, Cut> cuts = new LinkedHashMap<>();
@@ -75,8 +74,7 @@ public final class RoundRows {
             out.putHash(cut.hash).putBoolean(cut.inChain).putBoolean(cut.isFinal);
             cut.part.write(out);
         }
-        out.putInt(matured.size());
-        matured.forEach(out::putHash);
+        out.putAll(matured, out::putHash);
     }
 
     /** Into new ones. */
@@ -94,9 +92,7 @@ public final class RoundRows {
             cuts.put(cut.hash, cut);
             dead += cut.inChain ? 0 : 1;
         }
-        for (int i = in.getInt(); i > 0; i--) {
-            matured.add(in.getHash());
-        }
+        matured.addAll(in.getList(in::getHash));
     }
 
     public void apply(RecordView record) {
@@ -120,8 +116,7 @@ public final class RoundRows {
             open.aim(share.bits());
         }
         if (share.isBlock()) {
-            share.headerHash(hash);
-            Hash256 found = Hash256.ofInternal(hash.clone());
+            Hash256 found = share.headerHash();
             if (!cuts.containsKey(found) && !isFinal(found)) {
                 cut(found, record);
             }

@@ -31,6 +31,11 @@ public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
         return Collections.newSetFromMap(byAge(most));
     }
 
+    /** As {@link #set}, for any thread. */
+    public static <T> Set<T> sharedSet(int most) {
+        return Collections.synchronizedSet(set(most));
+    }
+
     @Override
     protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
         return size() > most;

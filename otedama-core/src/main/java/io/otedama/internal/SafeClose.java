@@ -41,12 +41,7 @@ public final class SafeClose {
         }
         Thread closing = THREADS.newThread(() -> close(store));
         closing.start();
-        try {
-            closing.join(WAIT_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        if (closing.isAlive()) {
+        if (!Threads.join(closing, WAIT_MS)) {
             LOG.warn(
                     "{} does not close; the pool ends without it",
                     store.getClass().getName());

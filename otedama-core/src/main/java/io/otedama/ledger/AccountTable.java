@@ -84,13 +84,10 @@ public final class AccountTable {
     }
 
     public void write(StateWriter out) {
-        out.putInt(names.size() - FIRST_MINER);
-        names.subList(FIRST_MINER, names.size()).forEach(out::putText);
+        out.putAll(names.subList(FIRST_MINER, names.size()), out::putText);
     }
 
     public void read(StateReader in) {
-        for (int i = in.getInt(); i > 0; i--) {
-            acquire(in.getText());
-        }
+        in.getList(in::getText).forEach(this::acquire);
     }
 }

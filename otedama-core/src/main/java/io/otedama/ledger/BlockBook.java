@@ -36,7 +36,17 @@ public final class BlockBook {
         Entry known = byHash.get(record.hash());
         if (known == null || record.status() != Status.FOUND) {
             long foundMillis = known != null && recalls.getAsBoolean() ? known.foundMillis : record.epochMillis();
-            byHash.put(record.hash(), Entry.of(record, foundMillis).judgedAt(record.epochMillis()));
+            Origin origin = new Origin(record.jobNumber(), record.splitId());
+            Entry now = new Entry(
+                    record.hash(),
+                    record.height(),
+                    record.status(),
+                    record.workerId(),
+                    origin,
+                    foundMillis,
+                    record.epochMillis(),
+                    record.coinbaseValue());
+            byHash.put(now.hash, now);
         }
     }
 
@@ -138,18 +148,6 @@ public final class BlockBook {
                     foundMillis,
                     foundMillis,
                     coinbaseValue);
-        }
-
-        static Entry of(BlockRecord r, long foundMillis) {
-            return new Entry(
-                    r.hash(),
-                    r.height(),
-                    r.status(),
-                    r.workerId(),
-                    r.jobNumber(),
-                    foundMillis,
-                    r.coinbaseValue(),
-                    r.splitId());
         }
 
         private Entry judgedAt(long millis) {

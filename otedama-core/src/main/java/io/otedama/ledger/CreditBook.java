@@ -13,12 +13,10 @@ import org.agrona.collections.Int2IntHashMap;
 public final class CreditBook {
     private final Int2IntHashMap rowByWorker = new Int2IntHashMap(-1);
     private int[] workerIds = new int[64];
-    private long[] hi = new long[64];
-    private long[] lo = new long[64];
+    private final WorkSums work = new WorkSums(); // by row
     private long[] shares = new long[64];
     private int rows;
-    private long totalHi;
-    private long totalLo;
+
     private long totalShares;
 
     public CreditBook() {}
@@ -26,19 +24,14 @@ public final class CreditBook {
     /** Adds work (unsigned 128 bit) to a worker. */
     public void credit(int workerId, long workHi, long workLo) {
         int row = row(workerId);
-        long sum = lo[row] + workLo;
-        hi[row] = Work.addHigh(hi[row], workHi, carry(sum, workLo));
-        lo[row] = sum;
+        work.add(row, workHi, workLo);
         shares[row]++;
-        long total = totalLo + workLo;
-        totalHi = Work.addHigh(totalHi, workHi, carry(total, workLo));
-        totalLo = total;
         totalShares++;
     }
 
     public Work work(int workerId) {
         int row = rowByWorker.get(workerId);
-        return row < 0 ? Work.ZERO : new Work(hi[row], lo[row]);
+        return row < 0 ? Work.ZERO : work.work(row);
     }
 
     public long shares(int workerId) {
@@ -47,7 +40,7 @@ public final class CreditBook {
     }
 
     public Work totalWork() {
-        return new Work(totalHi, totalLo);
+        return work.totalWork();
     }
 
     public long totalShares() {
@@ -66,7 +59,7 @@ public final class CreditBook {
         Work sum = Work.ZERO;
         long count = 0;
         for (int i = 0; i < rows; i++) {
-            sum = sum.plus(new Work(hi[i], lo[i]));
+            sum = sum.plus(work.work(i));
             count += shares[i];
         }
         if (!sum.equals(totalWork()) || count != totalShares) {
@@ -78,7 +71,7 @@ public final class CreditBook {
     public void write(StateWriter out) {
         out.putInt(rows);
         for (int i = 0; i < rows; i++) {
-            out.putInt(workerIds[i]).putLong(hi[i]).putLong(lo[i]).putLong(shares[i]);
+            out.putInt(workerIds[i]).putWork(work.work(i)).putLong(shares[i]);
         }
     }
 
@@ -86,12 +79,8 @@ public final class CreditBook {
     public void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
             int row = row(in.getInt());
-            hi[row] = in.getLong();
-            lo[row] = in.getLong();
+            work.add(row, in.getLong(), in.getLong());
             shares[row] = in.getLong();
-            Work total = totalWork().plus(new Work(hi[row], lo[row]));
-            totalHi = total.hi();
-            totalLo = total.lo();
             totalShares += shares[row];
         }
     }
@@ -103,16 +92,11 @@ public final class CreditBook {
         }
         if (rows == workerIds.length) {
             workerIds = Arrays.copyOf(workerIds, rows * 2);
-            hi = Arrays.copyOf(hi, rows * 2);
-            lo = Arrays.copyOf(lo, rows * 2);
+
             shares = Arrays.copyOf(shares, rows * 2);
         }
         workerIds[rows] = workerId;
         rowByWorker.put(workerId, rows);
         return rows++;
-    }
-
-    private static long carry(long sum, long addend) {
-        return Long.compareUnsigned(sum, addend) < 0 ? 1 : 0;
     }
 }

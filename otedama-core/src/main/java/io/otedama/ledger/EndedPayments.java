@@ -1,6 +1,7 @@
 package io.otedama.ledger;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
 import io.otedama.ledger.PaymentBook.Payment;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,7 +9,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,8 +31,8 @@ final class EndedPayments {
     private static final int OUTPUT_BYTES = 32;
 
     private final Map<Long, Confirmed> whole = new LinkedHashMap<>();
-    private final Set<Hash256> sent = new LinkedHashSet<>();
-    private final Set<Hash256> ignored = new LinkedHashSet<>();
+    private final Set<Hash256> sent = RecentMap.set(MAX_IDS);
+    private final Set<Hash256> ignored = RecentMap.set(MAX_IDS);
     private final Map<Hash256, Map<Integer, Long>> byHand = new LinkedHashMap<>();
 
     /**
@@ -57,19 +57,12 @@ final class EndedPayments {
             payment.outputs().forEach(output -> paid.merge(output.account(), output.sent(), Math::addExact));
             trim(byHand.values(), Map::size, MAX_IDS);
         } else {
-            add(sent, txid);
+            sent.add(txid);
         }
     }
 
     void onIgnored(Hash256 id) {
-        add(ignored, id);
-    }
-
-    private static void add(Set<Hash256> ids, Hash256 id) {
-        ids.add(id);
-        if (ids.size() > MAX_IDS) {
-            ids.remove(ids.iterator().next());
-        }
+        ignored.add(id);
     }
 
     /** The newest stays, however large it is. */
@@ -117,44 +110,22 @@ final class EndedPayments {
     }
 
     void write(StateWriter out) {
-        out.putInt(whole.size());
-        whole.values().forEach(one -> {
+        out.putAll(whole.values(), one -> {
             one.payment.write(out);
             out.putHash(one.txid);
         });
-        write(out, sent);
-        write(out, ignored);
-        out.putInt(byHand.size());
-        byHand.forEach((txid, paid) -> {
-            out.putHash(txid).putInt(paid.size());
-            paid.forEach((account, units) -> out.putInt(account).putLong(units));
+        out.putAll(sent, out::putHash).putAll(ignored, out::putHash);
+        out.putAll(byHand, (txid, paid) -> {
+            out.putHash(txid);
+            out.putAll(paid, (account, units) -> out.putInt(account).putLong(units));
         });
     }
 
-    private static void write(StateWriter out, Set<Hash256> ids) {
-        out.putInt(ids.size());
-        ids.forEach(out::putHash);
-    }
-
     void read(StateReader in) {
-        for (int i = in.getInt(); i > 0; i--) {
-            Confirmed one = new Confirmed(Payment.read(in), in.getHash());
-            whole.put(one.payment.id(), one);
-        }
-        read(in, sent);
-        read(in, ignored);
-        for (int i = in.getInt(); i > 0; i--) {
-            Map<Integer, Long> paid = new TreeMap<>();
-            byHand.put(in.getHash(), paid);
-            for (int k = in.getInt(); k > 0; k--) {
-                paid.put(in.getInt(), in.getLong());
-            }
-        }
-    }
-
-    private static void read(StateReader in, Set<Hash256> ids) {
-        for (int i = in.getInt(); i > 0; i--) {
-            ids.add(in.getHash());
-        }
+        in.getList(() -> new Confirmed(Payment.read(in), in.getHash()))
+                .forEach(one -> whole.put(one.payment.id(), one));
+        sent.addAll(in.getList(in::getHash));
+        ignored.addAll(in.getList(in::getHash));
+        byHand.putAll(in.getMap(in::getHash, () -> new TreeMap<>(in.getMap(in::getInt, in::getLong))));
     }
 }

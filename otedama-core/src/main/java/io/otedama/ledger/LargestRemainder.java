@@ -1,10 +1,7 @@
 package io.otedama.ledger;
 
+import io.otedama.internal.Apportionment;
 import java.math.BigInteger;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
 import java.util.function.IntBinaryOperator;
 
 /**
@@ -22,53 +19,6 @@ public final class LargestRemainder {
      * @throws IllegalArgumentException for a negative amount or weight, or when all weights are zero
      */
     public static long[] divide(long amount, BigInteger[] weights, IntBinaryOperator tieBreak) {
-        BigInteger total = BigInteger.ZERO;
-        for (BigInteger weight : weights) {
-            if (weight.signum() < 0) {
-                throw new IllegalArgumentException("a weight is negative: " + weight);
-            }
-            total = total.add(weight);
-        }
-        if (amount < 0 || total.signum() == 0) {
-            throw new IllegalArgumentException(amount + " base units cannot be divided by weights of " + total);
-        }
-        long[] parts = new long[weights.length];
-        BigInteger[] remainders = new BigInteger[weights.length];
-        long left = amount;
-        BigInteger whole = BigInteger.valueOf(amount);
-        for (int i = 0; i < weights.length; i++) {
-            BigInteger[] division = whole.multiply(weights[i]).divideAndRemainder(total);
-            parts[i] = division[0].longValueExact();
-            remainders[i] = division[1];
-            left -= parts[i];
-        }
-        handOut((int) left, parts, remainders, total.bitLength(), tieBreak);
-        return parts;
-    }
-
-    /** Sorts by the upper bits of the remainders: only those that agree in them with the last one served are compared exactly. */
-    private static void handOut(int left, long[] parts, BigInteger[] remainders, int bits, IntBinaryOperator tieBreak) {
-        if (left == 0) {
-            return;
-        }
-        int lowerBits = Math.max(0, bits - (Long.SIZE - 1));
-        long[] upper = new long[parts.length];
-        Arrays.setAll(upper, i -> remainders[i].shiftRight(lowerBits).longValue());
-        long[] sorted = upper.clone();
-        Arrays.sort(sorted);
-        long last = sorted[sorted.length - left];
-        List<Integer> close = new ArrayList<>();
-        int unserved = left;
-        for (int i = 0; i < parts.length; i++) {
-            if (upper[i] > last) {
-                parts[i]++;
-                unserved--;
-            } else if (upper[i] == last) {
-                close.add(i);
-            }
-        }
-        close.sort(Comparator.<Integer, BigInteger>comparing(i -> remainders[i], Comparator.reverseOrder())
-                .thenComparing(tieBreak::applyAsInt));
-        close.subList(0, unserved).forEach(i -> parts[i]++);
+        return Apportionment.divide(amount, weights, tieBreak);
     }
 }

@@ -165,15 +165,12 @@ public final class Ledger {
 
     /** Which accounts were joined; no part of {@link #write}. */
     public void writeJoined(StateWriter out) {
-        out.putInt(joined.size());
-        joined.forEach((from, to) -> out.putInt(from).putInt(to));
+        out.putAll(joined, (from, to) -> out.putInt(from).putInt(to));
     }
 
     /** Continues where {@link #writeJoined} was. */
     public void readJoined(StateReader in) {
-        for (int i = in.getInt(); i > 0; i--) {
-            joined.put(in.getInt(), in.getInt());
-        }
+        joined.putAll(in.getMap(in::getInt, in::getInt));
     }
 
     public void write(StateWriter out) {

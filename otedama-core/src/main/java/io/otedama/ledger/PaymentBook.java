@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,8 +188,8 @@ public final class PaymentBook {
     }
 
     public void write(StateWriter out) {
-        out.putLong(lastId).putLong(lastMillis).putLong(confirmed).putInt(open.size());
-        open.values().forEach(p -> p.write(out));
+        out.putLong(lastId).putLong(lastMillis).putLong(confirmed);
+        out.putAll(open.values(), payment -> payment.write(out));
         if (recalls()) {
             ended.write(out);
         }
@@ -197,10 +199,7 @@ public final class PaymentBook {
         lastId = in.getLong();
         lastMillis = in.getLong();
         confirmed = in.getLong();
-        for (int i = in.getInt(); i > 0; i--) {
-            Payment payment = Payment.read(in);
-            open.put(payment.id, payment);
-        }
+        in.getList(() -> Payment.read(in)).forEach(payment -> open.put(payment.id, payment));
         if (recalls()) {
             ended.read(in);
         }
@@ -230,16 +229,12 @@ public final class PaymentBook {
         }
 
         static Payment of(PaymentIntentRecord r) {
-            List<Input> inputs = new ArrayList<>();
-            for (int i = 0; i < r.inputs(); i++) {
-                inputs.add(r.input(i));
-            }
-            List<Output> outputs = new ArrayList<>();
-            for (int i = 0; i < r.outputs(); i++) {
-                outputs.add(r.output(i));
-            }
+            List<Input> inputs =
+                    IntStream.range(0, r.inputs()).mapToObj(r::input).toList();
+            List<Output> outputs =
+                    IntStream.range(0, r.outputs()).mapToObj(r::output).toList();
             Transaction transaction = new Transaction(r.txid(), r.transaction(), r.fee(), inputs);
-            return new Payment(r.paymentId(), r.epochMillis(), null, List.of(transaction), List.copyOf(outputs));
+            return new Payment(r.paymentId(), r.epochMillis(), null, List.of(transaction), outputs);
         }
 
         private Payment replacedBy(Payment next) {
@@ -269,34 +264,22 @@ public final class PaymentBook {
 
         void write(StateWriter out) {
             out.putLong(id).putLong(sinceMillis).putText(status == null ? "" : status.name());
-            out.putInt(transactions.size());
-            for (Transaction t : transactions) {
-                out.putHash(t.txid).putBytes(t.raw).putLong(t.fee).putInt(t.inputs.size());
-                t.inputs.forEach(i -> out.putHash(i.txid()).putInt(i.index()));
-            }
-            out.putInt(outputs.size());
-            outputs.forEach(o -> out.putInt(o.account()).putLong(o.debited()).putLong(o.sent()));
+            out.putAll(transactions, t -> {
+                out.putHash(t.txid).putBytes(t.raw).putLong(t.fee);
+                out.putAll(t.inputs, i -> out.putHash(i.txid()).putInt(i.index()));
+            });
+            out.putAll(
+                    outputs, o -> out.putInt(o.account()).putLong(o.debited()).putLong(o.sent()));
         }
 
         static Payment read(StateReader in) {
             long id = in.getLong();
             long since = in.getLong();
             String status = in.getText();
-            List<Transaction> transactions = new ArrayList<>();
-            for (int i = in.getInt(); i > 0; i--) {
-                Hash256 txid = in.getHash();
-                byte[] raw = in.getBytes();
-                long fee = in.getLong();
-                List<Input> inputs = new ArrayList<>();
-                for (int k = in.getInt(); k > 0; k--) {
-                    inputs.add(new Input(in.getHash(), in.getInt()));
-                }
-                transactions.add(new Transaction(txid, raw, fee, inputs));
-            }
-            List<Output> outputs = new ArrayList<>();
-            for (int i = in.getInt(); i > 0; i--) {
-                outputs.add(new Output(in.getInt(), in.getLong(), in.getLong()));
-            }
+            Supplier<Input> input = () -> new Input(in.getHash(), in.getInt());
+            List<Transaction> transactions =
+                    in.getList(() -> new Transaction(in.getHash(), in.getBytes(), in.getLong(), in.getList(input)));
+            List<Output> outputs = in.getList(() -> new Output(in.getInt(), in.getLong(), in.getLong()));
             Status known = status.isEmpty() ? null : Status.valueOf(status);
             return new Payment(id, since, known, transactions, outputs);
         }

@@ -7,6 +7,11 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Reads what {@link StateWriter} wrote. One thread. Every method throws {@link IllegalStateException} when the state ends
@@ -56,6 +61,24 @@ public final class StateReader {
 
     public BigInteger getBigInteger() {
         return new BigInteger(getBytes());
+    }
+
+    /** What {@link StateWriter#putAll(java.util.Collection, java.util.function.Consumer)} wrote; {@code read} gets one. */
+    public <T> List<T> getList(Supplier<T> read) {
+        List<T> all = new ArrayList<>();
+        for (int i = getInt(); i > 0; i--) {
+            all.add(read.get());
+        }
+        return all;
+    }
+
+    /** As {@link #getList}, of a map; it has the order in which it was written. */
+    public <K, V> Map<K, V> getMap(Supplier<K> key, Supplier<V> value) {
+        Map<K, V> all = new LinkedHashMap<>();
+        for (int i = getInt(); i > 0; i--) {
+            all.put(key.get(), value.get());
+        }
+        return all;
     }
 
     /** Whether anything is left. */

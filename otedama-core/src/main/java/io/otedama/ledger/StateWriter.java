@@ -6,6 +6,10 @@ import io.otedama.internal.LittleEndian;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Serialises state, little-endian, the same bytes for the same state. Grows; one thread. */
 public final class StateWriter {
@@ -51,6 +55,20 @@ public final class StateWriter {
 
     public StateWriter putBigInteger(BigInteger value) {
         return putBytes(value.toByteArray());
+    }
+
+    /** Their number, then each as {@code write} puts it here. */
+    public <T> StateWriter putAll(Collection<T> all, Consumer<T> write) {
+        putInt(all.size());
+        all.forEach(write);
+        return this;
+    }
+
+    /** As {@link #putAll(Collection, Consumer)}, in the order of the map. */
+    public <K, V> StateWriter putAll(Map<K, V> all, BiConsumer<K, V> write) {
+        putInt(all.size());
+        all.forEach(write);
+        return this;
     }
 
     /** A copy of all that was written. */

@@ -61,7 +61,11 @@ public final class WorkSums {
     }
 
     public BigInteger total() {
-        return new Work(totalHi, totalLo).toBigInteger();
+        return totalWork().toBigInteger();
+    }
+
+    Work totalWork() {
+        return new Work(totalHi, totalLo);
     }
 
     public boolean isEmpty() {
@@ -69,7 +73,11 @@ public final class WorkSums {
     }
 
     public BigInteger get(int account) {
-        return account < limit ? new Work(hi[account], lo[account]).toBigInteger() : BigInteger.ZERO;
+        return work(account).toBigInteger();
+    }
+
+    Work work(int account) {
+        return account < limit ? new Work(hi[account], lo[account]) : Work.ZERO;
     }
 
     /** One more than the greatest account number that was ever added to. */

@@ -2,7 +2,7 @@ package io.otedama.merged;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
-import io.otedama.internal.RecentSet;
+import io.otedama.internal.RecentMap;
 import io.otedama.internal.Threads;
 import io.otedama.job.MergedCommitment;
 import io.otedama.job.Solution;
@@ -16,6 +16,7 @@ import io.otedama.spi.PoolClock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +38,8 @@ public final class MergedMining implements AutoCloseable {
     private final PowHasher hasher;
     private final ErrorHandler errors;
     private final MetricsSink.Counter found;
-    private final RecentSet<Hash256> headers = new RecentSet<>(REMEMBERED);
-    private final RecentSet<Hash256> solved = new RecentSet<>(REMEMBERED);
+    private final Set<Hash256> headers = RecentMap.sharedSet(REMEMBERED);
+    private final Set<Hash256> solved = RecentMap.sharedSet(REMEMBERED);
     private final ThreadPoolExecutor solver = Threads.pool("otedama-merged", 1, REMEMBERED);
     private volatile Runnable changed = () -> {};
 

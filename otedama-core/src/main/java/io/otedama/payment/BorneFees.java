@@ -1,8 +1,7 @@
 package io.otedama.payment;
 
-import io.otedama.ledger.LargestRemainder;
+import io.otedama.internal.Apportionment;
 import io.otedama.spi.TransactionPlan.FeePayer;
-import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -24,23 +23,17 @@ final class BorneFees {
                 .toArray();
         long all = Arrays.stream(lacking).sum();
         boolean mayBeFee = payer == FeePayer.OUTPUTS ? all >= 0 && all <= fee : all == fee; // the pool bears a raise
-        if (mayBeFee && Arrays.equals(lacking, divide(all, owed))) {
+        if (mayBeFee && Arrays.equals(lacking, Apportionment.divide(all, owed))) {
             return lacking;
         }
         if (payer == FeePayer.WALLET) {
             return new long[sent.length];
         }
-        long[] guess = divide(fee, sent); // it was divided by the amounts before the fee
-        return divide(
+        long[] guess = Apportionment.divide(fee, sent); // it was divided by the amounts before the fee
+        return Apportionment.divide(
                 fee,
                 IntStream.range(0, sent.length)
                         .mapToLong(i -> sent[i] + guess[i])
                         .toArray());
-    }
-
-    private static long[] divide(long fee, long[] amounts) {
-        BigInteger[] weights =
-                Arrays.stream(amounts).mapToObj(BigInteger::valueOf).toArray(BigInteger[]::new);
-        return LargestRemainder.divide(fee, weights, Integer::compare);
     }
 }

@@ -5,7 +5,7 @@ import io.otedama.chain.ShareTarget;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.JournalException;
 import io.otedama.internal.LittleEndian;
-import io.otedama.internal.RecentSet;
+import io.otedama.internal.RecentMap;
 import io.otedama.job.Job;
 import io.otedama.job.MergedCommitment.SolvedBlock;
 import io.otedama.metrics.FlightEvents;
@@ -23,6 +23,7 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.WorkerRecord;
+import java.util.Set;
 
 /**
  * Appends what changes the ledger, then flushes once per batch. A share that could not be recorded is answered so and
@@ -47,7 +48,7 @@ final class JournalStage implements Stage {
     private final PipelineMetrics metrics;
 
     /** Blocks of merged chains: one share solves each, others may repeat it. */
-    private final RecentSet<Hash256> solvedAlong = new RecentSet<>(REMEMBERED_BLOCKS);
+    private final Set<Hash256> solvedAlong = RecentMap.sharedSet(REMEMBERED_BLOCKS);
 
     /** Slots of the ring, which are never given up: those from {@code count} on are left over from larger batches. */
     private final ShareEvent[] unflushed;

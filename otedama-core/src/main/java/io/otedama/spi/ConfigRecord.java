@@ -18,7 +18,7 @@ public final class ConfigRecord extends RecordView {
     public static final int MAX_PARAMETER_CHARS = 1_000;
 
     private static final int SCHEME_OFFSET = 32;
-    private static final byte FORGETS = 1;
+
     private static final byte KEEPS = 2;
 
     public ConfigRecord() {}
@@ -35,8 +35,9 @@ public final class ConfigRecord extends RecordView {
             int feeBasisPoints,
             int donationBasisPoints,
             String donationAccount) {
-        return encode(
-                bytes, epochMillis, FORGETS, scheme, parameters, feeBasisPoints, donationBasisPoints, donationAccount);
+        beginWithTexts(bytes, RecordType.CONFIG, epochMillis, SCHEME_OFFSET, scheme, parameters, donationAccount);
+        bytes.putInt(24, feeBasisPoints).putInt(28, donationBasisPoints);
+        return this;
     }
 
     /**
@@ -53,27 +54,8 @@ public final class ConfigRecord extends RecordView {
             int feeBasisPoints,
             int donationBasisPoints,
             String donationAccount) {
-        return encode(
-                bytes, epochMillis, KEEPS, scheme, parameters, feeBasisPoints, donationBasisPoints, donationAccount);
-    }
-
-    private ConfigRecord encode(
-            ByteBuffer bytes,
-            long epochMillis,
-            byte format,
-            String scheme,
-            String parameters,
-            int feeBasisPoints,
-            int donationBasisPoints,
-            String donationAccount) {
-        int parametersOffset = SCHEME_OFFSET + textBytes(scheme);
-        int donationOffset = parametersOffset + textBytes(parameters);
-        begin(bytes, RecordType.CONFIG, donationOffset + textBytes(donationAccount), epochMillis);
-        bytes.put(FORMAT_OFFSET, format);
-        bytes.putInt(24, feeBasisPoints).putInt(28, donationBasisPoints);
-        putText(SCHEME_OFFSET, scheme);
-        putText(parametersOffset, parameters);
-        putText(donationOffset, donationAccount);
+        encode(bytes, epochMillis, scheme, parameters, feeBasisPoints, donationBasisPoints, donationAccount);
+        bytes.put(FORMAT_OFFSET, KEEPS);
         return this;
     }
 
@@ -96,15 +78,10 @@ public final class ConfigRecord extends RecordView {
     }
 
     public String parameters() {
-        return text(parametersOffset());
+        return text(SCHEME_OFFSET, 1);
     }
 
     public String donationAccount() {
-        int at = parametersOffset();
-        return text(at + textBytesAt(at));
-    }
-
-    private int parametersOffset() {
-        return SCHEME_OFFSET + textBytesAt(SCHEME_OFFSET);
+        return text(SCHEME_OFFSET, 2);
     }
 }

@@ -22,13 +22,8 @@ public final class CorrectionRecord extends RecordView {
      */
     public CorrectionRecord encode(
             ByteBuffer bytes, long epochMillis, long amount, String from, String to, String reason) {
-        int toOffset = FROM_OFFSET + textBytes(from);
-        int reasonOffset = toOffset + textBytes(to);
-        begin(bytes, RecordType.CORRECTION, reasonOffset + textBytes(reason), epochMillis);
+        beginWithTexts(bytes, RecordType.CORRECTION, epochMillis, FROM_OFFSET, from, to, reason);
         bytes.putLong(24, amount);
-        putText(FROM_OFFSET, from);
-        putText(toOffset, to);
-        putText(reasonOffset, reason);
         return this;
     }
 
@@ -42,15 +37,10 @@ public final class CorrectionRecord extends RecordView {
     }
 
     public String to() {
-        return text(toOffset());
+        return text(FROM_OFFSET, 1);
     }
 
     public String reason() {
-        int at = toOffset();
-        return text(at + textBytesAt(at));
-    }
-
-    private int toOffset() {
-        return FROM_OFFSET + textBytesAt(FROM_OFFSET);
+        return text(FROM_OFFSET, 2);
     }
 }

@@ -1,8 +1,8 @@
 package io.otedama.spi;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
@@ -111,12 +111,8 @@ public final class InMemoryJournal implements ShareJournal {
         // readable as long as it is referred to
     }
 
-    private static ByteBuffer bytes(int capacity) {
-        return ByteBuffer.allocate(capacity).order(ByteOrder.LITTLE_ENDIAN);
-    }
-
     private static final class Chunk {
-        private final ByteBuffer bytes = bytes(CHUNK_BYTES);
+        private final ByteBuffer bytes = LittleEndian.bytes(CHUNK_BYTES);
         private long first;
         private int used;
 
@@ -127,7 +123,7 @@ public final class InMemoryJournal implements ShareJournal {
 
     /** Copies each record out under the journal's lock, so that a chunk may be used again at any time. */
     private final class Cursor implements JournalCursor {
-        private ByteBuffer copy = bytes(INITIAL_COPY_BYTES);
+        private ByteBuffer copy = LittleEndian.bytes(INITIAL_COPY_BYTES);
         private final RecordView stored = new RecordView();
         private final RecordView current = new RecordView();
         private long next;
@@ -151,7 +147,7 @@ public final class InMemoryJournal implements ShareJournal {
                 }
                 stored.wrap(at.bytes, offset);
                 if (stored.length() > copy.capacity()) {
-                    copy = bytes(Math.max(stored.length(), 2 * copy.capacity()));
+                    copy = LittleEndian.bytes(Math.max(stored.length(), 2 * copy.capacity()));
                 }
                 stored.copyTo(copy, 0, stored.sequence());
                 offset += stored.length();

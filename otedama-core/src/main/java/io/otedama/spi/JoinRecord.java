@@ -16,12 +16,7 @@ public final class JoinRecord extends RecordView {
     public JoinRecord() {}
 
     public JoinRecord encode(ByteBuffer bytes, long epochMillis, String from, String to, String reason) {
-        int toOffset = FROM_OFFSET + textBytes(from);
-        int reasonOffset = toOffset + textBytes(to);
-        begin(bytes, RecordType.JOIN, reasonOffset + textBytes(reason), epochMillis);
-        putText(FROM_OFFSET, from);
-        putText(toOffset, to);
-        putText(reasonOffset, reason);
+        beginWithTexts(bytes, RecordType.JOIN, epochMillis, FROM_OFFSET, from, to, reason);
         return this;
     }
 
@@ -32,15 +27,10 @@ public final class JoinRecord extends RecordView {
 
     /** The name that stays. */
     public String to() {
-        return text(toOffset());
+        return text(FROM_OFFSET, 1);
     }
 
     public String reason() {
-        int at = toOffset();
-        return text(at + textBytesAt(at));
-    }
-
-    private int toOffset() {
-        return FROM_OFFSET + textBytesAt(FROM_OFFSET);
+        return text(FROM_OFFSET, 2);
     }
 }

@@ -1,8 +1,7 @@
 package io.otedama.spi;
 
 import io.otedama.chain.Hash256;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.otedama.internal.Sha256;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,11 +92,7 @@ public record LedgerSnapshot(
 
     /** SHA-256, in the order of its bytes. */
     public static Hash256 digest(byte[] state) {
-        try {
-            return Hash256.ofInternal(MessageDigest.getInstance("SHA-256").digest(state));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Hash256.ofInternal(Sha256.of(state));
     }
 
     /** Whether the state is what the digest says. */

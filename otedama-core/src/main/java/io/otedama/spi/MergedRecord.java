@@ -1,7 +1,7 @@
 package io.otedama.spi;
 
+import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 
 /**
  * A record of the books of another chain that is mined along with the pool's own. Older versions do not know this type: they refuse the
@@ -24,7 +24,7 @@ public final class MergedRecord extends RecordView {
     public static MergedRecord of(String chain, RecordView record) {
         int at = CHAIN_OFFSET + textBytes(chain);
         int length = at + record.length();
-        ByteBuffer bytes = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer bytes = LittleEndian.bytes(length);
         MergedRecord merged = new MergedRecord();
         merged.begin(bytes, RecordType.MERGED, length, record.epochMillis());
         merged.putText(CHAIN_OFFSET, chain);
@@ -40,7 +40,7 @@ public final class MergedRecord extends RecordView {
     /** A copy of the record, with the sequence of this one. */
     public RecordView record() {
         RecordView inner = new RecordView().wrap(buffer, offset + CHAIN_OFFSET + textBytesAt(CHAIN_OFFSET));
-        ByteBuffer copy = ByteBuffer.allocate(inner.length()).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer copy = LittleEndian.bytes(inner.length());
         inner.copyTo(copy, 0, sequence());
         return new RecordView().wrap(copy, 0);
     }

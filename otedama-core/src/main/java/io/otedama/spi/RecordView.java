@@ -5,6 +5,7 @@ import io.otedama.error.JournalException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * A reusable window onto one journal record. Integers are little-endian. Typed subclasses add the body; a journal treats
@@ -124,6 +125,25 @@ public class RecordView {
         byte[] ascii = new byte[buffer.getShort(offset + at)];
         buffer.get(offset + at + Short.BYTES, ascii);
         return new String(ascii, StandardCharsets.US_ASCII);
+    }
+
+    /** As {@link #begin}, of a record that ends with these texts, one behind the other from {@code at} on. */
+    final void beginWithTexts(ByteBuffer bytes, RecordType type, long epochMillis, int at, String... texts) {
+        begin(
+                bytes,
+                type,
+                at + Arrays.stream(texts).mapToInt(RecordView::textBytes).sum(),
+                epochMillis);
+        int next = at;
+        for (String text : texts) {
+            putText(next, text);
+            next += textBytes(text);
+        }
+    }
+
+    /** One of those texts, counted from 0. */
+    final String text(int at, int number) {
+        return number == 0 ? text(at) : text(at + textBytesAt(at), number - 1);
     }
 
     protected final void putHash(int at, Hash256 hash) {

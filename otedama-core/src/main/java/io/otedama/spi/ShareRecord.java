@@ -4,10 +4,10 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Work;
+import io.otedama.internal.LittleEndian;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +76,7 @@ public final class ShareRecord extends RecordView {
 
     /** The same share as one that is no block. */
     public ShareRecord copyWithoutFlags() {
-        ByteBuffer bytes = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer bytes = LittleEndian.bytes(BYTES);
         copyTo(bytes, 0, sequence());
         bytes.putInt(FLAGS_OFFSET, 0);
         return (ShareRecord) new ShareRecord().wrap(bytes, 0);
@@ -85,6 +85,10 @@ public final class ShareRecord extends RecordView {
     /** Copies the 32 bytes of the header hash, internal order. */
     public void headerHash(byte[] target) {
         buffer.get(offset + HASH_OFFSET, target, 0, Hash256.BYTES);
+    }
+
+    public Hash256 headerHash() {
+        return hash(HASH_OFFSET);
     }
 
     /** False when the journal has cut it. */

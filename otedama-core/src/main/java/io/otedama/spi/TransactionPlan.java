@@ -1,8 +1,7 @@
 package io.otedama.spi;
 
-import java.math.BigInteger;
+import io.otedama.internal.Apportionment;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -36,11 +35,7 @@ public record TransactionPlan(List<PaymentOutput> outputs, FeeRate feeRate, FeeP
 
     /** Sum of all amounts as planned, base units. */
     public long total() {
-        long sum = 0;
-        for (PaymentOutput output : outputs) {
-            sum = Math.addExact(sum, output.amount());
-        }
-        return sum;
+        return outputs.stream().mapToLong(PaymentOutput::amount).reduce(0, Math::addExact);
     }
 
     /**
@@ -51,22 +46,8 @@ public record TransactionPlan(List<PaymentOutput> outputs, FeeRate feeRate, FeeP
      * @throws IllegalArgumentException when some output would get nothing
      */
     public List<PaymentOutput> afterFee(long fee) {
-        BigInteger total = BigInteger.valueOf(total());
-        long[] cuts = new long[outputs.size()];
-        BigInteger[] remainders = new BigInteger[cuts.length];
-        List<Integer> order = new ArrayList<>();
-        long left = fee;
-        for (int i = 0; i < cuts.length; i++) {
-            BigInteger[] parts = BigInteger.valueOf(fee)
-                    .multiply(BigInteger.valueOf(outputs.get(i).amount()))
-                    .divideAndRemainder(total);
-            cuts[i] = parts[0].longValueExact();
-            remainders[i] = parts[1];
-            left -= cuts[i];
-            order.add(i);
-        }
-        order.sort(Comparator.comparing((Integer i) -> remainders[i]).reversed()); // stable: ties by place
-        order.subList(0, Math.toIntExact(left)).forEach(i -> cuts[i]++);
+        long[] cuts = Apportionment.divide(
+                fee, outputs.stream().mapToLong(PaymentOutput::amount).toArray());
         List<PaymentOutput> reduced = new ArrayList<>();
         for (int i = 0; i < cuts.length; i++) {
             PaymentOutput planned = outputs.get(i);

@@ -20,11 +20,8 @@ public final class WorkerRecord extends RecordView {
      * @param account canonical text of the account
      */
     public WorkerRecord encode(ByteBuffer bytes, long epochMillis, int workerId, String name, String account) {
-        int accountOffset = NAME_OFFSET + textBytes(name);
-        begin(bytes, RecordType.WORKER, accountOffset + textBytes(account), epochMillis);
+        beginWithTexts(bytes, RecordType.WORKER, epochMillis, NAME_OFFSET, name, account);
         bytes.putInt(24, workerId);
-        putText(NAME_OFFSET, name);
-        putText(accountOffset, account);
         return this;
     }
 
@@ -37,6 +34,6 @@ public final class WorkerRecord extends RecordView {
     }
 
     public String account() {
-        return text(NAME_OFFSET + textBytesAt(NAME_OFFSET));
+        return text(NAME_OFFSET, 1);
     }
 }
