@@ -4,7 +4,6 @@ import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineBooks;
 import io.otedama.coin.OfflineReplay;
-import io.otedama.coin.OfflineReplay.Begin;
 import io.otedama.error.JournalException;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerStore;
@@ -42,8 +41,7 @@ public final class OfflineCorrections {
     public CorrectionReport preview(Network chain, JournalSource journal, Correction wish) {
         OfflineCoin coin = OfflineCoin.of(chain, OfflineBooks.ownChain(journal, snapshots));
         LedgerStore its = snapshots == null ? null : coin.snapshots(snapshots);
-        try (Accounting books =
-                new OfflineReplay(coin.journal(journal), its, progress, notes).run(Begin.LATEST, now -> false)) {
+        try (Accounting books = new OfflineReplay(coin.journal(journal), its, progress, notes).latest()) {
             return new CorrectionRules(books, chain).check(wish);
         }
     }

@@ -71,8 +71,7 @@ public final class OfflineLedger {
      */
     public static OfflineLedger latest(
             JournalSource journal, LedgerStore snapshots, LongConsumer progress, Consumer<String> notes) {
-        return new OfflineLedger(
-                new OfflineReplay(journal, snapshots, progress, notes).run(Begin.LATEST, books -> false));
+        return new OfflineLedger(new OfflineReplay(journal, snapshots, progress, notes).latest());
     }
 
     /**
@@ -85,8 +84,7 @@ public final class OfflineLedger {
      */
     public static Optional<String> changeOfTerms(
             JournalSource journal, LedgerStore snapshots, @Nullable PayoutTerms terms) {
-        try (Accounting books =
-                new OfflineReplay(journal, snapshots, sequence -> {}, note -> {}).run(Begin.LATEST, now -> false)) {
+        try (Accounting books = new OfflineReplay(journal, snapshots).latest()) {
             return Network.ofGenesis(books.genesis()).flatMap(chain -> TermsChange.describe(books, terms, chain));
         }
     }

@@ -62,7 +62,7 @@ public record BooksOfThen(JournalSource journal, @Nullable LedgerStore snapshots
      * @return empty when they cannot be recomputed any more
      */
     Optional<Accounting> at(long moment, long boot, Predicate<Accounting> isOver) {
-        OfflineReplay replay = new OfflineReplay(journal, snapshots, sequence -> {}, note -> {});
+        OfflineReplay replay = new OfflineReplay(journal, snapshots);
         Optional<Accounting> books = replay.runTo(moment, isOver);
         if (boot == 0 || books.isEmpty() || books.get().bootNumber() == boot) {
             return books;

@@ -3,7 +3,6 @@ package io.otedama.coin;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.chain.Network;
-import io.otedama.coin.OfflineReplay.Begin;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.JournalException;
 import io.otedama.internal.SafeClose;
@@ -50,7 +49,7 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
     public static OfflineBooks open(
             ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress, ErrorHandler errors) {
         new BooksStart(journal, snapshots).checkEnd();
-        Accounting books = new OfflineReplay(journal, snapshots, progress, LOG::warn).run(Begin.LATEST, now -> false);
+        Accounting books = new OfflineReplay(journal, snapshots, progress, LOG::warn).latest();
         Network own = chain(books);
         SharePipeline pipeline = pipeline(journal, books, own, errors);
         return new OfflineBooks(pipeline, pipeline, own, paysInCoinbases(books));
@@ -64,8 +63,7 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
     public static Network ownChain(JournalSource journal, @Nullable LedgerStore snapshots) {
         return BooksStart.chainOf(journal, snapshots).orElseGet(() -> {
             // only the books can say why no chain is known
-            try (Accounting books =
-                    new OfflineReplay(journal, snapshots, sequence -> {}, LOG::warn).run(Begin.LATEST, now -> false)) {
+            try (Accounting books = new OfflineReplay(journal, snapshots, sequence -> {}, LOG::warn).latest()) {
                 return chain(books);
             }
         });
@@ -87,8 +85,7 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
     /** The books of a coin that is mined along, whose records go through the same pipeline. Closing one closes both. */
     public OfflineBooks merged(Network coin, ShareJournal journal, @Nullable LedgerStore snapshots) {
         MergedBooks merged = new MergedBooks(journal, coin.name(), coin.rules().ticker());
-        Optional<LedgerSnapshot> begin =
-                snapshots == null ? Optional.empty() : new StoredSnapshots(snapshots, journal, LOG::warn).newest();
+        Optional<LedgerSnapshot> begin = new StoredSnapshots(snapshots, journal, LOG::warn).newest();
         pipeline.merged().addAll(new CoinsStart(journal, List.of(merged)).run(begin, false));
         return new OfflineBooks(pipeline, new MergedGate(pipeline, merged), coin, false);
     }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,11 @@ public record OfflineReplay(
         JournalSource journal, @Nullable LedgerStore store, LongConsumer progress, Consumer<String> notes) {
     /** Records between two reports of progress. */
     private static final int PROGRESS_STEP = 65_536;
+
+    /** One that tells nobody anything. */
+    public OfflineReplay(JournalSource journal, @Nullable LedgerStore store) {
+        this(journal, store, sequence -> {}, note -> {});
+    }
 
     /** Which snapshot to begin with, of those that are good. */
     public enum Begin {
@@ -51,18 +57,26 @@ public record OfflineReplay(
         return run(choose(begin), isEnough);
     }
 
+    /** The books as they are now, as {@link #run} gives them. */
+    public Accounting latest() {
+        return run(Begin.LATEST, now -> false);
+    }
+
     /** As {@link #run}, from the newest good snapshot on that does not know the block yet, if there is one. */
     public Accounting runFromBefore(Hash256 block, Predicate<Accounting> isEnough) {
-        if (store != null) {
-            StoredSnapshots stored = new StoredSnapshots(store, journal, notes);
-            for (long sequence : stored.sequences()) {
-                LedgerSnapshot snapshot = stored.load(sequence).orElse(null);
-                if (snapshot != null && !knows(snapshot, block)) {
-                    return run(snapshot, isEnough);
-                }
-            }
-        }
-        return run(Begin.OLDEST, isEnough);
+        return good(Long.MAX_VALUE)
+                .filter(snapshot -> !knows(snapshot, block))
+                .findFirst()
+                .map(snapshot -> run(snapshot, isEnough))
+                .orElseGet(() -> run(Begin.OLDEST, isEnough));
+    }
+
+    /** The good snapshots up to a record, the newest first; each is loaded when it is asked for. */
+    private Stream<LedgerSnapshot> good(long latest) {
+        StoredSnapshots stored = new StoredSnapshots(store, journal, notes);
+        return stored.sequences().stream()
+                .filter(taken -> taken <= latest)
+                .flatMap(taken -> stored.load(taken).stream());
     }
 
     /**
@@ -72,14 +86,7 @@ public record OfflineReplay(
      * @return empty when the journal begins too late for that
      */
     Optional<Accounting> runTo(long sequence, Predicate<Accounting> isEnough) {
-        Optional<LedgerSnapshot> begin = Optional.empty();
-        if (store != null) {
-            StoredSnapshots stored = new StoredSnapshots(store, journal, notes);
-            begin = stored.sequences().stream()
-                    .filter(taken -> taken <= sequence)
-                    .flatMap(taken -> stored.load(taken).stream())
-                    .findFirst();
-        }
+        Optional<LedgerSnapshot> begin = good(sequence).findFirst();
         return begin.isPresent() || (isWhole() && sequence >= journal.firstSequence())
                 ? Optional.of(run(begin.orElse(null), isEnough.or(books -> books.lastSequence() >= sequence)))
                 : Optional.empty();
@@ -137,11 +144,8 @@ public record OfflineReplay(
         if (isWhole && begin != Begin.LATEST) {
             return null;
         }
-        Optional<LedgerSnapshot> found = Optional.empty();
-        if (store != null) {
-            StoredSnapshots stored = new StoredSnapshots(store, journal, notes);
-            found = begin == Begin.OLDEST ? stored.oldest() : stored.newest();
-        }
+        StoredSnapshots stored = new StoredSnapshots(store, journal, notes);
+        Optional<LedgerSnapshot> found = begin == Begin.OLDEST ? stored.oldest() : stored.newest();
         if (isWhole && found.isEmpty()) {
             return null;
         }

@@ -27,6 +27,7 @@ public final class BooksStart {
 
     private final ShareJournal journal;
     private final @Nullable LedgerStore store;
+    private final StoredSnapshots stored;
     private Optional<LedgerSnapshot> begin = Optional.empty();
 
     /**
@@ -35,6 +36,7 @@ public final class BooksStart {
     public BooksStart(ShareJournal journal, @Nullable LedgerStore store) {
         this.journal = journal;
         this.store = store;
+        this.stored = new StoredSnapshots(store, journal, LOG::warn);
     }
 
     /**
@@ -46,17 +48,15 @@ public final class BooksStart {
      *     snapshot; when its beginning was deleted and no snapshot is good
      */
     public long restore(Accounting books, String poolName, Network chain) {
-        Optional<LedgerSnapshot> newest = Optional.empty();
-        if (store != null) {
-            checkEnd();
-            newest = new StoredSnapshots(store, journal, LOG::warn).newest();
-        }
+        checkEnd();
+        Optional<LedgerSnapshot> newest = stored.newest();
         if (newest.isEmpty()) {
             checkWhole();
             return journal.firstSequence();
         }
         LedgerSnapshot snapshot = newest.get();
-        checkOrigin(snapshot, poolName, chain);
+        String what = "the snapshot of record " + snapshot.sequence() + " in " + store;
+        checkOrigin(what, snapshot.genesis(), snapshot.poolName(), poolName, chain);
         books.restore(snapshot.state());
         begin = newest;
         LOG.info(
@@ -69,8 +69,8 @@ public final class BooksStart {
 
     /** The chain of the books, known without a node; empty before the first start. */
     public static Optional<Network> chainOf(JournalSource journal, @Nullable LedgerStore store) {
-        return Optional.ofNullable(store)
-                .flatMap(snapshots -> new StoredSnapshots(snapshots, journal, LOG::debug).newest())
+        return new StoredSnapshots(store, journal, LOG::debug)
+                .newest()
                 .flatMap(newest -> Network.ofGenesis(newest.genesis()))
                 .or(() -> chainOfFirstStart(journal));
     }
@@ -100,7 +100,7 @@ public final class BooksStart {
      * @throws JournalException when the journal ends before a snapshot does
      */
     public void checkEnd() {
-        List<Long> newestFirst = store == null ? List.of() : new StoredSnapshots(store, journal, LOG::warn).sequences();
+        List<Long> newestFirst = stored.sequences();
         long end = journal.durableSequence();
         if (!newestFirst.isEmpty() && newestFirst.get(0) > end) {
             long sequence = newestFirst.get(0);
@@ -126,11 +126,6 @@ public final class BooksStart {
                             + ". The books before record " + first
                             + " cannot be recomputed: put the snapshots or the older segments back");
         }
-    }
-
-    private void checkOrigin(LedgerSnapshot snapshot, String poolName, Network chain) {
-        String what = "the snapshot of record " + snapshot.sequence() + " in " + store;
-        checkOrigin(what, snapshot.genesis(), snapshot.poolName(), poolName, chain);
     }
 
     /**

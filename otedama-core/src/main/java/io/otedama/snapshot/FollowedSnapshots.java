@@ -1,11 +1,10 @@
 package io.otedama.snapshot;
 
-import io.otedama.accounting.MergedBooks;
+import io.otedama.accounting.MergedJournal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.LedgerStoreException;
-import io.otedama.spi.CoinState;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
@@ -13,7 +12,6 @@ import io.otedama.spi.MergedRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.SnapshotRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,16 +115,12 @@ public final class FollowedSnapshots {
 
     private LedgerSnapshot withCoins(LedgerSnapshot own, Optional<LedgerSnapshot> base) {
         base.ifPresent(before -> before.coins().forEach(coin -> coins.putIfAbsent(coin.chain(), coin.ticker())));
-        List<CoinState> states = new ArrayList<>();
-        long retainFrom = own.retainFrom();
+        LedgerSnapshot all = own;
         for (Map.Entry<String, String> coin : coins.entrySet()) {
-            try (MergedBooks books = new MergedBooks(journal, coin.getKey(), coin.getValue())) {
-                LedgerSnapshot its = new SnapshotProof(books.journal())
-                        .compute(own.sequence(), base.flatMap(before -> before.of(coin.getKey())));
-                states.add(new CoinState(coin.getKey(), coin.getValue(), its.format(), its.state()));
-                retainFrom = Math.min(retainFrom, its.retainFrom());
-            }
+            LedgerSnapshot its = new SnapshotProof(new MergedJournal(journal, coin.getKey(), coin.getValue()))
+                    .compute(own.sequence(), base.flatMap(before -> before.of(coin.getKey())));
+            all = SnapshotProof.withCoin(all, coin.getKey(), coin.getValue(), its);
         }
-        return own.with(states, retainFrom);
+        return all;
     }
 }

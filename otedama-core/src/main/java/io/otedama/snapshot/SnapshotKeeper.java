@@ -1,6 +1,5 @@
 package io.otedama.snapshot;
 
-import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.LedgerStoreException;
@@ -10,19 +9,19 @@ import io.otedama.internal.JournalEndedException;
 import io.otedama.internal.Threads;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.snapshot.SnapshotProof.Claim;
-import io.otedama.spi.CoinState;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
-import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +57,7 @@ public final class SnapshotKeeper implements AutoCloseable {
     private final SharePipeline ring;
     private final PoolClock clock;
     private final ErrorHandler errors;
-    private final SnapshotProof proof;
+
     private final StoredSnapshots stored;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-snapshots");
 
@@ -91,7 +90,7 @@ public final class SnapshotKeeper implements AutoCloseable {
         this.clock = clock;
         this.errors = errors;
         this.lastMillis = clock.epochMillis();
-        this.proof = new SnapshotProof(journal, this::pause);
+
         this.stored = new StoredSnapshots(store, journal, LOG::warn);
     }
 
@@ -177,12 +176,12 @@ public final class SnapshotKeeper implements AutoCloseable {
     }
 
     private void take() {
-        CoinProof claims = ask();
-        if (claims.own().sequence() <= lastSequence) {
+        List<Claim> claims = ask();
+        if (claims.get(0).sequence() <= lastSequence) {
             return;
         }
         Optional<LedgerSnapshot> base = stored.newest();
-        LedgerSnapshot snapshot = claims.addTo(proof.prove(claims.own(), base), coins, base, this::pause);
+        LedgerSnapshot snapshot = prove(claims, base);
         journal.force(); // a snapshot that outlives its records would keep the pool from starting
         store.save(snapshot);
         LedgerSnapshot read = readBack(snapshot);
@@ -198,8 +197,25 @@ public final class SnapshotKeeper implements AutoCloseable {
      * The only thing that the ring waits for: the books are written into memory, nothing is hashed. Measured with 100,000
      * miners in a PPLNS window on two cores: 33 ms, the first time 73 ms; {@code SnapshotStallMeasurement} prints it.
      */
-    private CoinProof ask() {
-        return ring.ask(own -> CoinProof.of(own, coins));
+    private List<Claim> ask() {
+        return ring.ask(own -> Stream.concat(Stream.of(own), coins.stream().map(MergedBooks::books))
+                .map(Claim::of)
+                .toList());
+    }
+
+    /**
+     * Proves the pool's own books, then those of each merged coin. A coin that the older snapshot lacks is recomputed from the journal's
+     * first record: nothing of its time was deleted yet.
+     */
+    private LedgerSnapshot prove(List<Claim> claims, Optional<LedgerSnapshot> base) {
+        Iterator<Claim> claim = claims.iterator();
+        LedgerSnapshot all = new SnapshotProof(journal, this::pause).prove(claim.next(), base);
+        for (MergedBooks coin : coins) {
+            LedgerSnapshot its = new SnapshotProof(coin.journal(), this::pause)
+                    .recompute(claim.next(), base.flatMap(older -> older.of(coin.chain())));
+            all = SnapshotProof.withCoin(all, coin.chain(), coin.ticker(), its);
+        }
+        return all;
     }
 
     private LedgerSnapshot readBack(LedgerSnapshot snapshot) {
@@ -270,41 +286,5 @@ public final class SnapshotKeeper implements AutoCloseable {
     @Override
     public String toString() {
         return NAME;
-    }
-
-    /**
-     * Proves the books of coins that are mined along, each like the pool's own and as of the same record. A coin that the older snapshot lacks
-     * is recomputed from the journal's first record: nothing of its time was deleted yet.
-     */
-    private record CoinProof(Claim own, List<Claim> coins) {
-        /** The thread of the books. */
-        static CoinProof of(Accounting own, List<MergedBooks> coins) {
-            return new CoinProof(
-                    Claim.of(own),
-                    coins.stream().map(coin -> Claim.of(coin.books())).toList());
-        }
-
-        /**
-         * The pool's snapshot with the coins in it.
-         *
-         * @param proved the pool's own books
-         * @param kept the coins, as they were given before
-         * @param base an older snapshot that was proved itself
-         * @param pause as of {@link SnapshotProof}
-         * @throws IllegalStateException when the books of a coin say something else than the journal
-         */
-        LedgerSnapshot addTo(
-                LedgerSnapshot proved, List<MergedBooks> kept, Optional<LedgerSnapshot> base, Runnable pause) {
-            List<CoinState> states = new ArrayList<>();
-            long retainFrom = proved.retainFrom();
-            for (int i = 0; i < kept.size(); i++) {
-                MergedBooks coin = kept.get(i);
-                LedgerSnapshot its = new SnapshotProof(coin.journal(), pause)
-                        .recompute(coins.get(i), base.flatMap(older -> older.of(coin.chain())));
-                states.add(new CoinState(coin.chain(), coin.ticker(), its.format(), its.state()));
-                retainFrom = Math.min(retainFrom, its.retainFrom());
-            }
-            return proved.with(states, retainFrom);
-        }
     }
 }

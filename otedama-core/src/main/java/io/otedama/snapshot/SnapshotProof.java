@@ -3,9 +3,11 @@ package io.otedama.snapshot;
 import io.otedama.accounting.Accounting;
 import io.otedama.error.JournalException;
 import io.otedama.internal.BackgroundPause;
+import io.otedama.spi.CoinState;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +39,7 @@ record SnapshotProof(JournalSource journal, Runnable pause) {
      * The snapshot, once the claim is proved.
      *
      * @param base an older snapshot that was proved itself; empty: the journal is read from its first record
-     * @throws BooksDifferException when the books say something else than the journal
+     * @throws IllegalStateException when the books say something else than the journal
      * @throws JournalException when the journal cannot be read, or does not begin at record 1 and there is no base
      */
     LedgerSnapshot prove(Claim claim, Optional<LedgerSnapshot> base) {
@@ -53,7 +55,7 @@ record SnapshotProof(JournalSource journal, Runnable pause) {
     LedgerSnapshot recompute(Claim claim, Optional<LedgerSnapshot> base) {
         LedgerSnapshot computed = compute(claim.sequence, base);
         if (!Arrays.equals(computed.state(), claim.state)) {
-            throw new BooksDifferException("at record " + claim.sequence
+            throw new IllegalStateException("at record " + claim.sequence
                     + " the books in memory are not what the journal gives: digest "
                     + LedgerSnapshot.digest(claim.state)
                     + ", recomputed " + computed.digest() + ", first difference at byte "
@@ -108,12 +110,10 @@ record SnapshotProof(JournalSource journal, Runnable pause) {
                 state);
     }
 
-    /** The books in memory and the journal contradict each other. */
-    static final class BooksDifferException extends IllegalStateException {
-        private static final long serialVersionUID = 1L;
-
-        BooksDifferException(String message) {
-            super(message);
-        }
+    /** The pool's snapshot with the books of one more coin, which are as of the same record. */
+    static LedgerSnapshot withCoin(LedgerSnapshot pool, String chain, String ticker, LedgerSnapshot its) {
+        List<CoinState> coins = new ArrayList<>(pool.coins());
+        coins.add(new CoinState(chain, ticker, its.format(), its.state()));
+        return pool.with(coins, its.retainFrom());
     }
 }

@@ -14,22 +14,25 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The snapshots of a store that can be relied on: readable, whole, and continued by a journal. One thread. */
 public final class StoredSnapshots {
     /** Of so many that are taken by the number of records one stays for good: old blocks are explained from there. */
     static final int ONE_STAYS_OF = 20;
 
-    private final LedgerStore store;
+    private final @Nullable LedgerStore store;
     private final JournalSource journal;
     private final Consumer<String> warnings;
 
     /**
+     * @param store null: there are none
      * @param warnings told of every snapshot that cannot be used, and why
      */
-    public StoredSnapshots(LedgerStore store, JournalSource journal, Consumer<String> warnings) {
+    public StoredSnapshots(@Nullable LedgerStore store, JournalSource journal, Consumer<String> warnings) {
         this.store = store;
         this.journal = journal;
         this.warnings = warnings;
@@ -50,7 +53,7 @@ public final class StoredSnapshots {
     /** Of all that the store lists, the newest first; none when it does not work. */
     public List<Long> sequences() {
         try {
-            return new ArrayList<>(store.sequences());
+            return new ArrayList<>(store == null ? List.of() : store.sequences());
         } catch (LedgerStoreException e) {
             warnings.accept(String.valueOf(e.getMessage()));
             return new ArrayList<>();
@@ -64,7 +67,7 @@ public final class StoredSnapshots {
     /** One of them, when it is good. */
     public Optional<LedgerSnapshot> load(long sequence) {
         try {
-            LedgerSnapshot snapshot = store.load(sequence);
+            LedgerSnapshot snapshot = Objects.requireNonNull(store).load(sequence);
             if (snapshot.retainFrom() < journal.firstSequence()) {
                 warnings.accept("the snapshot of record " + sequence + " needs the journal from record "
                         + snapshot.retainFrom() + " on, which begins at " + journal.firstSequence());
@@ -96,7 +99,7 @@ public final class StoredSnapshots {
             } else if (sequence != newest.sequence()
                     && sequence != before.sequence()
                     && !(dropsOldRecords && precedesSuddenEnd(sequence, ascending))) {
-                store.delete(sequence);
+                Objects.requireNonNull(store).delete(sequence);
             }
         }
     }
@@ -147,10 +150,10 @@ public final class StoredSnapshots {
                     || !Arrays.equals(books.state(), snapshot.state())) {
                 throw new LedgerStoreException(name + " gives other books than were saved");
             }
+        } catch (LedgerStoreException e) {
+            throw e;
         } catch (RuntimeException e) { // whatever bytes nobody has written can make the books say
-            if (e instanceof LedgerStoreException told) {
-                throw told;
-            }
+
             throw new LedgerStoreException(name + " cannot be restored: " + e.getMessage(), e);
         }
         for (CoinState coin : snapshot.coins()) {

@@ -9,7 +9,7 @@
  *       yes -> LedgerStore.save -> load -> restore = same state ?  -> SNAPSHOT record -> older ones deleted, but a few
  *              -> ShareJournal.retain(what S and its base may need)
  *
- *     a snapshot has the books of each coin that is mined along, too: CoinProof, CoinsStart
+ *     a snapshot has the books of each coin that is mined along, too, each proved alike; CoinsStart restores them
  *
  *   start    StoredSnapshots.newest -> books --> JournalReplay: |replayFrom … S| hashes only, |S+1 … end| everything
  *
