@@ -47,13 +47,18 @@ public record BlockStatement(
         accounts.addAll(why.weights().byAccount().keySet());
         List<Line> lines = new ArrayList<>();
         for (int account : accounts) {
-            long owed = amount(why.owed(), account);
-            long direct = amount(why.direct(), account);
-            long carried = amount(why.carried(), account);
+            long owed = why.owed().getOrDefault(account, 0L);
+            long direct = why.direct().getOrDefault(account, 0L);
+            long carried = why.carried().getOrDefault(account, 0L);
             BigInteger weight = why.weights().weight(account);
             if (owed != 0 || direct != 0 || carried != 0 || weight.signum() != 0) {
                 lines.add(new Line(
-                        books.accounts().name(account), amount(shares, account), weight, owed, direct, carried));
+                        books.accounts().name(account),
+                        shares.getOrDefault(account, 0L),
+                        weight,
+                        owed,
+                        direct,
+                        carried));
             }
         }
         return new BlockStatement(
@@ -88,11 +93,6 @@ public record BlockStatement(
             }
         }
         return shares;
-    }
-
-    private static long amount(Map<Integer, Long> amounts, int account) {
-        Long amount = amounts.get(account);
-        return amount == null ? 0 : amount;
     }
 
     /**

@@ -4,16 +4,15 @@ import io.otedama.CorrectionReport.Side;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payout.PayoutBook;
 import io.otedama.spi.CorrectionRecord;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,11 +90,7 @@ record CorrectionRules(Accounting books, Network chain) {
     }
 
     private @Nullable String canonical(String name) {
-        try {
-            return Address.parse(name, chain).canonical();
-        } catch (AddressException e) {
-            return null;
-        }
+        return Address.tryParse(name, chain).map(Address::canonical).orElse(null);
     }
 
     private void checkPayments(int account, String name) {
@@ -127,8 +122,7 @@ record CorrectionRules(Accounting books, Network chain) {
     static CorrectionRecord record(CorrectionReport checked, String reason, long epochMillis) {
         String from = checked.from().account();
         String to = checked.to().account();
-        ByteBuffer bytes = ByteBuffer.allocate(64 + from.length() + to.length() + reason.length())
-                .order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer bytes = LittleEndian.bytes(64 + from.length() + to.length() + reason.length());
         return new CorrectionRecord().encode(bytes, epochMillis, checked.amount(), from, to, reason);
     }
 }

@@ -96,11 +96,7 @@ public final class BlockTracker implements AutoCloseable {
     }
 
     private void guardedRound() {
-        try {
-            round();
-        } catch (RuntimeException | Error e) { // either would end the rounds
-            errors.onError("block tracker", e, false);
-        }
+        errors.guard("block tracker", this::round);
     }
 
     /** One pass over the blocks that are due. */

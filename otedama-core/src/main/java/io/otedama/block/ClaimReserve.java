@@ -2,7 +2,6 @@ package io.otedama.block;
 
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,10 +77,7 @@ public final class ClaimReserve {
 
     private static void overwrite(Path file, byte[] content) throws IOException {
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = ByteBuffer.wrap(content);
-            while (bytes.hasRemaining()) {
-                out.write(bytes);
-            }
+            WholeFile.all(content).writeTo(out);
             out.truncate(content.length);
             out.force(true);
         }

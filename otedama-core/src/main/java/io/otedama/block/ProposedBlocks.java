@@ -2,6 +2,7 @@ package io.otedama.block;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
+import io.otedama.error.NodeException;
 import io.otedama.job.DeclaredBlocks;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.spi.BlockSubmitter;
@@ -12,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows declared blocks to the pool's nodes, and sends them when they are solved. Any thread. */
 public final class ProposedBlocks implements DeclaredBlocks {
-    private final Proposals proposals;
+    private final List<BlockSubmitter> nodes;
     private final BlockSubmission submission;
     private final ProofOfWork algorithm;
 
     private ProposedBlocks(List<BlockSubmitter> nodes, BlockSubmission submission, ProofOfWork algorithm) {
-        this.proposals = new Proposals(nodes);
+        this.nodes = List.copyOf(nodes);
         this.submission = submission;
         this.algorithm = algorithm;
     }
@@ -31,7 +32,24 @@ public final class ProposedBlocks implements DeclaredBlocks {
     /** A node that is on another block than the pool's newest job says so, and nothing about this one. */
     @Override
     public Optional<String> refusalOf(FoundBlock block) {
-        return proposals.refusalOf(block.toBytes()).filter(word -> !word.startsWith("inconclusive"));
+        return refusalOf(nodes, block.toBytes()).filter(word -> !word.startsWith("inconclusive"));
+    }
+
+    /**
+     * What is wrong with a block without work, in the words of the first node that answers.
+     *
+     * @throws NodeException when none does
+     */
+    static Optional<String> refusalOf(List<BlockSubmitter> nodes, byte[] rawBlock) {
+        NodeException silence = new NodeException("there is no node");
+        for (BlockSubmitter node : nodes) {
+            try {
+                return node.refusalOf(rawBlock);
+            } catch (NodeException e) {
+                silence = e;
+            }
+        }
+        throw silence;
     }
 
     @Override

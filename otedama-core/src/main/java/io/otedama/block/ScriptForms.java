@@ -34,7 +34,7 @@ public final class ScriptForms {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScriptForms.class);
 
-    private final Proposals nodes;
+    private final List<BlockSubmitter> nodes;
     private final byte[] poolScript;
     private final long waitMs;
     private final ThreadFactory threads = new NamedThreadFactory("otedama-proposals");
@@ -51,7 +51,7 @@ public final class ScriptForms {
 
     ScriptForms(List<BlockSubmitter> nodes, byte[] poolScript, long waitMs) {
         this.waitMs = waitMs;
-        this.nodes = new Proposals(nodes);
+        this.nodes = List.copyOf(nodes);
         this.poolScript = poolScript.clone();
     }
 
@@ -91,11 +91,11 @@ public final class ScriptForms {
             return Verdict.UNKNOWN;
         }
         try {
-            Optional<String> refusal = nodes.refusalOf(block(now, script));
+            Optional<String> refusal = ProposedBlocks.refusalOf(nodes, block(now, script));
             if (refusal.isEmpty()) {
                 return Verdict.TAKEN;
             }
-            if (nodes.refusalOf(block(now, poolScript)).isPresent()) {
+            if (ProposedBlocks.refusalOf(nodes, block(now, poolScript)).isPresent()) {
                 return Verdict.UNKNOWN; // it is not the script: the chain may have moved on
             }
             LOG.warn(

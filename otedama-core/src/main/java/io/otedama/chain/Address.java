@@ -52,11 +52,15 @@ public final class Address {
 
     /** Whether it is one of that network. */
     public static boolean isValid(String text, Network network) {
+        return tryParse(text, network).isPresent();
+    }
+
+    /** As {@link #parse}; empty when it is none of that network. */
+    public static Optional<Address> tryParse(String text, Network network) {
         try {
-            AddressDecoder.script(text, network);
-            return true;
+            return Optional.of(parse(text, network));
         } catch (AddressException e) {
-            return false;
+            return Optional.empty();
         }
     }
 

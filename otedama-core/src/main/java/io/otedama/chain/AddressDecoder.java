@@ -35,6 +35,9 @@ final class AddressDecoder {
     private final String lower;
     private final Network network;
 
+    /** Why the text was refused, as the end of a sentence about it. */
+    private String fault = "";
+
     private AddressDecoder(String text, Network network) {
         this.text = text;
         this.lower = text.toLowerCase(Locale.ROOT);
@@ -62,10 +65,7 @@ final class AddressDecoder {
                 decoder.script();
                 return Optional.empty();
             } catch (AddressException e) {
-                String message = String.valueOf(e.getMessage());
-                int begin = ("address " + decoder.shown() + " ").length();
-                fault = message.substring(
-                        begin, message.length() - decoder.whatToUse().length());
+                fault = decoder.fault;
             }
         }
         return Optional.of(fault);
@@ -239,6 +239,7 @@ final class AddressDecoder {
     }
 
     private AddressException refusal(String what) {
+        fault = what;
         return new AddressException("address " + shown() + " " + what + whatToUse());
     }
 

@@ -47,10 +47,8 @@ final class Bech32 {
         if (text.length() > MAX_CHARS) {
             throw new IllegalArgumentException("it has more than " + MAX_CHARS + " characters");
         }
-        String lower = text.toLowerCase(Locale.ROOT);
-        if (!text.equals(lower) && !text.equals(text.toUpperCase(Locale.ROOT))) {
-            throw new IllegalArgumentException("it mixes upper and lower case");
-        }
+
+        String lower = lowerCase(text);
         int separator = lower.lastIndexOf('1');
         if (separator < 1) {
             throw new IllegalArgumentException("it has no prefix that ends with '1'");
@@ -67,6 +65,17 @@ final class Bech32 {
             }
         }
         throw new IllegalArgumentException("its bech32 checksum is wrong, so a character was mistyped or lost");
+    }
+
+    /**
+     * @throws IllegalArgumentException when the text has letters of both cases
+     */
+    static String lowerCase(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        if (!text.equals(lower) && !text.equals(text.toUpperCase(Locale.ROOT))) {
+            throw new IllegalArgumentException("it mixes upper and lower case");
+        }
+        return lower;
     }
 
     /** The text of these digits and their checksum. */

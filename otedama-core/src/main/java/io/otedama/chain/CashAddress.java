@@ -1,7 +1,6 @@
 package io.otedama.chain;
 
 import java.util.Arrays;
-import java.util.Locale;
 
 /**
  * The address form of Bitcoin Cash (cashaddr): prefix, colon, then digits of five bits of which the last eight are a checksum that
@@ -45,10 +44,7 @@ final class CashAddress {
      * @throws IllegalArgumentException saying what is wrong, as the end of a sentence about the text
      */
     static byte[] decode(String text, String prefix) {
-        String lower = text.toLowerCase(Locale.ROOT);
-        if (!text.equals(lower) && !text.equals(text.toUpperCase(Locale.ROOT))) {
-            throw new IllegalArgumentException("it mixes upper and lower case");
-        }
+        String lower = Bech32.lowerCase(text);
         int colon = lower.indexOf(':');
         if (colon >= 0 && !lower.substring(0, colon).equals(prefix)) {
             throw new IllegalArgumentException("its prefix is '" + lower.substring(0, colon) + "'");

@@ -3,6 +3,7 @@ package io.otedama.chain;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
@@ -150,9 +151,7 @@ public final class Target implements Comparable<Target> {
 
     /** The value; never negative. */
     public BigInteger toBigInteger() {
-        byte[] out = new byte[32];
-        writeBigEndian(out);
-        return new BigInteger(1, out);
+        return new BigInteger(1, bigEndian());
     }
 
     /** Hashes that are expected until one meets this target: floor(2^256 / (target + 1)). */
@@ -160,19 +159,19 @@ public final class Target implements Comparable<Target> {
         return TWO_256.divide(toBigInteger().add(BigInteger.ONE));
     }
 
-    private void writeBigEndian(byte[] out) {
-        long[] words = {w3, w2, w1, w0};
-        for (int i = 0; i < 32; i++) {
-            out[i] = (byte) (words[i / 8] >>> (56 - 8 * (i % 8)));
-        }
+    private byte[] bigEndian() {
+        return ByteBuffer.allocate(Hash256.BYTES)
+                .putLong(w3)
+                .putLong(w2)
+                .putLong(w1)
+                .putLong(w0)
+                .array();
     }
 
     /** 64 hex digits, most significant first. */
     @Override
     public String toString() {
-        byte[] out = new byte[32];
-        writeBigEndian(out);
-        return Hex.encode(out);
+        return Hex.encode(bigEndian());
     }
 
     @Override

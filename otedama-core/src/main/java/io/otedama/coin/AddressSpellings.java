@@ -3,7 +3,6 @@ package io.otedama.coin;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.spi.JoinRecord;
@@ -22,21 +21,13 @@ final class AddressSpellings {
         List<JoinRecord> joins = new ArrayList<>();
         for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
             String name = books.accounts().name(account);
-            String canonical = books.ledger().owner(account) == account ? canonical(name, chain) : name;
-            if (!canonical.equals(name)) {
+            String canonical =
+                    Address.tryParse(name, chain).map(Address::canonical).orElse(name);
+            if (!canonical.equals(name) && books.ledger().owner(account) == account) {
                 joins.add(new JoinRecord()
                         .encode(LittleEndian.bytes(MAX_RECORD_BYTES), nowMillis, name, canonical, REASON));
             }
         }
         return joins;
-    }
-
-    /** The name itself when it is no address. */
-    private static String canonical(String name, Network chain) {
-        try {
-            return Address.parse(name, chain).canonical();
-        } catch (AddressException e) {
-            return name;
-        }
     }
 }

@@ -130,7 +130,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         if (coin.wallet() == null) {
             unfollowed = UnfollowedPayments.find(books);
         }
-        ConfigRecord terms = PayoutTermsRecording.record(books, coin.terms(), coin.chain(), now);
+        ConfigRecord terms = TermsChange.record(books, coin.terms(), coin.chain(), now);
         if (terms != null) {
             opening.add(terms);
         }

@@ -23,11 +23,10 @@ import io.otedama.spi.SplitRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,8 +57,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
     private final byte[] poolScript;
     private final ScriptForms forms;
     private final PoolClock clock;
-    private final Map<String, byte[]> scripts = new HashMap<>();
-    private final Set<String> withoutScript = new HashSet<>();
+    private final Map<String, Optional<byte[]>> scripts = new HashMap<>();
     private final Map<Integer, CoinbaseSplit> ofThisJob = new HashMap<>();
     private final Map<Long, List<Payment>> recent = Collections.synchronizedMap(RecentMap.byAge(RECENT_SPLITS));
     private CoinbaseClaims claims = CoinbaseClaims.NONE;
@@ -130,17 +128,16 @@ public final class DirectSplits implements CoinbaseSplitSource {
     }
 
     private byte @Nullable [] script(String address) {
-        byte[] known = scripts.get(address);
-        if (known == null && !withoutScript.contains(address)) {
-            try {
-                known = Address.parse(address, network).script();
-                scripts.put(address, known);
-            } catch (AddressException e) {
-                withoutScript.add(address);
-                LOG.warn("account {} cannot be paid in a coinbase, its debt is kept: {}", address, e.getMessage());
-            }
+        return scripts.computeIfAbsent(address, this::parse).orElse(null);
+    }
+
+    private Optional<byte[]> parse(String address) {
+        try {
+            return Optional.of(Address.parse(address, network).script());
+        } catch (AddressException e) {
+            LOG.warn("account {} cannot be paid in a coinbase, its debt is kept: {}", address, e.getMessage());
+            return Optional.empty();
         }
-        return known;
     }
 
     /** @param pool of the value, when an owner gets the rest */

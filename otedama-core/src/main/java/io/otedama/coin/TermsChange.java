@@ -1,19 +1,28 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.PayoutOutlook;
+import io.otedama.accounting.UnpaidWork;
+import io.otedama.chain.Address;
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.internal.LittleEndian;
 import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.ConfigRecord;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a start does to work that nobody was paid for yet, in an operator's words. */
+/** The terms that a start brings: their record for the journal, and what they do to unpaid work, in an operator's words. */
 public final class TermsChange {
+    private static final int MAX_RECORD_BYTES = 2_048;
+
     private TermsChange() {}
 
     /**
      * @param terms null: the pool keeps everything
      * @return empty when nothing changes
-     * @throws io.otedama.error.ConfigurationException when the pool would not start with them
+     * @throws ConfigurationException when the pool would not start with them
      */
     public static Optional<String> describe(Accounting books, @Nullable PayoutTerms terms, Network chain) {
         String now = books.terms().map(PayoutTerms::scheme).orElse("");
@@ -22,7 +31,7 @@ public final class TermsChange {
                     .map(old -> "payouts by " + now + " end, and the pool keeps every block from now on; work that "
                             + now + " has not paid for waits until there are payouts again");
         }
-        PayoutTerms wanted = PayoutTermsRecording.checked(books, terms, chain);
+        PayoutTerms wanted = checked(books, terms, chain);
         if (books.terms().equals(Optional.of(wanted))) {
             return Optional.empty();
         }
@@ -38,5 +47,62 @@ public final class TermsChange {
                         + wanted.scheme() + " shares the rest");
             case NONE -> now.isEmpty() ? Optional.empty() : Optional.of(now + " ends; no work waits to be paid for");
         };
+    }
+
+    /**
+     * The record to write, or null when there is nothing to say: the terms are those that hold already.
+     *
+     * @param terms null: the pool keeps everything
+     * @throws ConfigurationException when the change would lose work that nobody was paid for
+     */
+    static @Nullable ConfigRecord record(Accounting books, @Nullable PayoutTerms terms, Network chain, long nowMillis) {
+        if (terms == null) {
+            return books.terms().isEmpty() ? null : record(new PayoutTerms("", Map.of(), 0, 0, ""), "", nowMillis);
+        }
+        PayoutTerms wanted = checked(books, terms, chain);
+        if (books.outlook().hasModernTerms() && books.terms().equals(Optional.of(wanted))) {
+            return null;
+        }
+        return record(wanted, wanted.parameterText(), nowMillis);
+    }
+
+    /**
+     * The terms as the journal has them.
+     *
+     * @throws ConfigurationException when the donation has no address of the chain, or the change would lose work that nobody was paid for
+     */
+    private static PayoutTerms checked(Accounting books, PayoutTerms terms, Network chain) {
+        PayoutTerms wanted = canonical(terms, chain);
+        if (books.outlook().earlierSchemes() == PayoutOutlook.MAX_EARLIER_SCHEMES
+                && books.outlook().unpaidWork(wanted) == UnpaidWork.PAID_BESIDE) {
+            throw new ConfigurationException(
+                    "payout",
+                    "would be another scheme while " + PayoutOutlook.MAX_EARLIER_SCHEMES
+                            + " earlier ones have work that is not paid for",
+                    "Keep the last terms until more blocks are mature");
+        }
+        return wanted;
+    }
+
+    private static ConfigRecord record(PayoutTerms terms, String parameters, long nowMillis) {
+        return new ConfigRecord()
+                .encodeKeeping(
+                        LittleEndian.bytes(MAX_RECORD_BYTES),
+                        nowMillis,
+                        terms.scheme(),
+                        parameters,
+                        terms.feeBasisPoints(),
+                        terms.donationBasisPoints(),
+                        terms.donationAccount());
+    }
+
+    private static PayoutTerms canonical(PayoutTerms terms, Network chain) {
+        if (terms.donationAccount().isEmpty()) {
+            return terms;
+        }
+        String account = Address.ofSetting(terms.donationKey(), terms.donationAccount(), chain)
+                .canonical();
+        return new PayoutTerms(
+                terms.scheme(), terms.parameters(), terms.feeBasisPoints(), terms.donationBasisPoints(), account);
     }
 }

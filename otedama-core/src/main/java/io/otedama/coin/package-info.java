@@ -7,7 +7,7 @@
  *                          -> DirectSplits     what a coinbase pays itself
  *                          -> LateBlocks       blocks that the journal missed, weighed by BooksOfThen
  *   PoolBlocks, MergedBlocks -> CoinBooks       found blocks of the own and of merged chains enter the books
- *   at a start: PayoutTermsRecording, TermsChange, AddressSpellings, UnpayableAccounts, UnfollowedPayments
+ *   at a start: TermsChange, AddressSpellings, UnpayableAccounts, UnfollowedPayments
  * </pre>
  */
 @NullMarked

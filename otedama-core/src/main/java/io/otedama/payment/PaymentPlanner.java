@@ -3,7 +3,6 @@ package io.otedama.payment;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -133,11 +132,7 @@ public final class PaymentPlanner {
 
     /** Empty for a name that is no address. */
     static byte[] script(String name, Network network) {
-        try {
-            return Address.parse(name, network).script();
-        } catch (AddressException e) {
-            return NONE;
-        }
+        return Address.tryParse(name, network).map(Address::script).orElse(NONE);
     }
 
     private List<Batch> batches(List<Payee> payees) {
