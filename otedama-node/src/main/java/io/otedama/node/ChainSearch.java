@@ -3,6 +3,7 @@ package io.otedama.node;
 import io.otedama.chain.Address;
 import io.otedama.chain.ChainRules.Landmark;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.node.rpc.CoinRpc;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * one of them has, or takes only one's addresses, or says that it is on a regtest.
  */
 public final class ChainSearch {
-    private static final byte[] KEY_HASH = new byte[20];
+    private static final String KEY_HASH = "00".repeat(20);
 
     private final CoinRpc rpc;
 
@@ -102,17 +103,9 @@ public final class ChainSearch {
 
     /** An address in the form that is the network's alone. */
     private static String sample(Network network) {
-        byte[] script = new byte[2 + KEY_HASH.length];
-        script[1] = (byte) KEY_HASH.length;
+        // pay-to-pubkey-hash, or its form of segwit
+        byte[] script = Hex.decode(network.bech32Prefix().isEmpty() ? "76a914" + KEY_HASH + "88ac" : "0014" + KEY_HASH);
         String cash = network.rules().cashaddrPrefix();
-        if (network.bech32Prefix().isEmpty()) {
-            script = new byte[5 + KEY_HASH.length];
-            script[0] = 0x76;
-            script[1] = (byte) 0xa9;
-            script[2] = (byte) KEY_HASH.length;
-            script[script.length - 2] = (byte) 0x88;
-            script[script.length - 1] = (byte) 0xac;
-        }
         String text = Address.ofScript(script, network).orElseThrow().toString();
         return cash.isEmpty() ? text : cash + ':' + text;
     }

@@ -168,10 +168,10 @@ final class CoinDaemon implements AutoCloseable {
      * go on over there until the next block, and keep one of the node's few threads. There is never a second one beside it.
      */
     LongPollTarget longPoll(Hash256 tip) {
-        return new LongPollTarget(name(), tip.toString(), this::awaitOtherThan, this::giveUpWait);
+        return new LongPollTarget(name(), tip, this::awaitOtherThan, this::giveUpWait);
     }
 
-    private String awaitOtherThan(String known) {
+    private Hash256 awaitOtherThan(Hash256 known) {
         if (System.nanoTime() - waitBusyUntilNs < 0) {
             throw new NodeException(name() + " may be busy with an earlier wait");
         }
@@ -180,7 +180,7 @@ final class CoinDaemon implements AutoCloseable {
         }
         while (true) {
             long askedNs = System.nanoTime();
-            String tip = awaitPiece(known);
+            Hash256 tip = awaitPiece(known);
             if (!tip.equals(known)) {
                 return tip;
             }
@@ -193,19 +193,17 @@ final class CoinDaemon implements AutoCloseable {
     /** Waits for another best block than this, a moment; false when there is none, or the node does not wait. */
     boolean sawOtherThan(Hash256 known) {
         try {
-            return !cannotWait && !awaitPiece(known.toString()).equals(known.toString());
+            return !cannotWait && !awaitPiece(known).equals(known);
         } catch (ForbiddenException | RpcException e) {
             return false;
         }
     }
 
     /** A node without the method, or without leave to call it, is not asked again: it logs each attempt. */
-    private String awaitPiece(String known) {
+    private Hash256 awaitPiece(Hash256 known) {
         try {
-            return longPollRpc
-                    .awaitBlock(Duration.ofNanos(pieceNs))
-                    .map(Hash256::toString)
-                    .orElse(known);
+            return longPollRpc.awaitBlock(Duration.ofNanos(pieceNs)).orElse(known);
+
         } catch (ForbiddenException e) {
             cannotWait = true;
             throw e;
@@ -263,17 +261,12 @@ final class CoinDaemon implements AutoCloseable {
     /** Feed thread. */
     void succeeded() {
         backoff.succeeded();
-        retryNow();
+        failing = false;
     }
 
     /** The node was away, and may have another configuration now. */
     void cameBack() {
         cannotWait = false;
-        retryNow();
-    }
-
-    /** The pause after a failure is over. */
-    void retryNow() {
         failing = false;
     }
 

@@ -3,6 +3,7 @@ package io.otedama.node;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
+import io.otedama.internal.RecentMap;
 import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.HeaderState;
@@ -17,10 +18,9 @@ import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -46,13 +46,11 @@ public final class CoreMergedNode implements MergedNode {
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(CoreMergedNode.class);
 
-    private final List<CoinDaemon> daemons;
-    private final List<BlockSubmitter> submitters;
-    private final ChainGuard guard;
+    private final DaemonGroup daemons;
     private final ChainView chain;
     private final PoolClock clock;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Map<Hash256, CoinDaemon> makers = new LinkedHashMap<>();
+    private final Map<Hash256, CoinDaemon> makers = Collections.synchronizedMap(RecentMap.byAge(REMEMBERED));
     private final MergedTip tip = new MergedTip();
 
     /** The version of each daemon, since it last failed. */
@@ -61,14 +59,10 @@ public final class CoreMergedNode implements MergedNode {
     private volatile CoinDaemon active;
     private volatile int height;
 
-    CoreMergedNode(List<CoinDaemon> daemons, ChainGuard guard, PoolClock clock) {
+    CoreMergedNode(DaemonGroup daemons, PoolClock clock) {
         this.clock = clock;
         this.daemons = daemons;
-        this.submitters = daemons.stream()
-                .map(daemon -> new RpcBlockSubmitter(daemon, guard::known))
-                .collect(Collectors.toUnmodifiableList());
-        this.guard = guard;
-        this.active = daemons.get(0);
+        this.active = daemons.all().get(0);
         this.chain = new RpcChainView(daemons, () -> new FeedState(active, tip.hash(), height, 0, ""));
     }
 
@@ -98,20 +92,19 @@ public final class CoreMergedNode implements MergedNode {
      * @throws io.otedama.error.ConfigurationException when the chain is unknown or the daemons disagree
      */
     public Network network() {
-        Network known = guard.known();
-        return Objects.requireNonNull(known != null ? known : guard.identify(daemons, false));
+        return daemons.network();
     }
 
     @Override
     public MergedWork work(String address) {
         List<NodeException> outages = new ArrayList<>();
-        int first = daemons.indexOf(active);
-        for (int i = 0; i < daemons.size(); i++) {
-            CoinDaemon daemon = daemons.get((first + i) % daemons.size());
+        List<CoinDaemon> inTurn = new ArrayList<>(daemons.all());
+        Collections.rotate(inTurn, -inTurn.indexOf(active));
+        for (CoinDaemon daemon : inTurn) {
             try {
                 MergedWork work = daemon.ask(rpc -> rpc.auxBlock(address));
                 tip.follow(daemon, new TipComparison.Offer(work.height(), work.previousBlock()));
-                remember(work.hash(), daemon);
+                makers.put(work.hash(), daemon);
                 active = daemon;
                 height = work.height();
                 ages.computeIfAbsent(daemon, this::ageOf);
@@ -136,21 +129,6 @@ public final class CoreMergedNode implements MergedNode {
         }
     }
 
-    private void remember(Hash256 block, CoinDaemon maker) {
-        synchronized (makers) {
-            makers.put(block, maker);
-            if (makers.size() > REMEMBERED) {
-                makers.remove(makers.keySet().iterator().next());
-            }
-        }
-    }
-
-    private @Nullable CoinDaemon makerOf(Hash256 block) {
-        synchronized (makers) {
-            return makers.get(block);
-        }
-    }
-
     /** The daemon says so at once where it has {@code waitfornewblock}; it is asked each second besides. */
     @Override
     public void awaitChange(Hash256 previousBlock, Duration longest) throws InterruptedException {
@@ -172,20 +150,15 @@ public final class CoreMergedNode implements MergedNode {
         }
     }
 
-    /** The daemon whose chain has the most work: the present one, unless another has more. */
+    /** The daemon whose chain has the most work: the present one, unless another is known to have more. */
     private CoinDaemon furthest(CoinDaemon present) {
-        CoinDaemon best = present;
-        ChainState most = stateOf(present);
-        for (CoinDaemon daemon : daemons) {
-            ChainState state = daemon == present ? most : stateOf(daemon);
-            if (most != null && state != null && most.isBehind(state)) {
-                best = daemon;
-                most = state;
-            }
+        ChainState own = stateOf(present);
+        CoinDaemon best =
+                own == null ? null : daemons.furthest(present, daemon -> daemon == present ? own : stateOf(daemon));
+        if (best == null || best == present) {
+            return present;
         }
-        if (best != present) {
-            LOG.warn("{} is behind {}, which gives the work from now on", present, best);
-        }
+        LOG.warn("{} is behind {}, which gives the work from now on", present, best);
         return best;
     }
 
@@ -200,7 +173,7 @@ public final class CoreMergedNode implements MergedNode {
 
     @Override
     public SubmitResult submit(Hash256 block, byte[] proof) {
-        CoinDaemon maker = makerOf(block);
+        CoinDaemon maker = makers.get(block);
         return maker == null ? submitToAll(block, proof) : submit(maker, block, proof);
     }
 
@@ -208,7 +181,7 @@ public final class CoreMergedNode implements MergedNode {
     private SubmitResult submitToAll(Hash256 block, byte[] proof) {
         SubmitResult result = SubmitResult.ACCEPTED;
         NodeException away = null;
-        for (CoinDaemon daemon : daemons) {
+        for (CoinDaemon daemon : daemons.all()) {
             try {
                 result = submit(daemon, block, proof);
                 if (result.isSuccess()) {
@@ -251,14 +224,14 @@ public final class CoreMergedNode implements MergedNode {
 
     @Override
     public List<BlockSubmitter> submitters() {
-        return submitters;
+        return daemons.submitters();
     }
 
     /** Breaks every call under way. */
     @Override
     public void close() {
         closed.countDown();
-        daemons.forEach(CoinDaemon::close);
+        daemons.close();
     }
 
     @Override

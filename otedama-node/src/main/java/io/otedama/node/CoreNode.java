@@ -6,7 +6,6 @@ import io.otedama.error.NodeException;
 import io.otedama.internal.Backoff;
 import io.otedama.node.notify.LongPoll;
 import io.otedama.node.notify.ZmqBlockSubscriber;
-import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.CoinNode;
@@ -14,10 +13,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TemplateSource;
 import java.util.List;
-import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
 
 /**
  * One or several Bitcoin-family daemons (Bitcoin Core, Litecoin Core and others) of the same chain, with failover. Make one with
@@ -33,15 +29,13 @@ import java.util.stream.Collectors;
  * in health only, and passes by itself.
  */
 public final class CoreNode implements CoinNode {
-    private static final int JITTER_PERCENT = 50;
+
     private static final String NAME = "node";
 
     /** Longest wait for one thread that does not end, for example because a listener blocks. */
     private static final long JOIN_TIMEOUT_MS = 5_000;
 
-    private final List<CoinDaemon> daemons;
-    private final List<BlockSubmitter> submitters;
-    private final ChainGuard guard;
+    private final DaemonGroup daemons;
     private final ChainView chain;
     private final TemplateFeed feed;
     private final DaemonWatch watch;
@@ -58,32 +52,20 @@ public final class CoreNode implements CoinNode {
     }
 
     CoreNode(
-            List<NodeEndpoint> endpoints,
+            DaemonGroup daemons,
             List<String> zmqAddresses,
-            ChainGuard guard,
             NodeTiming timing,
             PoolClock clock,
             ErrorHandler errors,
-            long seed,
+            Backoff backoff,
             boolean emptyBlocks) {
-        SplittableRandom random = new SplittableRandom(seed);
         this.clock = clock;
-        this.guard = guard;
-        this.daemons = endpoints.stream()
-                .map(e -> new CoinDaemon(e, timing, guard, backoff(timing, random), clock))
-                .collect(Collectors.toUnmodifiableList());
-        this.submitters = daemons.stream()
-                .map(daemon -> new RpcBlockSubmitter(daemon, guard::known))
-                .collect(Collectors.toUnmodifiableList());
-        this.longPoll = new LongPoll(inbox, backoff(timing, random), errors);
+        this.daemons = daemons;
+        this.longPoll = new LongPoll(inbox, backoff, errors);
         this.zmq = new ZmqBlockSubscriber(zmqAddresses, inbox, errors);
-        this.watch = new DaemonWatch(daemons, guard, timing.watch(), clock, inbox, errors);
-        this.feed = new TemplateFeed(daemons, guard, longPoll, inbox, timing, clock, errors, emptyBlocks);
+        this.watch = new DaemonWatch(daemons, timing.watch(), clock, inbox, errors);
+        this.feed = new TemplateFeed(daemons, longPoll, inbox, timing, clock, errors, emptyBlocks);
         this.chain = new RpcChainView(daemons, feed::state);
-    }
-
-    static Backoff backoff(NodeTiming timing, SplittableRandom random) {
-        return new Backoff(timing.backoffFirst(), timing.backoffMax(), JITTER_PERCENT, random.split());
     }
 
     public static CoreNodeBuilder builder() {
@@ -97,11 +79,7 @@ public final class CoreNode implements CoinNode {
 
     @Override
     public Network network() {
-        Network known = guard.known();
-        if (known == null) {
-            known = guard.identify(daemons, false);
-        }
-        return Objects.requireNonNull(known, "an intolerant identify throws when it cannot tell");
+        return daemons.network();
     }
 
     /** Blocks while it asks every node once, up to the connect or response time-out of each. */
@@ -111,7 +89,7 @@ public final class CoreNode implements CoinNode {
             throw new IllegalStateException("a node is started once");
         }
         try {
-            guard.identify(daemons, true);
+            daemons.guard().identify(daemons.all(), true);
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -132,7 +110,7 @@ public final class CoreNode implements CoinNode {
 
     @Override
     public List<BlockSubmitter> submitters() {
-        return submitters;
+        return daemons.submitters();
     }
 
     @Override
@@ -144,9 +122,11 @@ public final class CoreNode implements CoinNode {
     public ComponentHealth health() {
         Stage now = stage.get();
         if (now == Stage.STARTED) {
-            return NodeHealth.of(NAME, daemons, feed.state(), clock.nanoTime());
+            return NodeHealth.of(NAME, daemons.all(), feed.state(), clock.nanoTime());
         }
-        return now == Stage.NEW ? NodeHealth.beforeStart(NAME, guard.outage()) : ComponentHealth.down(NAME, "closed");
+        return now == Stage.NEW
+                ? NodeHealth.beforeStart(NAME, daemons.guard().outage())
+                : ComponentHealth.down(NAME, "closed");
     }
 
     /** Breaks every call under way, so that it takes a moment even while a node hangs. */
@@ -155,7 +135,7 @@ public final class CoreNode implements CoinNode {
         Stage before = stage.getAndSet(Stage.CLOSED);
         inbox.close();
         watch.stop();
-        daemons.forEach(CoinDaemon::close);
+        daemons.close();
         if (before != Stage.STARTED) {
             return;
         }

@@ -38,6 +38,7 @@ public final class CoreNodeBuilder {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoreNode.class);
     private static final Pattern ZMQ_ADDRESS = Pattern.compile("tcp://[^\\s@*]+:([0-9]{1,5})");
+    private static final int JITTER_PERCENT = 50;
     private static final int MAX_PORT = 65_535;
 
     /** What stands before it in a URL may be a password. */
@@ -164,17 +165,8 @@ public final class CoreNodeBuilder {
      * @throws ConfigurationException listing every mistake
      */
     public CoreNode build() {
-        check();
-        long random = seed != null ? seed : new SecureRandom().nextLong();
-        return new CoreNode(
-                endpoints,
-                zmqAddresses,
-                new ChainGuard(network, algorithm),
-                timing,
-                clock,
-                errors,
-                random,
-                emptyBlocks);
+        SplittableRandom random = new SplittableRandom(seed != null ? seed : new SecureRandom().nextLong());
+        return new CoreNode(daemons(random), zmqAddresses, timing, clock, errors, backoff(random), emptyBlocks);
     }
 
     /**
@@ -183,15 +175,20 @@ public final class CoreNodeBuilder {
      * @throws ConfigurationException listing every mistake
      */
     public CoreMergedNode buildMerged() {
+        return new CoreMergedNode(daemons(new SplittableRandom()), clock);
+    }
+
+    private DaemonGroup daemons(SplittableRandom random) {
         check();
         ChainGuard guard = new ChainGuard(network, algorithm);
-        Backoff unused = CoreNode.backoff(timing, new SplittableRandom());
-        return new CoreMergedNode(
-                endpoints.stream()
-                        .map(endpoint -> new CoinDaemon(endpoint, timing, guard, unused, clock))
-                        .toList(),
-                guard,
-                clock);
+        List<CoinDaemon> daemons = endpoints.stream()
+                .map(endpoint -> new CoinDaemon(endpoint, timing, guard, backoff(random), clock))
+                .toList();
+        return new DaemonGroup(daemons, guard);
+    }
+
+    private Backoff backoff(SplittableRandom random) {
+        return new Backoff(timing.backoffFirst(), timing.backoffMax(), JITTER_PERCENT, random.split());
     }
 
     private void check() {

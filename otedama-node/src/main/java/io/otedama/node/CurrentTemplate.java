@@ -93,20 +93,12 @@ final class CurrentTemplate {
                 || !t.paysAs(old)
                 || t.bits() != old.bits()
                 || t.version() != old.version()
-                || !sameTransactions(t.transactions(), old.transactions());
+                || !wtxids(t).equals(wtxids(old));
     }
 
-    /** In order, without a look at their bytes. */
-    private static boolean sameTransactions(List<TemplateTransaction> a, List<TemplateTransaction> b) {
-        if (a.size() != b.size()) {
-            return false;
-        }
-        for (int i = 0; i < a.size(); i++) {
-            if (!a.get(i).wtxid().equals(b.get(i).wtxid())) {
-                return false;
-            }
-        }
-        return true;
+    /** They tell the transactions and their order, without a look at their bytes. */
+    private static List<Hash256> wtxids(BlockTemplate of) {
+        return of.transactions().stream().map(TemplateTransaction::wtxid).toList();
     }
 
     /** This goes to the miners now. */

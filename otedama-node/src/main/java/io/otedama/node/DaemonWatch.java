@@ -10,7 +10,6 @@ import io.otedama.node.rpc.ChainState;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +34,7 @@ final class DaemonWatch {
             "; it knows of no newer block: unless it has just started, it has no good"
                     + " peers, enforces a rule that others do not, or its whole chain stands still (docs/chains.md)";
 
-    private final List<CoinDaemon> daemons;
-    private final ChainGuard guard;
+    private final DaemonGroup daemons;
     private final Duration interval;
     private final PoolClock clock;
     private final TipListener listener;
@@ -46,15 +44,9 @@ final class DaemonWatch {
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread = Threads.of(THREAD, this::run);
 
-    DaemonWatch(
-            List<CoinDaemon> daemons,
-            ChainGuard guard,
-            Duration interval,
-            PoolClock clock,
-            TipListener listener,
-            ErrorHandler errors) {
+    DaemonWatch(DaemonGroup daemons, Duration interval, PoolClock clock, TipListener listener, ErrorHandler errors) {
         this.daemons = daemons;
-        this.guard = guard;
+
         this.interval = interval;
         this.clock = clock;
         this.listener = listener;
@@ -71,23 +63,15 @@ final class DaemonWatch {
     private void run() {
         try {
             while (!stop.await(interval.toNanos(), TimeUnit.NANOSECONDS)) {
-                roundSafely();
+                errors.guard(THREAD, this::round);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void roundSafely() {
-        try {
-            round();
-        } catch (RuntimeException | Error e) {
-            errors.onError(THREAD, e, false);
-        }
-    }
-
     private void round() {
-        for (CoinDaemon daemon : daemons) {
+        for (CoinDaemon daemon : daemons.all()) {
             boolean wasUsable = daemon.probe().isUsable();
             look(daemon);
             if (!wasUsable && daemon.probe().isUsable()) {
@@ -96,33 +80,21 @@ final class DaemonWatch {
                 listener.onTipHint(TipHint.resync("watch of " + daemon.name()));
             }
         }
-        CoinDaemon best = best();
+        CoinDaemon best = daemons.furthest(
+                null, daemon -> daemon.probe().isUsable() ? daemon.probe().state() : null);
         if (best == null) {
             return;
         }
-        for (CoinDaemon daemon : daemons) { // those looked at first do not know yet how far the last ones are
+        for (CoinDaemon daemon : daemons.all()) { // those looked at first do not know yet how far the last ones are
             daemon.probe(daemon.probe().comparedWith(best.probe().state(), clock.nanoTime()));
         }
-        for (CoinDaemon daemon : daemons) {
+        for (CoinDaemon daemon : daemons.all()) {
             ChainState state = daemon.probe().state();
-            Network network = guard.known();
+            Network network = daemons.guard().known();
             if (daemon.probe().isUsable() && state != null && network != null) {
                 daemon.probe(daemon.probe().onBranch(branches.problem(daemon, state, best, network)));
             }
         }
-    }
-
-    /** The usable node whose chain has the most work, the first of several. */
-    private @Nullable CoinDaemon best() {
-        CoinDaemon best = null;
-        for (CoinDaemon daemon : daemons) {
-            ChainState state = daemon.probe().state();
-            ChainState most = best == null ? null : best.probe().state();
-            if (daemon.probe().isUsable() && state != null && (most == null || most.isBehind(state))) {
-                best = daemon;
-            }
-        }
-        return best;
     }
 
     private void look(CoinDaemon daemon) {
@@ -151,7 +123,7 @@ final class DaemonWatch {
 
     /** Its version is asked once each time that it comes back: another one needs a start. */
     private DaemonAge.@Nullable Doubt doubt(CoinDaemon daemon, Probe before, ChainState state) {
-        Network network = guard.known();
+        Network network = daemons.guard().known();
         if (network != null && !before.isUsable()) {
             ages.put(daemon, daemon.ask(rpc -> DaemonAge.of(rpc, network)));
         }
@@ -165,7 +137,7 @@ final class DaemonWatch {
 
     /** Test chains stand still for days, which nodes mistake for a download. */
     private boolean isDownloading(ChainState state) {
-        Network network = guard.known();
+        Network network = daemons.guard().known();
         boolean test = network != null && network.test();
         return state.initialDownload() && !(test && knowsOfNoMore(state));
     }

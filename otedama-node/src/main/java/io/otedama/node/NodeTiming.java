@@ -56,14 +56,4 @@ record NodeTiming(
         return new NodeTiming(
                 poll, watch, refresh, stuckAfter, value, backoffFirst, backoffMax, longPoll, rpc, circuit);
     }
-
-    NodeTiming withRpc(RpcLimits value) {
-        return new NodeTiming(
-                poll, watch, refresh, stuckAfter, returnAfter, backoffFirst, backoffMax, longPoll, value, circuit);
-    }
-
-    NodeTiming withCircuit(CircuitLimits value) {
-        return new NodeTiming(
-                poll, watch, refresh, stuckAfter, returnAfter, backoffFirst, backoffMax, longPoll, rpc, value);
-    }
 }

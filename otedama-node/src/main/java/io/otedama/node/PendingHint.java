@@ -28,7 +28,7 @@ final class PendingHint implements TipListener {
 
     @Override
     public synchronized void onTipHint(TipHint next) {
-        boolean keep = hint != null && hint.tip() == null && hint.longPollId() == null;
+        boolean keep = hint != null && hint.tip() == null;
         hint = keep ? hint : next; // "look again" is not to be hidden by "look at this"
         notifyAll();
     }

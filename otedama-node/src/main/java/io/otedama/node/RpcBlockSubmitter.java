@@ -10,6 +10,7 @@ import io.otedama.node.rpc.RpcLimits;
 import io.otedama.spi.BlockHolding;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.SubmitResult;
+import io.otedama.spi.SubmitResult.Outcome;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,18 @@ import org.slf4j.LoggerFactory;
  * the node fared lately. A time-out leaves the outcome unknown; submitting again is safe, the node then says {@code duplicate}.
  */
 final class RpcBlockSubmitter implements BlockSubmitter {
+    /**
+     * No verdict on the block at all: this node is behind the one that gave the work. It may have the parent in a moment,
+     * and it may be the only node left, so it must be asked again.
+     */
+    private static final String PARENT_UNKNOWN = "prev-blk-not-found";
+
+    /** The node's clock is more than two hours behind the block's time. It takes the same block later. */
+    private static final String TIME_TOO_NEW = "time-too-new";
+
+    /** The node has the block's data. That says nothing of its branch, nor whether the block was ever validated. */
+    private static final String DUPLICATE = "duplicate";
+
     private static final Logger LOG = LoggerFactory.getLogger(RpcBlockSubmitter.class);
 
     private final CoinDaemon daemon;
@@ -58,7 +71,7 @@ final class RpcBlockSubmitter implements BlockSubmitter {
             if (e.code() != RpcException.DECODE_FAILED) {
                 throw e;
             }
-            result = new SubmitResult(SubmitResult.Outcome.REJECTED, e.nodeMessage());
+            result = new SubmitResult(Outcome.REJECTED, e.nodeMessage());
         } catch (NodeException e) {
             LOG.debug(
                     "block {} could not be submitted: {}",
@@ -127,22 +140,31 @@ final class RpcBlockSubmitter implements BlockSubmitter {
     }
 
     private SubmitResult verdict(byte[] rawBlock, Hash256 blockHash, String word) {
-        switch (word) {
-            case SubmitVerdicts.PARENT_UNKNOWN -> {
-                missingParent = parentOf(rawBlock);
-                throw new NodeException(daemon + " does not know the block before it yet (" + word + ")");
-            }
-            case SubmitVerdicts.TIME_TOO_NEW ->
-                throw new NodeException(daemon + " calls its time too far ahead, and takes it later (" + word + ")");
-            case SubmitVerdicts.DUPLICATE -> {
-                return isLeftAside(blockHash)
-                        ? new SubmitResult(SubmitResult.Outcome.INCONCLUSIVE, word + ", not in the best chain")
-                        : SubmitVerdicts.of(word);
-            }
-            default -> {
-                return SubmitVerdicts.of(word);
-            }
+        if (word.equals(PARENT_UNKNOWN)) {
+            missingParent = parentOf(rawBlock);
+            throw new NodeException(daemon + " does not know the block before it yet (" + word + ")");
         }
+        if (word.equals(TIME_TOO_NEW)) {
+            throw new NodeException(daemon + " calls its time too far ahead, and takes it later (" + word + ")");
+        }
+        return word.equals(DUPLICATE) && isLeftAside(blockHash)
+                ? new SubmitResult(Outcome.INCONCLUSIVE, word + ", not in the best chain")
+                : meaning(word);
+    }
+
+    /**
+     * What a node's word on a submitted block means (BIP 22 and Bitcoin Core's validation).
+     *
+     * @param word empty when the node answered null
+     */
+    static SubmitResult meaning(String word) {
+        return switch (word) {
+            case "" -> new SubmitResult(Outcome.ACCEPTED, word);
+            case DUPLICATE -> new SubmitResult(Outcome.DUPLICATE, word);
+            case "duplicate-inconclusive", "inconclusive", "valid?" -> new SubmitResult(Outcome.INCONCLUSIVE, word);
+            default ->
+                new SubmitResult(Outcome.REJECTED, word); // "rejected", "duplicate-invalid", or a rule that it breaks
+        };
     }
 
     private boolean isLeftAside(Hash256 blockHash) {

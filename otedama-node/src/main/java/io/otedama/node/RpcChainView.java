@@ -20,10 +20,10 @@ import java.util.function.Supplier;
  * thread.
  */
 final class RpcChainView implements ChainView {
-    private final List<CoinDaemon> daemons;
+    private final DaemonGroup daemons;
     private final Supplier<FeedState> feed;
 
-    RpcChainView(List<CoinDaemon> daemons, Supplier<FeedState> feed) {
+    RpcChainView(DaemonGroup daemons, Supplier<FeedState> feed) {
         this.daemons = daemons;
         this.feed = feed;
     }
@@ -32,7 +32,7 @@ final class RpcChainView implements ChainView {
     public BlockPosition find(Hash256 blockHash) {
         List<String> outages = new ArrayList<>();
         boolean heardOf = false;
-        for (CoinDaemon daemon : inOrder()) {
+        for (CoinDaemon daemon : daemons.startingWith(feed.get().active())) {
             try {
                 Optional<HeaderState> header = daemon.ask(rpc -> rpc.header(blockHash));
                 if (header.isPresent()) {
@@ -45,7 +45,7 @@ final class RpcChainView implements ChainView {
                 outages.add(e.getMessage());
             }
         }
-        if (heardOf || outages.size() == daemons.size()) {
+        if (heardOf || outages.size() == daemons.all().size()) {
             throw new NodeException("no node can say where block " + blockHash + " is: " + String.join("; ", outages));
         }
         return BlockPosition.UNKNOWN;
@@ -63,7 +63,7 @@ final class RpcChainView implements ChainView {
 
     private Optional<byte[]> first(Function<CoinRpc, Optional<byte[]>> question) {
         NodeException outage = null;
-        for (CoinDaemon daemon : inOrder()) {
+        for (CoinDaemon daemon : daemons.startingWith(feed.get().active())) {
             try {
                 Optional<byte[]> answer = daemon.ask(question);
                 if (answer.isPresent()) {
@@ -97,17 +97,6 @@ final class RpcChainView implements ChainView {
             throw new NodeException(daemon.name() + " cannot judge block " + hash + ": its chain lacks block " + tip
                     + ", which the work builds on");
         }
-    }
-
-    private List<CoinDaemon> inOrder() {
-        CoinDaemon first = feed.get().active();
-        if (first == null || first == daemons.get(0)) {
-            return daemons;
-        }
-        List<CoinDaemon> order = new ArrayList<>(daemons);
-        order.remove(first);
-        order.add(0, first);
-        return order;
     }
 
     /**

@@ -57,7 +57,10 @@ final class TemplateFeed implements TemplateSource {
     private final PendingHint inbox;
     private final CurrentTemplate present;
     private final boolean emptyBlocks;
-    private final WorkCalls work = new WorkCalls();
+
+    /** Unknown fields with which blocks were taken, or not judged. */
+    private final Map<CoinDaemon, Set<String>> tried = new HashMap<>();
+
     private final List<TemplateListener> listeners = new CopyOnWriteArrayList<>();
     private final Thread thread = Threads.of(THREAD, this::run);
 
@@ -68,16 +71,15 @@ final class TemplateFeed implements TemplateSource {
     private volatile FeedState state = FeedState.NONE;
 
     TemplateFeed(
-            List<CoinDaemon> daemons,
-            ChainGuard guard,
+            DaemonGroup group,
             LongPoll longPoll,
             PendingHint inbox,
             NodeTiming timing,
             PoolClock clock,
             ErrorHandler errors,
             boolean emptyBlocks) {
-        this.daemons = daemons;
-        this.guard = guard;
+        this.daemons = group.all();
+        this.guard = group.guard();
         this.selector = new DaemonSelector(daemons, timing, clock);
         this.longPoll = longPoll;
         this.inbox = inbox;
@@ -160,7 +162,8 @@ final class TemplateFeed implements TemplateSource {
         if (daemon != active || known == null || pending.forced()) {
             return true;
         }
-        if (pending.hint() != null && isNews(pending.hint(), known)) {
+        if (pending.hint() != null
+                && !Objects.equals(pending.hint().tip(), known.template().previousBlock())) {
             return true;
         }
         if (clock.nanoTime() - fetchedNs >= timing.refresh().toNanos()
@@ -172,32 +175,19 @@ final class TemplateFeed implements TemplateSource {
                 && !daemon.ask(rpc -> rpc.bestBlock()).equals(known.template().previousBlock());
     }
 
-    private static boolean isNews(TipHint hint, NodeTemplate known) {
-        Hash256 tip = known.template().previousBlock();
-        if (hint.longPollId() != null) {
-            return !hint.longPollId().equals(tip.toString());
-        }
-        return hint.tip() == null || !hint.tip().equals(tip);
-    }
-
     /**
      * A node takes a while to build the first template on a new block: miners need not go on with the old work until then.
      *
      * @return false when another node has the block and this one has not: it is asked for a template once it says so itself
      */
     private boolean beginWithoutTransactions(CoinDaemon daemon, @Nullable TipHint hint) {
-        Hash256 named = hint == null ? null : namedBy(hint);
+        Hash256 named = hint == null ? null : hint.tip();
         if (!emptyBlocks || beginBy(daemon, named) || named == null) {
             return true;
         }
         return daemons.stream()
                 .filter(other -> other != daemon && other.probe().isUsable())
                 .noneMatch(other -> beginBy(other, named));
-    }
-
-    /** A wait for blocks names the newest by the text that it was begun with. */
-    private static @Nullable Hash256 namedBy(TipHint hint) {
-        return hint.longPollId() == null ? hint.tip() : Hash256.ofDisplay(hint.longPollId());
     }
 
     private boolean beginBy(CoinDaemon daemon, @Nullable Hash256 named) {
@@ -215,7 +205,7 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private void fetch(CoinDaemon daemon, boolean forced) {
-        NodeTemplate answer = work.ask(daemon, network());
+        NodeTemplate answer = askForWork(daemon, network());
         BlockTemplate template = answer.template();
         TipComparison.Verdict verdict = present.judge(daemon, template);
         if (daemon != active) {
@@ -239,6 +229,27 @@ final class TemplateFeed implements TemplateSource {
             deliver(new TemplateUpdate(template, verdict == TipComparison.Verdict.REORG, daemon.name()));
         }
         present.lookUpTip(daemon, template, newTip);
+    }
+
+    /**
+     * Where a template says more than the pool understands, the daemon judges a block before miners work on one: a newer
+     * daemon may only be more talkative, or want others to be paid.
+     *
+     * @throws NodeException when the daemon gives no work, or none that the pool can use
+     */
+    private NodeTemplate askForWork(CoinDaemon daemon, Network network) {
+        NodeTemplate answer = daemon.ask(rpc -> rpc.template(network));
+        Set<String> known = tried.computeIfAbsent(daemon, d -> new HashSet<>());
+        List<String> unknown = BlockTrial.unknownParts(answer);
+        if (!known.containsAll(unknown)) {
+            BlockTrial trial = daemon.ask(rpc -> BlockTrial.of(rpc, answer));
+            if (trial.outcome() == BlockTrial.Outcome.REFUSED) {
+                throw new NodeException(daemon + ": " + trial.about(answer));
+            }
+            LOG.warn("{}: {}", daemon, trial.about(answer));
+            known.addAll(unknown);
+        }
+        return answer;
     }
 
     private Network network() {
@@ -300,35 +311,5 @@ final class TemplateFeed implements TemplateSource {
                         .map(daemon -> daemon.probe().trouble())
                         .filter(trouble -> !trouble.isEmpty())
                         .collect(Collectors.joining("; ")));
-    }
-
-    /**
-     * Asks daemons for work. Where a template says more than the pool understands, the daemon judges a block before miners work on one: a
-     * newer daemon may only be more talkative, or want others to be paid. Feed thread.
-     */
-    @SuppressWarnings("removal")
-    private static final class WorkCalls {
-        private static final Logger LOG = LoggerFactory.getLogger(TemplateFeed.class);
-
-        /** Unknown fields with which blocks were taken, or not judged. */
-        private final Map<CoinDaemon, Set<String>> tried = new HashMap<>();
-
-        /**
-         * @throws NodeException when the daemon gives no work, or none that the pool can use
-         */
-        NodeTemplate ask(CoinDaemon daemon, Network network) {
-            NodeTemplate answer = daemon.ask(rpc -> rpc.template(network));
-            Set<String> known = tried.computeIfAbsent(daemon, d -> new HashSet<>());
-            List<String> unknown = BlockTrial.unknownParts(answer);
-            if (!known.containsAll(unknown)) {
-                BlockTrial trial = daemon.ask(rpc -> BlockTrial.of(rpc, answer));
-                if (trial.outcome() == BlockTrial.Outcome.REFUSED) {
-                    throw new NodeException(daemon + ": " + trial.about(answer));
-                }
-                LOG.warn("{}: {}", daemon, trial.about(answer));
-                known.addAll(unknown);
-            }
-            return answer;
-        }
     }
 }

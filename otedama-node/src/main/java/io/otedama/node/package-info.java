@@ -7,11 +7,12 @@
  *        +--------------------+----------------------+----------------------+
  *   TemplateSource        BlockSubmitter          ChainView              health
  *   TemplateFeed          RpcBlockSubmitter       RpcChainView           NodeHealth
- *    | PendingHint &lt;- notify  (SubmitVerdicts)        |                     |
+ *    | PendingHint &lt;- notify |                        |                     |
  *    | DaemonSelector        | never held back        |                     |
  *    | TipComparison         |                        |                     |
  *    +---------------+-------+------------------------+                     |
  *                CoinDaemon, one per node  &lt;---- DaemonWatch (Probe) -------+
+ *                    |  DaemonGroup: all of one chain, and which is furthest; also behind CoreMergedNode
  *                    |  ChainGuard: no node of another chain gets past
  *                io.otedama.node.rpc -> HTTP
  * </pre>

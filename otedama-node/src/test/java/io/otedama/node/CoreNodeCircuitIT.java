@@ -33,7 +33,7 @@ class CoreNodeCircuitIT {
     @BeforeEach
     void start() {
         node = TestNodes.builder(fake)
-                .timing(TestNodes.FAST.withCircuit(new CircuitLimits(10, 5, 50, PAUSE, PAUSE)))
+                .timing(TestNodes.fastWith(TestNodes.FAST.rpc(), new CircuitLimits(10, 5, 50, PAUSE, PAUSE)))
                 .clock(clock)
                 .build();
         node.templates().subscribe(recorder);

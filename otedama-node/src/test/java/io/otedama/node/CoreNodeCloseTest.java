@@ -40,8 +40,9 @@ class CoreNodeCloseTest {
 
     @Test
     void closeIsQuickWhileTheNodeHangs() {
-        NodeTiming patient = TestNodes.FAST.withRpc(
-                new RpcLimits(Duration.ofSeconds(30), Duration.ofSeconds(30), RpcLimits.MAX_RESPONSE_BYTES));
+        NodeTiming patient = TestNodes.fastWith(
+                new RpcLimits(Duration.ofSeconds(30), Duration.ofSeconds(30), RpcLimits.MAX_RESPONSE_BYTES),
+                TestNodes.FAST.circuit());
         try (FakeNode fake = new FakeNode(Network.BITCOIN_REGTEST)) {
             CoreNode node = TestNodes.builder(fake).timing(patient).build();
             node.start();

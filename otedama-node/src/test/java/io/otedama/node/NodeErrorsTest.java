@@ -4,6 +4,7 @@ import static io.otedama.node.TestNodes.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.internal.Backoff;
 import io.otedama.node.TestNodes.Recorder;
@@ -53,10 +54,10 @@ class NodeErrorsTest {
             poll.start();
             poll.follow(new LongPollTarget(
                     "node",
-                    "old",
-                    id -> {
+                    Hash256.ZERO,
+                    known -> {
                         failOnce();
-                        return "new";
+                        return Hash256.ofDisplay("11".repeat(Hash256.BYTES));
                     },
                     () -> {}));
             await().atMost(SOON).until(() -> hints.size() == 1);

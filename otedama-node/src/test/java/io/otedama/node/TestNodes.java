@@ -93,4 +93,19 @@ final class TestNodes {
             return isEmpty() ? 0 : last().template().height();
         }
     }
+
+    /** {@link #FAST} with other limits. */
+    static NodeTiming fastWith(RpcLimits rpc, CircuitLimits circuit) {
+        return new NodeTiming(
+                FAST.poll(),
+                FAST.watch(),
+                FAST.refresh(),
+                FAST.stuckAfter(),
+                FAST.returnAfter(),
+                FAST.backoffFirst(),
+                FAST.backoffMax(),
+                FAST.longPoll(),
+                rpc,
+                circuit);
+    }
 }

@@ -1,5 +1,6 @@
 package io.otedama.node.notify;
 
+import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Backoff;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps one long poll open at the node that gives the work. One thread; it waits for the newest target it was given
  * with {@link #follow}, hints when the node answers, and then waits for the next target: the receiver of the hint
- * fetches a template and calls {@code follow} with its id. So there is never more than one hint per fetch.
+ * fetches a template and calls {@code follow} with its tip. So there is never more than one hint per fetch.
  */
 public final class LongPoll implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LongPoll.class);
@@ -27,7 +28,7 @@ public final class LongPoll implements AutoCloseable {
     private @Nullable LongPollTarget next; // guarded by lock; null: nothing new to wait for
     private @Nullable LongPollTarget current; // guarded by lock; the call under way
     private boolean closed; // guarded by lock
-    private @Nullable Thread thread;
+    private final Thread thread = Threads.of(THREAD, this::run);
 
     /**
      * @param listener called on this object's thread
@@ -40,14 +41,12 @@ public final class LongPoll implements AutoCloseable {
     }
 
     public void start() {
-        Thread t = Threads.of(THREAD, this::run);
-        thread = t;
-        t.start();
+        thread.start();
     }
 
     /**
      * Waits for this from now on. A call under way at the same node goes on, because it will answer by itself when the
-     * id is old; one at another node is given up. Any thread; returns at once.
+     * tip is old; one at another node is given up. Any thread; returns at once.
      */
     public void follow(LongPollTarget target) {
         LongPollTarget given = null;
@@ -75,13 +74,13 @@ public final class LongPoll implements AutoCloseable {
 
     private void poll(LongPollTarget target) throws InterruptedException {
         try {
-            String id = target.call().await(target.longPollId());
-            if (id.equals(target.longPollId())) {
+            Hash256 tip = target.call().apply(target.tip());
+            if (tip.equals(target.tip())) {
                 throw new NodeException(target.node() + " answers a long poll although nothing changed");
             }
             backoff.succeeded();
-            if (!isSuperseded(target, id)) {
-                listener.onTipHint(TipHint.ofLongPoll("long poll of " + target.node(), id));
+            if (!isSuperseded(target, tip)) {
+                listener.onTipHint(TipHint.ofTip("long poll of " + target.node(), tip));
             }
         } catch (NodeException e) {
             LOG.debug("long poll: {}", e.getMessage());
@@ -97,12 +96,12 @@ public final class LongPoll implements AutoCloseable {
     }
 
     /** True when the template that woke us has been fetched in the meantime. */
-    private boolean isSuperseded(LongPollTarget answered, String id) {
+    private boolean isSuperseded(LongPollTarget answered, Hash256 tip) {
         synchronized (lock) {
-            if (next != null && next.longPollId().equals(answered.longPollId()) && isSameNode(answered)) {
+            if (next != null && next.tip().equals(answered.tip()) && isSameNode(answered)) {
                 next = null; // would answer the same at once
             }
-            return next != null && next.longPollId().equals(id);
+            return next != null && next.tip().equals(tip);
         }
     }
 
@@ -142,11 +141,11 @@ public final class LongPoll implements AutoCloseable {
             closed = true;
             lock.notifyAll();
         }
-        Thread t = thread;
+
         try {
-            for (long waitedMs = 0; t != null && t.isAlive() && waitedMs < CLOSE_TIMEOUT_MS; waitedMs += JOIN_MS) {
+            for (long waitedMs = 0; thread.isAlive() && waitedMs < CLOSE_TIMEOUT_MS; waitedMs += JOIN_MS) {
                 cancelCurrent(); // again and again: the call may have been about to begin
-                t.join(JOIN_MS);
+                thread.join(JOIN_MS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,22 +1,15 @@
 package io.otedama.node.notify;
 
+import io.otedama.chain.Hash256;
+import java.util.function.UnaryOperator;
+
 /**
  * What to wait for, and where.
  *
  * @param node name of the node, without secrets
- * @param longPollId of the newest template known
- * @param call blocks until the node has something newer and returns the new id; throws NodeException when the node
- *     fails or nothing happened for long
+ * @param tip the best block that is known
+ * @param call blocks until the node has another one than it is given, and returns that; throws NodeException when the
+ *     node fails or does not wait
  * @param cancel makes {@code call} throw soon; any thread
  */
-public record LongPollTarget(String node, String longPollId, Call call, Runnable cancel) {
-    /** The blocking call. */
-    @FunctionalInterface
-    public interface Call {
-        /**
-         * @return the new long poll id, empty when the node gave none
-         * @throws io.otedama.error.NodeException when the node failed or kept quiet until the time-out
-         */
-        String await(String longPollId);
-    }
-}
+public record LongPollTarget(String node, Hash256 tip, UnaryOperator<Hash256> call, Runnable cancel) {}

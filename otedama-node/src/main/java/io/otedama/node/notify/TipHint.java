@@ -9,20 +9,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source who says so, for logs
  * @param tip the new best block, if the notification names it
- * @param longPollId the id of the newest template, if it came by long poll
  */
-public record TipHint(
-        String source, @Nullable Hash256 tip, @Nullable String longPollId) {
+public record TipHint(String source, @Nullable Hash256 tip) {
     /** Something may have changed; nobody says what. */
     public static TipHint resync(String source) {
-        return new TipHint(source, null, null);
+        return new TipHint(source, null);
     }
 
     public static TipHint ofTip(String source, Hash256 tip) {
-        return new TipHint(source, tip, null);
-    }
-
-    public static TipHint ofLongPoll(String source, String longPollId) {
-        return new TipHint(source, null, longPollId.isEmpty() ? null : longPollId);
+        return new TipHint(source, tip);
     }
 }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
 
@@ -35,7 +34,7 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
     private final ErrorHandler errors;
     private final Set<String> failing = new HashSet<>(); // this thread only
     private final CountDownLatch stop = new CountDownLatch(1);
-    private @Nullable Thread thread;
+    private final Thread thread = Threads.of(THREAD, this::run);
 
     /**
      * @param addresses for example {@code tcp://127.0.0.1:28332}
@@ -49,12 +48,9 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
 
     /** Begins to listen; does nothing when there is no address. */
     public void start() {
-        if (addresses.isEmpty()) {
-            return;
+        if (!addresses.isEmpty()) {
+            thread.start();
         }
-        Thread t = Threads.of(THREAD, this::run);
-        thread = t;
-        t.start();
     }
 
     private void run() {
@@ -139,9 +135,6 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
     @Override
     public void close() {
         stop.countDown();
-        Thread t = thread;
-        if (t != null) {
-            Threads.join(t, CLOSE_TIMEOUT_MS);
-        }
+        Threads.join(thread, CLOSE_TIMEOUT_MS);
     }
 }
