@@ -4,6 +4,7 @@ import io.otedama.chain.ChainRules.Landmark;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
+import io.otedama.internal.MalformedAnswerException;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.HeaderState;
 import java.util.ArrayList;
@@ -87,10 +88,10 @@ public final class UnknownChain {
         try {
             var unused = rpc.template(RULES);
             return "";
+        } catch (MalformedAnswerException e) {
+            return String.valueOf(e.getMessage());
         } catch (NodeException e) {
-            String why = String.valueOf(e.getMessage());
-            boolean field = why.contains(": getblocktemplate."); // and no silence
-            return field && !why.contains(CoinRpc.UNMET_DEMAND) ? why : "";
+            return ""; // silence, or a demand that a description explains
         }
     }
 

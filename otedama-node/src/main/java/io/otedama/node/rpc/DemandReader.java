@@ -55,7 +55,8 @@ final class DemandReader {
     void refuseUnmet() {
         for (String demand : DEMANDS) {
             if (isUnmet(demand)) {
-                throw fields.wrong(demand, CoinRpc.UNMET_DEMAND);
+                throw new NodeException(
+                        fields.where() + "." + demand + " " + CoinRpc.UNMET_DEMAND, Fields.UNUSABLE, null);
             }
         }
     }

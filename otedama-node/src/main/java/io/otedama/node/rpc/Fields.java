@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
+import io.otedama.internal.MalformedAnswerException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 
@@ -19,7 +20,7 @@ record Fields(String where, JsonNode object) {
 
     Fields {
         if (!object.isObject()) {
-            throw new NodeException(where + " is not an object", UNUSABLE, null);
+            throw new MalformedAnswerException(where + " is not an object", UNUSABLE);
         }
     }
 
@@ -111,6 +112,6 @@ record Fields(String where, JsonNode object) {
     }
 
     NodeException wrong(String name, String problem) {
-        return new NodeException(where + "." + name + " " + problem, UNUSABLE, null);
+        return new MalformedAnswerException(where + "." + name + " " + problem, UNUSABLE);
     }
 }

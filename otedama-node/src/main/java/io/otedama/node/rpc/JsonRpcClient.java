@@ -10,9 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -94,12 +92,12 @@ public final class JsonRpcClient implements AutoCloseable {
 
     /** A light question: waits for {@link RpcLimits#QUICK_TIMEOUT} at most. */
     public JsonNode ask(String method, Object... params) {
-        return usual(Kind.USUAL, quickTimeout(), method, List.of(params));
+        return json(http, Kind.USUAL, quickTimeout(), method, List.of(params));
     }
 
     /** As {@link #ask}, never held back. */
     public JsonNode askUrgently(String method, Object... params) {
-        return usual(Kind.URGENT, quickTimeout(), method, List.of(params));
+        return json(http, Kind.URGENT, quickTimeout(), method, List.of(params));
     }
 
     /**
@@ -107,8 +105,7 @@ public final class JsonRpcClient implements AutoCloseable {
      * few seconds, which keeps it open, and for what miners wait for.
      */
     JsonNode askWarm(String method, Object... params) {
-        LongFunction<HttpEntity> body = id -> body(id, method, List.of(params));
-        return authorized(Kind.USUAL, login -> attempt(warm, login, Kind.USUAL, quickTimeout(), method, body));
+        return json(warm, Kind.USUAL, quickTimeout(), method, List.of(params));
     }
 
     private Duration quickTimeout() {
@@ -125,17 +122,12 @@ public final class JsonRpcClient implements AutoCloseable {
      * @throws NodeException when there is no answer or none that can be understood
      */
     public JsonNode call(Duration responseTimeout, String method, List<?> params) {
-        return usual(Kind.USUAL, responseTimeout, method, params);
+        return json(http, Kind.USUAL, responseTimeout, method, params);
     }
 
     /** As {@link #call(Duration, String, List)}, for a question that the node leaves open on purpose: a long poll. */
     public JsonNode await(Duration responseTimeout, String method, List<?> params) {
-        return usual(Kind.PATIENT, responseTimeout, method, params);
-    }
-
-    private JsonNode usual(Kind kind, Duration responseTimeout, String method, List<?> params) {
-        return authorized(
-                kind, login -> attempt(http, login, kind, responseTimeout, method, id -> body(id, method, params)));
+        return json(http, Kind.PATIENT, responseTimeout, method, params);
     }
 
     /**
@@ -153,110 +145,103 @@ public final class JsonRpcClient implements AutoCloseable {
      */
     JsonNode callUrgently(Duration responseTimeout, String method, byte[] bytes, Runnable beforeEnd) {
         LongFunction<HttpEntity> body = id -> new HexParameter(id, method, bytes, beforeEnd);
-        return authorized(Kind.URGENT, login -> attempt(warm, login, Kind.URGENT, responseTimeout, method, body));
+        return send(new Call(warm, Kind.URGENT, responseTimeout, method, body));
     }
 
-    private static HttpEntity body(long id, String method, List<?> params) {
-        return new ByteArrayEntity(RpcMessage.request(id, method, params), ContentType.APPLICATION_JSON);
+    private JsonNode json(HttpConnections via, Kind kind, Duration timeout, String method, List<?> params) {
+        LongFunction<HttpEntity> body =
+                id -> new ByteArrayEntity(RpcMessage.request(id, method, params), ContentType.APPLICATION_JSON);
+        return send(new Call(via, kind, timeout, method, body));
     }
 
-    private JsonNode authorized(Kind kind, Function<String, JsonNode> attempt) {
+    /**
+     * @param timeout of silence
+     * @param body for the id of an attempt
+     */
+    private record Call(
+            HttpConnections via, Kind kind, Duration timeout, String method, LongFunction<HttpEntity> body) {}
+
+    private JsonNode send(Call call) {
         Credentials credentials = endpoint.credentials();
-        return gate.pass(kind, () -> {
+        return gate.pass(call.kind, () -> {
             String login = credentials.authorization();
             try {
-                return attempt.apply(login);
+                return attempt(call, login);
             } catch (UnauthorizedException e) {
                 if (!credentials.refresh(login)) { // so a call is repeated only when the node has written a new cookie
                     throw e;
                 }
-                return attempt.apply(credentials.authorization());
+                return attempt(call, credentials.authorization());
             }
         });
     }
 
-    private JsonNode attempt(
-            HttpConnections via,
-            String login,
-            Kind kind,
-            Duration responseTimeout,
-            String method,
-            LongFunction<HttpEntity> bodyOf) {
+    private JsonNode attempt(Call call, String login) {
         long id = nextId.getAndIncrement();
-        HttpEntity body = bodyOf.apply(id);
+        HttpEntity body = call.body.apply(id);
         Answer answer;
         retries.onCall();
-        CallSlots.Slot slot = slot(kind, responseTimeout, method);
+        CallSlots.Slot slot = slot(call);
         try {
-            answer = exchangeOrRepeat(via, login, kind, responseTimeout, method, body);
+            answer = exchangeOrRepeat(call, login, body);
+        } catch (IOException e) {
+            throw closed
+                    ? new BrokenOffException("the connection to " + name() + " was closed during " + call.method, e)
+                    : Outage.of(name(), e, call.method, call.timeout);
         } finally {
             slot.close();
         }
         if (answer.status() == HttpStatus.SC_UNAUTHORIZED) {
             throw new UnauthorizedException(name());
         }
-        return RpcMessage.result(name(), method, id, answer);
+        return RpcMessage.result(name(), call.method, id, answer);
     }
 
-    private CallSlots.Slot slot(Kind kind, Duration responseTimeout, String method) {
-        Duration patience = guest ? responseTimeout : limits.connectTimeout();
+    private CallSlots.Slot slot(Call call) {
+        Duration patience = guest ? call.timeout : limits.connectTimeout();
         CallSlots.Slot slot = null;
         try {
-            slot = slots.take(kind, guest, patience.toNanos(), () -> closed);
+            slot = slots.take(call.kind, guest, patience.toNanos(), () -> closed);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         if (slot == null) {
-            throw new BrokenOffException(name() + " has too many calls under way to take " + method);
+            throw new BrokenOffException(name() + " has too many calls under way to take " + call.method);
         }
         return slot;
     }
 
-    private Answer exchangeOrRepeat(
-            HttpConnections via, String login, Kind kind, Duration responseTimeout, String method, HttpEntity body) {
+    /** Once more when the node closed an idle connection in the moment we used it: it has not seen the call. */
+    private Answer exchangeOrRepeat(Call call, String login, HttpEntity body) throws IOException {
         try {
-            return exchange(via, login, responseTimeout, body);
+            return exchange(call, login, body);
         } catch (NoHttpResponseException e) {
-            via.dropIdle(); // the others have waited longer than this one
-            if (kind != Kind.URGENT && !retries.tryRetry()) {
-                throw failure(method, responseTimeout, e);
+            call.via.dropIdle(); // the others have waited longer than this one
+            if (call.kind != Kind.URGENT && !retries.tryRetry()) {
+                throw e;
             }
-            return onceMore(via, login, responseTimeout, method, body);
-        } catch (IOException e) {
-            throw failure(method, responseTimeout, e);
+            return exchange(call, login, body);
         }
     }
 
-    /** The node closed an idle connection in the moment we used it; it has not seen the call. */
-    private Answer onceMore(
-            HttpConnections via, String login, Duration responseTimeout, String method, HttpEntity body) {
-        try {
-            return exchange(via, login, responseTimeout, body);
-        } catch (IOException e) {
-            throw failure(method, responseTimeout, e);
-        }
-    }
-
-    private Answer exchange(HttpConnections via, String login, Duration responseTimeout, HttpEntity body)
-            throws IOException {
+    private Answer exchange(Call call, String login, HttpEntity body) throws IOException {
         HttpPost post = new HttpPost(endpoint.path());
         post.setHeader("Authorization", login);
         post.setEntity(body);
         post.setConfig(RequestConfig.custom()
-                .setResponseTimeout(Timeout.of(responseTimeout))
+                .setResponseTimeout(Timeout.of(call.timeout))
                 .setConnectionRequestTimeout(Timeout.of(limits.connectTimeout()))
                 .setAuthenticationEnabled(false)
                 .build());
-        long deadlineNs =
-                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(responseTimeout.toMillis()) * RpcLimits.TOTAL_FACTOR;
+        long deadlineNs = System.nanoTime() + call.timeout.toNanos() * RpcLimits.TOTAL_FACTOR;
         underWay.add(post);
         try {
             if (closed) {
                 throw new BrokenOffException("the connection to " + name() + " is closed");
             }
-            return via.client().execute(host, post, r -> Answer.read(r, limits.maxResponseBytes(), deadlineNs));
+            return call.via.client().execute(host, post, r -> Answer.read(r, limits.maxResponseBytes(), deadlineNs));
         } catch (SocketException e) {
-            boolean broke = via == warm && !post.isCancelled() && !(e instanceof ConnectException);
+            boolean broke = call.via == warm && !post.isCancelled() && !(e instanceof ConnectException);
             throw broke
                     ? new NoHttpResponseException(e.getMessage(), e)
                     : e; // a warm one is not looked at before it is used
@@ -265,13 +250,6 @@ public final class JsonRpcClient implements AutoCloseable {
         } finally {
             underWay.remove(post);
         }
-    }
-
-    private NodeException failure(String method, Duration responseTimeout, IOException e) {
-        if (closed) {
-            return new BrokenOffException("the connection to " + name() + " was closed during " + method, e);
-        }
-        return Outage.of(name(), e, method, responseTimeout);
     }
 
     /** Of what may be repeated because a connection broke. */

@@ -23,6 +23,10 @@ final class Outage {
     static final String RPC_PORT = "Is this its port for commands (rpcport: 8332 for Bitcoin, 9332 for Litecoin)?";
     private static final String RUNNING = "Is it running, with server=1, and may this machine connect (rpcallowip)?";
 
+    private static final String TRUST =
+            "The daemon itself speaks http. Of a proxy before it, Java must trust the certificate"
+                    + " (keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE)";
+
     /** Where daemons talk to each other, and where the same daemon takes commands. */
     private static final Map<String, String> RPC_OF_PEER_PORT = Map.of(
             "8333", "8332",
@@ -39,89 +43,58 @@ final class Outage {
      * @param node its host and port
      */
     static NodeException of(String node, IOException e, String method, Duration responseTimeout) {
-        String problem = node + " " + describe(e, method, responseTimeout);
-        return e instanceof RequestFailedException
-                ? new BrokenOffException(problem, e)
-                : new NodeException(problem, question(e), remedy(node, e), e);
-    }
-
-    private static String describe(IOException e, String method, Duration responseTimeout) {
-        if (e instanceof ConnectTimeoutException) {
-            return "cannot be reached: no connection in time";
-        }
-        if (e instanceof ConnectionRequestTimeoutException) {
-            return "has too many calls under way to take " + method;
-        }
-        if (isRefused(e)) {
-            return "cannot be reached: connection refused or no route";
-        }
-        if (e instanceof UnknownHostException) {
-            return "cannot be reached: the host name is unknown";
-        }
-        if (e instanceof SocketTimeoutException) {
-            return "did not answer " + method + " within " + responseTimeout.toMillis() + " ms";
-        }
-        if (e instanceof Answer.ResponseTooLargeException) {
-            return "answers " + method + " with " + e.getMessage();
-        }
         if (e instanceof RequestFailedException) {
-            return "was not waited for any longer during " + method;
+            return new BrokenOffException(node + " was not waited for any longer during " + method, e);
         }
-        if (isUntrusted(e)) {
-            return "shows a certificate that this Java does not trust: "
-                    + RpcMessage.excerpt(String.valueOf(e.getMessage()));
+        if (e instanceof ConnectException || e instanceof NoRouteToHostException) {
+            return new NodeException(
+                    node + " cannot be reached: connection refused or no route", IS_IT_RUNNING, RUNNING, e);
         }
-        if (e instanceof SSLException) {
-            return "broke off TLS during " + method + " (" + RpcMessage.excerpt(String.valueOf(e.getMessage())) + ")";
-        }
-        if (isHungUp(e)) {
-            return "broke the connection during " + method;
-        }
-        return "broke the connection during " + method + " (" + e.getClass().getSimpleName() + ")";
-    }
-
-    private static String question(IOException e) {
-        if (isRefused(e)) {
-            return IS_IT_RUNNING;
-        }
-        if (e instanceof SSLException && !isUntrusted(e)) {
-            return "is it really https://?";
-        }
-        return isHungUp(e) ? "may this machine connect (rpcallowip)?" : "";
-    }
-
-    private static String remedy(String node, IOException e) {
         if (e instanceof UnknownHostException) {
-            return "Correct the name, or write its address";
+            return new NodeException(
+                    node + " cannot be reached: the host name is unknown", "Correct the name, or write its address", e);
         }
-        if (isRefused(e)) {
-            return RUNNING;
-        }
+        Diagnosis found = diagnose(e, method, responseTimeout);
         String port = node.substring(node.lastIndexOf(':') + 1);
         String rpc = RPC_OF_PEER_PORT.get(port);
-        if (rpc != null) {
-            return port + " is its port for other nodes. Write " + rpc;
+        String remedy = rpc == null ? found.remedy : port + " is its port for other nodes. Write " + rpc;
+        return new NodeException(node + " " + found.problem, found.question, remedy, e);
+    }
+
+    /**
+     * @param question may be empty
+     * @param remedy unless the port is the wrong one
+     */
+    private record Diagnosis(String problem, String question, String remedy) {}
+
+    private static Diagnosis diagnose(IOException e, String method, Duration timeout) {
+        if (e instanceof ConnectTimeoutException) {
+            return new Diagnosis("cannot be reached: no connection in time", "", RUNNING);
         }
-        if (e instanceof SSLException) {
-            return "The daemon itself speaks http. Of a proxy before it, Java must trust the certificate"
-                    + " (keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE)";
+        if (e instanceof ConnectionRequestTimeoutException) {
+            return new Diagnosis("has too many calls under way to take " + method, "", RPC_PORT);
         }
         if (e instanceof SocketTimeoutException) {
-            return RUNNING;
+            return new Diagnosis("did not answer " + method + " within " + timeout.toMillis() + " ms", "", RUNNING);
         }
-        return isHungUp(e) ? RPC_PORT + " May this machine connect (rpcallowip)?" : RPC_PORT;
-    }
-
-    private static boolean isRefused(IOException e) {
-        return e instanceof ConnectException || e instanceof NoRouteToHostException;
-    }
-
-    private static boolean isUntrusted(IOException e) {
-        return e instanceof SSLPeerUnverifiedException || e.getCause() instanceof CertificateException;
-    }
-
-    /** So does Bitcoin Core 32 to strangers. */
-    private static boolean isHungUp(IOException e) {
-        return e instanceof NoHttpResponseException || e instanceof SocketException;
+        if (e instanceof Answer.ResponseTooLargeException) {
+            return new Diagnosis("answers " + method + " with " + e.getMessage(), "", RPC_PORT);
+        }
+        String said = RpcMessage.excerpt(String.valueOf(e.getMessage()));
+        if (e instanceof SSLPeerUnverifiedException || e.getCause() instanceof CertificateException) {
+            return new Diagnosis("shows a certificate that this Java does not trust: " + said, "", TRUST);
+        }
+        if (e instanceof SSLException) {
+            return new Diagnosis("broke off TLS during " + method + " (" + said + ")", "is it really https://?", TRUST);
+        }
+        String broke = "broke the connection during " + method;
+        if (e instanceof NoHttpResponseException
+                || e instanceof SocketException) { // so does Bitcoin Core 32 to strangers
+            return new Diagnosis(
+                    broke,
+                    "may this machine connect (rpcallowip)?",
+                    RPC_PORT + " May this machine connect (rpcallowip)?");
+        }
+        return new Diagnosis(broke + " (" + e.getClass().getSimpleName() + ")", "", RPC_PORT);
     }
 }

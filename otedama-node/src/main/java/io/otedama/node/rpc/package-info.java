@@ -8,7 +8,7 @@
  *        |   CallGate: CallCircuit (CircuitLimits, CircuitState) holds calls back from a daemon that does not answer
  *        |   RpcMessage: request, answer -> result | RpcException | UnauthorizedException | NodeException
  *   CoinRpc        the calls a pool makes, typed
- *        |   TemplateParser + TemplateChecks + DemandReader (what the coinbase owes others): getblocktemplate -> NodeTemplate
+ *        |   TemplateParser + DemandReader (what the coinbase owes others): getblocktemplate -> NodeTemplate
  *        |   ChainState, HeaderState
  *   io.otedama.node
  * </pre>

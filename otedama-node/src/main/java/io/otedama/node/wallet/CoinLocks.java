@@ -37,19 +37,11 @@ final class CoinLocks {
             coins.stream()
                     .filter(locked::contains)
                     .filter(rpc::isSpent)
-                    .forEach(this::unlockOne); // else they stay for ever
+                    .forEach(coin -> tryChange(true, List.of(coin))); // else they stay for ever
             return;
         }
-        if (open.isEmpty()) {
-            return;
-        }
-        try {
-            rpc.lockUnspent(false, open);
-        } catch (RpcException e) {
-            if (e.code() != WalletErrors.BAD_PARAMETER) {
-                throw e;
-            }
-            open.forEach(this::lockOne); // all or none was none: one of them is spent
+        if (!open.isEmpty() && !tryChange(false, open)) {
+            open.forEach(coin -> tryChange(false, List.of(coin))); // all or none was none: one of them is spent
         }
     }
 
@@ -80,7 +72,7 @@ final class CoinLocks {
             return true;
         } catch (RpcException e) {
             String words = e.nodeMessage();
-            if (e.code() == WalletErrors.BAD_PARAMETER && (words.contains(LOCKED) || words.contains(SPENT))) {
+            if (e.code() == RpcException.BAD_PARAMETER && (words.contains(LOCKED) || words.contains(SPENT))) {
                 return false;
             }
             throw e;
@@ -108,17 +100,6 @@ final class CoinLocks {
         }
     }
 
-    /** A coin that is spent, locked meanwhile or another wallet's needs no lock. */
-    private void lockOne(TxOutPoint coin) {
-        try {
-            rpc.lockUnspent(false, List.of(coin));
-        } catch (RpcException e) {
-            if (e.code() != WalletErrors.BAD_PARAMETER) {
-                throw e;
-            }
-        }
-    }
-
     /** Locked coins that are not ours, and not spent. */
     Set<TxOutPoint> others() {
         Set<TxOutPoint> locked = new HashSet<>(rpc.locked());
@@ -134,7 +115,7 @@ final class CoinLocks {
         Set<TxOutPoint> locked = new HashSet<>(rpc.locked());
         for (TxOutPoint coin : coins) {
             if (locked.contains(coin)) {
-                unlockOne(coin);
+                tryChange(true, List.of(coin));
             }
         }
         notes.clear();
@@ -148,14 +129,20 @@ final class CoinLocks {
         }
     }
 
-    /** A coin that was spent meanwhile needs no unlocking. */
-    private void unlockOne(TxOutPoint coin) {
+    /**
+     * Locks or unlocks all or none.
+     *
+     * @return false when one of them needs neither: it is spent, was changed meanwhile, or is another wallet's
+     */
+    private boolean tryChange(boolean unlock, List<TxOutPoint> coins) {
         try {
-            rpc.lockUnspent(true, List.of(coin));
+            rpc.lockUnspent(unlock, coins);
+            return true;
         } catch (RpcException e) {
-            if (e.code() != WalletErrors.BAD_PARAMETER) {
+            if (e.code() != RpcException.BAD_PARAMETER) {
                 throw e;
             }
+            return false;
         }
     }
 }

@@ -18,7 +18,7 @@ final class CoinSelection {
     static final int MAX_INPUTS = 1_000;
 
     /** More than an input takes, whatever the usual kind of address. */
-    private static final int INPUT_BYTES = 150;
+    static final int INPUT_BYTES = 150;
 
     private final List<UnspentCoin> left;
     private final List<UnspentCoin> chosen = new ArrayList<>();

@@ -58,7 +58,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     private final SendHistory history;
     private final WalletLag lag;
     private final TransactionTracker tracker;
-    private final Broadcaster broadcaster;
+
     private boolean verified;
     private volatile @Nullable DaemonAge age;
     private volatile int poolHeight;
@@ -81,7 +81,6 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         this.history = new SendHistory(rpc, network);
         this.lag = new WalletLag(rpc);
         this.tracker = new TransactionTracker(rpc, lag);
-        this.broadcaster = new Broadcaster(rpc, tracker);
     }
 
     public static CoreWalletBuilder builder() {
@@ -116,7 +115,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public BroadcastResult broadcast(byte[] raw, Hash256 txid) {
-        return ask(() -> broadcaster.send(raw, txid));
+        return ask(() -> send(raw, txid));
     }
 
     @Override
@@ -177,23 +176,29 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     private <T> T ask(Supplier<T> call) {
         try {
-            return WalletErrors.translate(() -> circuit.pass(Kind.USUAL, () -> {
+            return circuit.pass(Kind.USUAL, () -> {
                 verify();
                 return call.get();
-            }));
+            });
         } catch (CircuitOpenException e) {
             throw new WalletException(Reason.NOT_ASKED, "nothing was sent: " + e.getMessage(), e);
+        } catch (RpcException e) {
+            throw noted(WalletErrors.meaning(e));
         } catch (WalletException e) {
-            verified = verified && e.reason() != Reason.UNREACHABLE;
-            throw e;
+            throw noted(e);
         }
+    }
+
+    private WalletException noted(WalletException failure) {
+        verified = verified && failure.reason() != Reason.UNREACHABLE;
+        return failure;
     }
 
     private void verify() {
         if (verified) {
             return;
         }
-        Hash256 genesis = rpc.genesis();
+        Hash256 genesis = rpc.blockAt(0);
         Landmark landmark = network.rules().landmark();
         boolean ours = genesis.equals(network.genesis())
                 && (landmark == null || blockAt(landmark.height()).equals(landmark.hash()));
@@ -258,70 +263,59 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     /** Sends a transaction as often as one likes. What the daemon leaves unclear is asked by the transaction's id. */
-    private static final class Broadcaster {
-        private final WalletRpc rpc;
-        private final TransactionTracker tracker;
-
-        Broadcaster(WalletRpc rpc, TransactionTracker tracker) {
-            this.rpc = rpc;
-            this.tracker = tracker;
+    private BroadcastResult send(byte[] raw, Hash256 txid) {
+        PaymentTransaction transaction = PaymentTransaction.parse(raw);
+        if (!transaction.txid().equals(txid)) {
+            throw new IllegalArgumentException("these bytes are transaction " + transaction.txid() + ", not " + txid);
         }
-
-        BroadcastResult send(byte[] raw, Hash256 txid) {
-            PaymentTransaction transaction = PaymentTransaction.parse(raw);
-            if (!transaction.txid().equals(txid)) {
-                throw new IllegalArgumentException(
-                        "these bytes are transaction " + transaction.txid() + ", not " + txid);
+        try {
+            Hash256 answer = rpc.send(raw);
+            if (!answer.equals(txid)) {
+                throw rpc.nonsense("sendrawtransaction", "the id " + answer + " for what is " + txid);
             }
-            try {
-                Hash256 answer = rpc.send(raw);
-                if (!answer.equals(txid)) {
-                    throw rpc.nonsense("sendrawtransaction", "the id " + answer + " for what is " + txid);
-                }
-                return BroadcastResult.ACCEPTED;
-            } catch (RpcException e) {
-                return refused(e, transaction);
-            } catch (WalletException e) {
-                if (e.reason() == Reason.UNREACHABLE && arrivedAllTheSame(transaction, e)) {
-                    return BroadcastResult.KNOWN;
-                }
-                throw e;
+            return BroadcastResult.ACCEPTED;
+        } catch (RpcException e) {
+            return refused(e, transaction);
+        } catch (WalletException e) {
+            if (e.reason() == Reason.UNREACHABLE && arrivedAllTheSame(transaction, e)) {
+                return BroadcastResult.KNOWN;
             }
+            throw e;
         }
+    }
 
-        private BroadcastResult refused(RpcException e, PaymentTransaction transaction) {
-            return switch (e.code()) {
-                case WalletErrors.ALREADY_IN_CHAIN -> BroadcastResult.KNOWN;
-                case WalletErrors.VERIFY, WalletErrors.VERIFY_REJECTED -> judge(e.nodeMessage(), transaction);
-                case RpcException.DECODE_FAILED -> new BroadcastResult(Outcome.REJECTED, e.nodeMessage());
-                default -> throw e;
+    private BroadcastResult refused(RpcException e, PaymentTransaction transaction) {
+        return switch (e.code()) {
+            case WalletErrors.ALREADY_IN_CHAIN -> BroadcastResult.KNOWN;
+            case WalletErrors.VERIFY, WalletErrors.VERIFY_REJECTED -> judge(e.nodeMessage(), transaction);
+            case RpcException.DECODE_FAILED -> new BroadcastResult(Outcome.REJECTED, e.nodeMessage());
+            default -> throw e;
+        };
+    }
+
+    private BroadcastResult judge(String reason, PaymentTransaction transaction) {
+        TransactionState state = tracker.find(transaction.txid(), transaction.inputs());
+        return switch (state.status()) {
+            case CONFIRMED, IN_MEMPOOL -> BroadcastResult.KNOWN;
+            case CONFLICTED -> {
+                String by = state.conflict() == null ? "" : ", spent by " + state.conflict();
+                yield new BroadcastResult(Outcome.CONFLICT, reason + by);
+            }
+            case UNKNOWN -> new BroadcastResult(Outcome.REJECTED, reason);
+        };
+    }
+
+    /** The connection broke or the time was over: perhaps before, perhaps after the daemon took it. */
+    private boolean arrivedAllTheSame(PaymentTransaction transaction, WalletException cause) {
+        try {
+            return switch (tracker.find(transaction.txid(), transaction.inputs())
+                    .status()) {
+                case CONFIRMED, IN_MEMPOOL -> true;
+                case CONFLICTED, UNKNOWN -> false;
             };
-        }
-
-        private BroadcastResult judge(String reason, PaymentTransaction transaction) {
-            TransactionState state = tracker.find(transaction.txid(), transaction.inputs());
-            return switch (state.status()) {
-                case CONFIRMED, IN_MEMPOOL -> BroadcastResult.KNOWN;
-                case CONFLICTED -> {
-                    String by = state.conflict() == null ? "" : ", spent by " + state.conflict();
-                    yield new BroadcastResult(Outcome.CONFLICT, reason + by);
-                }
-                case UNKNOWN -> new BroadcastResult(Outcome.REJECTED, reason);
-            };
-        }
-
-        /** The connection broke or the time was over: perhaps before, perhaps after the daemon took it. */
-        private boolean arrivedAllTheSame(PaymentTransaction transaction, WalletException cause) {
-            try {
-                return switch (tracker.find(transaction.txid(), transaction.inputs())
-                        .status()) {
-                    case CONFIRMED, IN_MEMPOOL -> true;
-                    case CONFLICTED, UNKNOWN -> false;
-                };
-            } catch (RpcException | WalletException e) {
-                cause.addSuppressed(e);
-                return false;
-            }
+        } catch (RpcException | WalletException e) {
+            cause.addSuppressed(e);
+            return false;
         }
     }
 }

@@ -1,8 +1,7 @@
 package io.otedama.node.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.otedama.error.WalletException;
-import io.otedama.error.WalletException.Reason;
+import io.otedama.chain.ChainRules;
 import io.otedama.node.rpc.RpcException;
 import java.util.Optional;
 
@@ -10,9 +9,6 @@ import java.util.Optional;
 final class FeeRules {
     /** The greatest that any supported node asks for by default. */
     private static final long DEFAULT_STEP = 10_000;
-
-    /** The greatest dust limit of the networks whose daemons do not tell. */
-    private static final long LEAST_OUTPUT = 5_460;
 
     private final WalletRpc rpc;
 
@@ -45,7 +41,7 @@ final class FeeRules {
 
     /** No smaller output is made, base units. Dogecoin's daemons say theirs: smaller ones cost as much again in fees. */
     long leastOutput() {
-        return rate("getnetworkinfo", "softdustlimit", LEAST_OUTPUT);
+        return rate("getnetworkinfo", "softdustlimit", ChainRules.Fees.USUAL.dust());
     }
 
     /** By how much a replacement must pay more, base units per 1,000 virtual bytes of its own. */
@@ -55,15 +51,14 @@ final class FeeRules {
 
     private long rate(String method, String field, long otherwise) {
         try {
-            JsonNode rate = rpc.call(method).path(field);
-            return rate.isNumber() ? rpc.units(method, rate) : otherwise;
+            return WalletRpc.unlessRefused(() -> told(method, field, otherwise), otherwise);
         } catch (RpcException e) {
             return otherwise;
-        } catch (WalletException e) {
-            if (e.reason() == Reason.UNREACHABLE) {
-                throw e;
-            }
-            return otherwise; // our user may not call it
         }
+    }
+
+    private long told(String method, String field, long otherwise) {
+        JsonNode rate = rpc.call(method).path(field);
+        return rate.isNumber() ? rpc.units(method, rate) : otherwise;
     }
 }

@@ -17,9 +17,7 @@ import java.util.List;
  * </pre>
  */
 final class TransactionRaiser {
-    /** More than an input or an output takes, whatever the usual kind of address. */
-    private static final int INPUT_BYTES = 150;
-
+    /** More than an output takes, whatever the usual kind of address. */
     private static final int OUTPUT_BYTES = 43;
 
     private final WalletRpc rpc;
@@ -67,7 +65,7 @@ final class TransactionRaiser {
             more.takeOne();
             added = more.inputs();
             value = last.outputValue() + fee + more.value();
-            bytes += INPUT_BYTES;
+            bytes += CoinSelection.INPUT_BYTES;
         }
     }
 

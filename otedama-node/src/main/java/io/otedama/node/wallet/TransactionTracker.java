@@ -24,18 +24,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While the daemon lacks the blocks that paid the inputs, nobody can tell: {@link #find} throws.
  */
+@SuppressWarnings("removal")
 final class TransactionTracker {
     /** Of a transaction that the wallet does not know. */
     private static final int MAX_OUTPUTS_ASKED = 16;
 
+    /** Transactions between the coin and the one that was replaced: the memory pool knows no longer chain. */
+    private static final int MAX_GENERATIONS = 25;
+
     private final WalletRpc rpc;
     private final WalletLag lag;
-    private final LostCoins lost;
 
     TransactionTracker(WalletRpc rpc, WalletLag lag) {
         this.rpc = rpc;
         this.lag = lag;
-        this.lost = new LostCoins(rpc);
     }
 
     TransactionState find(Hash256 txid, List<TxOutPoint> inputs) {
@@ -65,7 +67,7 @@ final class TransactionTracker {
                             + " yet: it still reads or downloads its blocks");
         }
         Hash256 rival = rival(txid, again, inputs);
-        return rival == null ? TransactionState.lost(lost.depth(gone)) : TransactionState.conflicted(rival);
+        return rival == null ? TransactionState.lost(depthOfLost(gone)) : TransactionState.conflicted(rival);
     }
 
     /**
@@ -142,53 +144,42 @@ final class TransactionTracker {
         }
     }
 
-    /** Coins that no longer exist, because a reorganisation took what paid them out of the chain. */
-    @SuppressWarnings("removal")
-    private static final class LostCoins {
-        /** Transactions between the coin and the one that was replaced: the memory pool knows no longer chain. */
-        private static final int MAX_GENERATIONS = 25;
+    /**
+     * Coins no longer exist when a reorganisation took what paid them out of the chain. Returns how deep the blocks are
+     * that took its place; 0 when the coins may come back any time.
+     */
+    private int depthOfLost(List<TxOutPoint> coins) {
+        return coins.stream()
+                .map(TxOutPoint::txid)
+                .distinct()
+                .mapToInt(payer -> depth(payer, 0))
+                .max()
+                .orElse(0);
+    }
 
-        private final WalletRpc rpc;
-
-        LostCoins(WalletRpc rpc) {
-            this.rpc = rpc;
+    private int depth(Hash256 payer, int generation) {
+        Optional<JsonNode> known = rpc.find(payer);
+        int confirmations = known.map(one -> one.path("confirmations").asInt()).orElse(1);
+        if (confirmations != 0) {
+            return Math.max(0, -confirmations); // below zero: so deep is another one that spent the same
         }
-
-        /** How deep the blocks are that took the place of what paid one of these coins; 0 when they may come back any time. */
-        int depth(List<TxOutPoint> coins) {
-            return coins.stream()
-                    .map(TxOutPoint::txid)
-                    .distinct()
-                    .mapToInt(payer -> depth(payer, 0))
-                    .max()
-                    .orElse(0);
+        String raw = known.map(one -> one.path("hex").asText()).orElse("");
+        if (generation == MAX_GENERATIONS || raw.isEmpty() || rpc.isInMempool(payer)) {
+            return 0;
         }
-
-        private int depth(Hash256 payer, int generation) {
-            Optional<JsonNode> known = rpc.find(payer);
-            int confirmations =
-                    known.map(one -> one.path("confirmations").asInt()).orElse(1);
-            if (confirmations != 0) {
-                return Math.max(0, -confirmations); // below zero: so deep is another one that spent the same
-            }
-            String raw = known.map(one -> one.path("hex").asText()).orElse("");
-            if (generation == MAX_GENERATIONS || raw.isEmpty() || rpc.isInMempool(payer)) {
-                return 0;
-            }
-            int deepest = 0;
-            for (JsonNode input : rpc.call("decoderawtransaction", raw).path("vin")) {
-                int depth = input.has("coinbase")
-                        ? coinbaseDepth(Hex.decode(input.path("coinbase").asText()))
-                        : depth(rpc.outPoint("decoderawtransaction", input).txid(), generation + 1);
-                deepest = Math.max(deepest, depth);
-            }
-            return deepest;
+        int deepest = 0;
+        for (JsonNode input : rpc.call("decoderawtransaction", raw).path("vin")) {
+            int depth = input.has("coinbase")
+                    ? coinbaseDepth(Hex.decode(input.path("coinbase").asText()))
+                    : depth(rpc.outPoint("decoderawtransaction", input).txid(), generation + 1);
+            deepest = Math.max(deepest, depth);
         }
+        return deepest;
+    }
 
-        /** 0 where its script does not say the height. */
-        private int coinbaseDepth(byte[] script) {
-            int height = CoinbaseHeight.read(script);
-            return height == CoinbaseHeight.NONE ? 0 : rpc.tipHeight() - height + 1;
-        }
+    /** 0 where its script does not say the height. */
+    private int coinbaseDepth(byte[] script) {
+        int height = CoinbaseHeight.read(script);
+        return height == CoinbaseHeight.NONE ? 0 : rpc.tipHeight() - height + 1;
     }
 }

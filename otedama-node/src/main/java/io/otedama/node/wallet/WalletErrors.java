@@ -4,14 +4,12 @@ import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.rpc.RpcException;
-import java.util.function.Supplier;
 
 /** What the daemon's error codes mean to a payer. */
 final class WalletErrors {
     /** {@code RPC_WALLET_ERROR}: too few coins, too small outputs; the text says which. */
     static final int WALLET = -4;
 
-    static final int BAD_PARAMETER = -8;
     static final int WRONG_ENCRYPTION_STATE = -15;
     static final int VERIFY = -25;
     static final int VERIFY_REJECTED = -26;
@@ -28,15 +26,6 @@ final class WalletErrors {
     private static final int WALLET_NOT_SPECIFIED = -19;
 
     private WalletErrors() {}
-
-    /** Does something that asks the daemon; its refusals come out as {@link WalletException}. */
-    static <T> T translate(Supplier<T> call) {
-        try {
-            return call.get();
-        } catch (RpcException e) {
-            throw meaning(e);
-        }
-    }
 
     static WalletException meaning(RpcException e) {
         return switch (e.code()) {
@@ -69,7 +58,11 @@ final class WalletErrors {
     static boolean isAboutPayment(RpcException e) {
         return switch (e.code()) {
             case WALLET -> !isKeyless(e.nodeMessage()) && !e.nodeMessage().contains(FEE_POLICY);
-            case RpcException.NOT_FOUND, BAD_PARAMETER, RpcException.DECODE_FAILED, VERIFY, VERIFY_REJECTED -> true;
+            case RpcException.NOT_FOUND,
+                    RpcException.BAD_PARAMETER,
+                    RpcException.DECODE_FAILED,
+                    VERIFY,
+                    VERIFY_REJECTED -> true;
             default -> false;
         };
     }

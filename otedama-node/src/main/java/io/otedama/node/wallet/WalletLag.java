@@ -3,8 +3,6 @@ package io.otedama.node.wallet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.chain.Hash256;
-import io.otedama.error.WalletException;
-import io.otedama.error.WalletException.Reason;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -74,13 +72,6 @@ final class WalletLag {
 
     /** What the user may not ask is missing. */
     private JsonNode ask(String method) {
-        try {
-            return rpc.call(method);
-        } catch (WalletException e) {
-            if (e.reason() == Reason.REFUSED) {
-                return MissingNode.getInstance();
-            }
-            throw e;
-        }
+        return WalletRpc.unlessRefused(() -> rpc.call(method), MissingNode.getInstance());
     }
 }

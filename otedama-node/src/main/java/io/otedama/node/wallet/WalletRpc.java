@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The daemon's calls that a payer needs, typed. An error that the daemon answers is an {@link RpcException}; no answer, or
@@ -72,10 +73,6 @@ final class WalletRpc {
         }
     }
 
-    Hash256 genesis() {
-        return hash("getblockhash", call("getblockhash", 0));
-    }
-
     /** Confirmed, mature, unlocked coins of the base chain. */
     List<UnspentCoin> unspent() {
         List<UnspentCoin> coins = new ArrayList<>();
@@ -108,19 +105,8 @@ final class WalletRpc {
 
     /** Names of all calls, each on a line, or what one of them can be told; empty when it says nothing to our user. */
     String help(String... call) {
-        try {
-            return call("help", (Object[]) call).asText();
-        } catch (RpcException e) {
-            if (e.code() == RpcException.UNKNOWN_METHOD) {
-                return "";
-            }
-            throw e;
-        } catch (WalletException e) {
-            if (e.reason() == Reason.UNREACHABLE) {
-                throw e;
-            }
-            return "";
-        }
+        Supplier<String> help = () -> call("help", (Object[]) call).asText();
+        return unlessRefused(() -> unless(RpcException.UNKNOWN_METHOD, help).orElse(""), "");
     }
 
     /** A new output script of the wallet for what comes back. */
@@ -146,15 +132,8 @@ final class WalletRpc {
 
     /** Of its best chain; empty when that is too short, or our user may not ask. */
     Optional<Hash256> settledBlock() {
-        try {
-            int settled = tipHeight() - SETTLED;
-            return settled > 0 ? Optional.of(blockAt(settled)) : Optional.empty();
-        } catch (WalletException e) {
-            if (e.reason() == Reason.UNREACHABLE) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        int settled = unlessRefused(this::tipHeight, 0) - SETTLED;
+        return settled > 0 ? unlessRefused(() -> Optional.of(blockAt(settled)), Optional.empty()) : Optional.empty();
     }
 
     byte[] bytes(String method, JsonNode hex) {
@@ -201,11 +180,28 @@ final class WalletRpc {
     }
 
     private Optional<JsonNode> unlessUnknown(String method, Object... params) {
+        return unless(RpcException.NOT_FOUND, () -> call(method, params));
+    }
+
+    /** Empty when the daemon answers with this error. */
+    static <T> Optional<T> unless(int code, Supplier<T> call) {
         try {
-            return Optional.of(call(method, params));
+            return Optional.of(call.get());
         } catch (RpcException e) {
-            if (e.code() == RpcException.NOT_FOUND) {
+            if (e.code() == code) {
                 return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** {@code otherwise} when our user may not ask that, or the answer makes no sense. */
+    static <T> T unlessRefused(Supplier<T> question, T otherwise) {
+        try {
+            return question.get();
+        } catch (WalletException e) {
+            if (e.reason() == Reason.REFUSED) {
+                return otherwise;
             }
             throw e;
         }

@@ -4,10 +4,10 @@
  *
  * <pre>
  *   CoreWallet (CoreWalletBuilder)   each task whole or not at all: CallCircuit; first WalletAbilities: what can this daemon do?
- *     |-- prepare    TransactionMaker: CoinSelection -> fund -> share the fee -> lock -> KeyUnlock( sign ) -> RelayCheck
+ *     |-- prepare    TransactionMaker: CoinSelection -> fund -> share the fee -> lock -> KeyUnlock( sign ) -> will it be relayed?
  *     |-- raise      TransactionRaiser: the same coins and payments, less change
  *     |-- find, sentSince, owns   SendHistory
- *     |-- broadcast  Broadcaster: send; whatever is unclear, ask TransactionTracker
+ *     |-- broadcast  send; whatever is unclear, ask TransactionTracker
  *     |-- state      TransactionTracker: wallet, memory pool, spent inputs
  *     `-- lock       CoinLocks
  *                       |
