@@ -1,10 +1,8 @@
 package io.otedama;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.spi.CorrectionRecord;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,28 +21,25 @@ public record Correction(String from, String to, @Nullable Long amount, String r
      * @throws ConfigurationException with every mistake that can be seen without the books
      */
     public Correction {
-        List<ConfigProblem> problems = new ArrayList<>();
-        checkName(problems, "from", from);
-        checkName(problems, "to", to);
-        if (amount != null && amount <= 0) {
-            problems.add(
-                    new ConfigProblem("amount", "is " + amount, "Give base units, 1 or more; leave it out for all"));
-        }
-        if (reason.isBlank() || !isText(reason, CorrectionRecord.MAX_REASON_CHARS)) {
-            problems.add(new ConfigProblem(
-                    "reason",
-                    "cannot be kept in the journal",
-                    "Say why in 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters, on one line"));
-        }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        ConfigChecks checks = new ConfigChecks("");
+        checkName(checks, "from", from);
+        checkName(checks, "to", to);
+        checks.require(
+                amount == null || amount > 0,
+                "amount",
+                "is " + amount,
+                "Give base units, 1 or more; leave it out for all");
+        checks.require(
+                !reason.isBlank() && isText(reason, CorrectionRecord.MAX_REASON_CHARS),
+                "reason",
+                "cannot be kept in the journal",
+                "Say why in 1 to " + CorrectionRecord.MAX_REASON_CHARS + " ASCII characters, on one line");
+        checks.throwIfAny();
     }
 
-    private static void checkName(List<ConfigProblem> problems, String key, String name) {
-        if (name.isEmpty() || !isText(name, MAX_NAME_CHARS)) {
-            problems.add(new ConfigProblem(key, "is no name of an account", "Copy it from the list of balances"));
-        }
+    private static void checkName(ConfigChecks checks, String key, String name) {
+        boolean isName = !name.isEmpty() && isText(name, MAX_NAME_CHARS);
+        checks.require(isName, key, "is no name of an account", "Copy it from the list of balances");
     }
 
     private static boolean isText(String text, int maxChars) {

@@ -5,7 +5,6 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolListener;
-import io.otedama.internal.RecordCopy;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
 import io.otedama.payment.PaymentPolicy;
@@ -32,10 +31,9 @@ import io.otedama.spi.ShareJournal;
 import io.otedama.spi.Wallet;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Settings of a pool. Needed: a node, a payout address, a front end. {@link #build()} checks everything that can be checked
@@ -56,8 +54,8 @@ public final class PoolBuilder extends PoolSettings {
         return this;
     }
 
-    private PoolBuilder set(String component, @Nullable Object value) {
-        return config(RecordCopy.with(config, Collections.singletonMap(component, value)));
+    private PoolBuilder set(Consumer<PoolConfig.Draft> change) {
+        return config(config.with(change));
     }
 
     /** Where work comes from and blocks go to. Required. */
@@ -68,7 +66,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** The address of the pool's own coinbase output. Required. */
     public PoolBuilder payoutAddress(String address) {
-        return set("payoutAddress", address);
+        return set(draft -> draft.payoutAddress = address);
     }
 
     /** A protocol server for miners; several are possible, at least one is required. */
@@ -85,7 +83,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** Default: the network's. */
     public PoolBuilder algorithm(ProofOfWork proofOfWork) {
-        return set("algorithm", proofOfWork);
+        return set(draft -> draft.algorithm = proofOfWork);
     }
 
     /** Directory for raw blocks; default: none are kept. */
@@ -96,7 +94,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** ASCII text in every coinbase; default {@code /Otedama/}. */
     public PoolBuilder coinbaseTag(String tag) {
-        return set("coinbaseTag", tag);
+        return set(draft -> draft.coinbaseTag = tag);
     }
 
     /** How difficulty follows a miner; default: the Poisson policy at one share in 5 s. */
@@ -119,7 +117,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** Version bits that miners may roll; default {@code 1fffe000} (BIP 320). */
     public PoolBuilder versionMask(int mask) {
-        return set("versionMask", mask);
+        return set(draft -> draft.versionMask = mask);
     }
 
     /** File of rows that go before the built-in ones of {@link io.otedama.spi.FirmwareTable}; default: none. */
@@ -135,7 +133,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** Default: by the number of cores. */
     public PoolBuilder pipeline(PipelineConfig config) {
-        return set("pipeline", config);
+        return set(draft -> draft.pipeline = config);
     }
 
     public PoolBuilder follower(FollowerConfig config) {
@@ -172,7 +170,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** Limits, points and lists of the guard; default: {@link GuardConfig#defaults}. */
     public PoolBuilder guard(GuardConfig config) {
-        return set("guard", config);
+        return set(draft -> draft.guard = config);
     }
 
     /** Keeps bans and what led to them over a restart. The pool owns it. Default: a restart forgets them. */
@@ -195,7 +193,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** How rewards are shared out; user names are then addresses, unless an {@link #authenticator} says otherwise. Default: not. */
     public PoolBuilder payout(PayoutTerms terms) {
-        return set("payout", terms);
+        return set(draft -> draft.payout = terms);
     }
 
     /** Pays accounts whose names are addresses what they are owed, from this wallet. Default: nobody does. The pool owns the wallet. */
@@ -237,7 +235,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** Name by which the journal knows its pool; a journal of another name is refused. Default {@code otedama}. */
     public PoolBuilder name(String poolName) {
-        return set("name", poolName);
+        return set(draft -> draft.name = poolName);
     }
 
     /** Default: everybody may mine; with {@link #payout} terms, who names an address. */
@@ -270,17 +268,17 @@ public final class PoolBuilder extends PoolSettings {
 
     /** How long {@link Pool#start()} waits for the first template once a node does not say that it is starting; default 60 s. */
     public PoolBuilder startTimeout(Duration timeout) {
-        return set("startTimeout", timeout);
+        return set(draft -> draft.startTimeout = timeout);
     }
 
     /** Without valid work for so long the front ends are closed until there is some; default 5 minutes, {@link Duration#ZERO}: never. */
     public PoolBuilder workTimeout(Duration timeout) {
-        return set("workTimeout", timeout);
+        return set(draft -> draft.workTimeout = timeout);
     }
 
     /** Worker names known at one time; default {@value #DEFAULT_MAX_WORKERS}. */
     public PoolBuilder maxWorkers(int workers) {
-        return set("maxWorkers", workers);
+        return set(draft -> draft.maxWorkers = workers);
     }
 
     /** What attack detection looks for; default: everything. Alarms are events; they ban nobody. */
@@ -291,7 +289,7 @@ public final class PoolBuilder extends PoolSettings {
 
     /** Confirmations from which a found block counts as mature; default: one more than the chain asks for, on Bitcoin 101. */
     public PoolBuilder maturity(int confirmations) {
-        return set("maturity", confirmations);
+        return set(draft -> draft.maturity = confirmations);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.job.JobFactory;
 import io.otedama.merged.MergedChains;
 import io.otedama.payout.PayoutTerms;
@@ -20,7 +21,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +85,53 @@ public record PoolConfig(
                 PipelineConfig.forCores(Runtime.getRuntime().availableProcessors()));
     }
 
+    PoolConfig with(Consumer<Draft> change) {
+        Draft draft = new Draft();
+        change.accept(draft);
+        return new PoolConfig(
+                draft.name,
+                draft.payoutAddress,
+                draft.algorithm,
+                draft.strictAlgorithm,
+                draft.payout,
+                draft.coinbaseTag,
+                draft.startTimeout,
+                draft.workTimeout,
+                draft.maturity,
+                draft.versionMask,
+                draft.maxWorkers,
+                draft.guard,
+                draft.pipeline);
+    }
+
+    /** These values, while some of them are changed. */
+    final class Draft {
+        String name = name();
+
+        @Nullable
+        String payoutAddress = payoutAddress();
+
+        @Nullable
+        ProofOfWork algorithm = algorithm();
+
+        boolean strictAlgorithm = strictAlgorithm();
+
+        @Nullable
+        PayoutTerms payout = payout();
+
+        String coinbaseTag = coinbaseTag();
+        Duration startTimeout = startTimeout();
+        Duration workTimeout = workTimeout();
+
+        @Nullable
+        Integer maturity = maturity();
+
+        int versionMask = versionMask();
+        int maxWorkers = maxWorkers();
+        GuardConfig guard = guard();
+        PipelineConfig pipeline = pipeline();
+    }
+
     /**
      * Every mistake that shows without asking a daemon.
      *
@@ -89,10 +139,8 @@ public record PoolConfig(
      * @param hasWallet whether miners are paid in the pool's own coin
      */
     public List<ConfigProblem> problems(@Nullable Network chain, boolean hasWallet, List<Merged> merged) {
-        List<ConfigProblem> all = new ArrayList<>();
-        if (payoutAddress == null) {
-            all.add(new ConfigProblem("payoutAddress", "is missing", "Give the address that the rewards go to"));
-        }
+        ConfigChecks all = new ConfigChecks("");
+        all.require(payoutAddress != null, "payoutAddress", "is missing", "Give the address that the rewards go to");
         checkTexts(all);
         checkNumbers(all);
         if (payout != null) {
@@ -103,43 +151,39 @@ public record PoolConfig(
         if (chain != null) {
             checkChain(all, chain, merged);
         }
-        return all;
+        return all.problems();
     }
 
-    private void checkTexts(List<ConfigProblem> all) {
+    private void checkTexts(ConfigChecks all) {
         if (!name.matches("[ -~]{1," + BootRecord.MAX_NAME_CHARS + "}")) {
-            all.add(new ConfigProblem(
+            all.add(
                     "name",
                     "'" + name + "' is empty, not ASCII or too long",
-                    "Use 1 to " + BootRecord.MAX_NAME_CHARS + " ASCII characters"));
+                    "Use 1 to " + BootRecord.MAX_NAME_CHARS + " ASCII characters");
         }
         if (!StandardCharsets.US_ASCII.newEncoder().canEncode(coinbaseTag)
                 || coinbaseTag.length() > JobFactory.maxTagBytes()) {
-            all.add(new ConfigProblem(
+            all.add(
                     "coinbaseTag",
                     "is not ASCII or too long",
-                    "Use at most " + JobFactory.maxTagBytes() + " ASCII characters"));
+                    "Use at most " + JobFactory.maxTagBytes() + " ASCII characters");
         }
     }
 
-    private void checkNumbers(List<ConfigProblem> all) {
-        if (startTimeout.isNegative() || startTimeout.isZero()) {
-            all.add(new ConfigProblem("startTimeout", isSeconds(startTimeout), "Use more than 0"));
-        }
-        if (workTimeout.isNegative()) {
-            all.add(new ConfigProblem("workTimeout", isSeconds(workTimeout), "Use more than 0, or 0 for never"));
-        }
-        if (maxWorkers < 1) {
-            all.add(new ConfigProblem("maxWorkers", "is " + maxWorkers, "Use at least 1"));
-        }
-        if (maturity != null && maturity < 1) {
-            all.add(new ConfigProblem("maturity", "is " + maturity, "Use at least 1"));
+    private void checkNumbers(ConfigChecks all) {
+        boolean waits = !startTimeout.isNegative() && !startTimeout.isZero();
+        all.require(waits, "startTimeout", isSeconds(startTimeout), "Use more than 0");
+        all.require(
+                !workTimeout.isNegative(), "workTimeout", isSeconds(workTimeout), "Use more than 0, or 0 for never");
+        all.atLeast("maxWorkers", maxWorkers, 1);
+        if (maturity != null) {
+            all.atLeast("maturity", maturity, 1);
         }
         if (!SessionTerms.isUsableMask(versionMask)) {
-            all.add(new ConfigProblem(
+            all.add(
                     "versionMask",
                     "is " + String.format("%08x", versionMask),
-                    "Use neighbouring bits within 1fffffe0, or 0 for no version rolling"));
+                    "Use neighbouring bits within 1fffffe0, or 0 for no version rolling");
         }
     }
 
@@ -147,25 +191,21 @@ public record PoolConfig(
         return "is " + wait.toSeconds() + " seconds";
     }
 
-    private void checkWallet(List<ConfigProblem> all, String key, boolean hasWallet) {
+    private void checkWallet(ConfigChecks all, String key, boolean hasWallet) {
         if (hasWallet && payout == null) {
-            all.add(new ConfigProblem(
+            all.add(
                     key,
                     "has nobody to pay, as no payout is set",
-                    "Say with payout how rewards are shared, or leave the wallet out"));
+                    "Say with payout how rewards are shared, or leave the wallet out");
         }
     }
 
-    private void checkMerged(List<ConfigProblem> all, List<Merged> merged) {
+    private void checkMerged(ConfigChecks all, List<Merged> merged) {
         List<Map.Entry<String, Integer>> ids = new ArrayList<>();
         for (Merged coin : merged) {
-            coin.chain
-                    .rules()
-                    .chainId()
-                    .ifPresentOrElse(
-                            id -> ids.add(Map.entry(coin.key, id)),
-                            () -> all.add(new ConfigProblem(
-                                    coin.key, "takes no blocks that are mined along", "Leave it out")));
+            OptionalInt id = coin.chain.rules().chainId();
+            all.require(id.isPresent(), coin.key, "takes no blocks that are mined along", "Leave it out");
+            id.ifPresent(known -> ids.add(Map.entry(coin.key, known)));
             checkAddress(all, coin.key + ".address", coin.address, coin.chain);
             checkWallet(all, coin.key + ".wallet", coin.hasWallet);
         }
@@ -177,23 +217,22 @@ public record PoolConfig(
     }
 
     /** Without one of its own, miners could not say which coin they mean. */
-    private static void checkTickers(List<ConfigProblem> all, List<Merged> merged) {
+    private static void checkTickers(ConfigChecks all, List<Merged> merged) {
         Set<String> taken = new HashSet<>();
         for (Merged coin : merged) {
             String ticker = coin.chain.rules().ticker();
             if (!ticker.equals(ticker.toUpperCase(Locale.ROOT))) { // the word for a coin that has none
-                all.add(new ConfigProblem(
+                all.add(
                         coin.key,
                         "has no ticker, by which miners name their addresses",
-                        "Write ticker: and capital letters into the description of " + coin.chain.name()));
+                        "Write ticker: and capital letters into the description of " + coin.chain.name());
             } else if (!taken.add(ticker)) {
-                all.add(new ConfigProblem(
-                        coin.key, "has the ticker " + ticker + ", as another coin has", "Leave one of them out"));
+                all.add(coin.key, "has the ticker " + ticker + ", as another coin has", "Leave one of them out");
             }
         }
     }
 
-    private void checkChain(List<ConfigProblem> all, Network chain, List<Merged> merged) {
+    private void checkChain(ConfigChecks all, Network chain, List<Merged> merged) {
         if (payoutAddress != null) {
             checkAddress(all, "payoutAddress", payoutAddress, chain);
         }
@@ -202,23 +241,23 @@ public record PoolConfig(
         }
         String mined = algorithm == null ? chain.algorithm() : algorithm.name();
         if (strictAlgorithm && !chain.test() && !chain.rules().algorithms().contains(mined)) {
-            all.add(new ConfigProblem(
+            all.add(
                     "algorithm",
                     mined + " does not find blocks of " + chain.name(),
-                    "Leave it out, or write " + chain.algorithm()));
+                    "Leave it out, or write " + chain.algorithm());
         }
         for (Merged coin : merged) {
             List<String> possible = coin.chain.rules().algorithms();
             if (!possible.contains(mined)) {
-                all.add(new ConfigProblem(
+                all.add(
                         coin.key,
                         "is mined with " + String.join(" or ", possible) + ", this pool with " + mined,
-                        "Leave it out, or mine it with a pool of its own"));
+                        "Leave it out, or mine it with a pool of its own");
             }
         }
     }
 
-    private static void checkAddress(List<ConfigProblem> all, String key, String address, Network chain) {
+    private static void checkAddress(ConfigChecks all, String key, String address, Network chain) {
         try {
             var unused = Address.ofSetting(key, address, chain);
         } catch (ConfigurationException e) {

@@ -4,13 +4,13 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.coin.MinedCoin;
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.PoolListener;
 import io.otedama.host.HostAuthenticator;
 import io.otedama.host.LoggedErrors;
 import io.otedama.host.OwnAccounts;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.SafeClose;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.FollowerConfig;
@@ -127,32 +127,24 @@ class PoolSettings implements Cloneable {
      * @throws ConfigurationException with every mistake
      */
     final void requireGood(@Nullable Network chain) {
-        List<ConfigProblem> problems = new ArrayList<>();
-        if (node == null) {
-            problems.add(new ConfigProblem("node", "is missing", "Give the pool a CoinNode"));
-        }
-        if (frontEnds.isEmpty()) {
-            problems.add(new ConfigProblem("frontEnd", "is missing", "Add a StratumServer or another front end"));
-        }
+        ConfigChecks checks = new ConfigChecks("");
+        checks.require(node != null, "node", "is missing", "Give the pool a CoinNode");
+        checks.require(!frontEnds.isEmpty(), "frontEnd", "is missing", "Add a StratumServer or another front end");
         boolean paying = wallet != null || walletOpener != null;
-        problems.addAll(config.problems(
+        checks.addAll(config.problems(
                 chain, paying, merged.stream().map(MergedCoin::config).toList()));
         if (paying) {
-            problems.addAll(payments.problems());
+            checks.addAll(payments.problems());
         }
-        merged.forEach(coin -> problems.addAll(coin.payments().problems()));
+        merged.forEach(coin -> checks.addAll(coin.payments().problems()));
         if (floor().compareTo(maxDifficulty) > 0) {
-            problems.add(new ConfigProblem(
-                    "difficultyBounds", "minimum " + floor() + " is above maximum " + maxDifficulty, "Swap them"));
+            checks.add("difficultyBounds", "minimum " + floor() + " is above maximum " + maxDifficulty, "Swap them");
         }
         if (firmware != null) {
             FirmwareTable.problems(firmware)
-                    .forEach(
-                            p -> problems.add(new ConfigProblem("firmware", p.key() + ": " + p.problem(), p.remedy())));
+                    .forEach(p -> checks.add("firmware", p.key() + ": " + p.problem(), p.remedy()));
         }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        checks.throwIfAny();
     }
 
     /**

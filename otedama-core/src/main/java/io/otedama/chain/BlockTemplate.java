@@ -12,23 +12,11 @@ import org.jspecify.annotations.Nullable;
  * are in the node's order, which nobody changes.
  */
 public final class BlockTemplate {
-    private final int version;
+    /** A copy that nobody else has, and nobody changes. */
+    private final Builder values;
+
     private final Hash256 previousBlock;
-    private final int height;
-    private final int bits;
     private final Target target;
-    private final long minTime;
-    private final long curTime;
-    private final long coinbaseValue;
-    private final long weightLimit;
-    private final List<TemplateTransaction> transactions;
-    private final byte[] coinbaseAux;
-    private final byte @Nullable [] witnessCommitment;
-    private final List<byte[]> requiredOutputs;
-    private final byte @Nullable [] mweb;
-    private final List<Payment> requiredPayments;
-    private final int coinbaseVersion;
-    private final byte[] coinbasePayload;
 
     /**
      * An output that the coinbase must have.
@@ -40,57 +28,23 @@ public final class BlockTemplate {
     public record Payment(long value, byte[] script) {}
 
     private BlockTemplate(Builder b) {
-        this.version = b.version;
+        this.values = b.copy();
         this.previousBlock = Objects.requireNonNull(b.previousBlock, "previousBlock");
-        this.height = b.height;
-        this.bits = b.bits;
         this.target = Target.ofCompact(b.bits);
-        this.minTime = b.minTime;
-        this.curTime = b.curTime;
-        this.coinbaseValue = b.coinbaseValue;
-        this.weightLimit = b.weightLimit;
-        this.transactions = List.copyOf(b.transactions);
-        this.coinbaseAux = b.coinbaseAux;
-        this.witnessCommitment = b.witnessCommitment;
-        this.requiredOutputs = List.copyOf(b.requiredOutputs);
-        this.mweb = b.mweb;
-        this.requiredPayments = List.copyOf(b.requiredPayments);
-        this.coinbaseVersion = b.coinbaseVersion;
-        this.coinbasePayload = b.coinbasePayload;
-        if (height < 1 || coinbaseValue < 0 || minTime < 0 || curTime < minTime) {
-            throw new IllegalArgumentException("template of height " + height + ": value " + coinbaseValue
-                    + ", mintime " + minTime + ", curtime " + curTime + " cannot be");
+        if (b.height < 1 || b.coinbaseValue < 0 || b.minTime < 0 || b.curTime < b.minTime) {
+            throw new IllegalArgumentException("template of height " + b.height + ": value " + b.coinbaseValue
+                    + ", mintime " + b.minTime + ", curtime " + b.curTime + " cannot be");
         }
     }
 
     /** A builder with an empty block's defaults: no transactions, no commitment, 4,000,000 weight units. */
-    private BlockTemplate(BlockTemplate t, long minTime, List<TemplateTransaction> sameTransactions) {
-        this.version = t.version;
-        this.previousBlock = t.previousBlock;
-        this.height = t.height;
-        this.bits = t.bits;
-        this.target = t.target;
-        this.minTime = minTime;
-        this.curTime = t.curTime;
-        this.coinbaseValue = t.coinbaseValue;
-        this.weightLimit = t.weightLimit;
-        this.transactions = sameTransactions;
-        this.coinbaseAux = t.coinbaseAux;
-        this.witnessCommitment = t.witnessCommitment;
-        this.requiredOutputs = t.requiredOutputs;
-        this.mweb = t.mweb;
-        this.requiredPayments = t.requiredPayments;
-        this.coinbaseVersion = t.coinbaseVersion;
-        this.coinbasePayload = t.coinbasePayload;
-    }
-
     public static Builder builder() {
         return new Builder();
     }
 
     /** The node's suggestion for the header's version. */
     public int version() {
-        return version;
+        return values.version;
     }
 
     /** The block to build on. */
@@ -100,12 +54,12 @@ public final class BlockTemplate {
 
     /** Height of the block to build. */
     public int height() {
-        return height;
+        return values.height;
     }
 
     /** Compact form of the network target, as it goes into the header. */
     public int bits() {
-        return bits;
+        return values.bits;
     }
 
     /** The network target that {@link #bits()} means. */
@@ -115,30 +69,30 @@ public final class BlockTemplate {
 
     /** Earliest legal header time, seconds since 1970. */
     public long minTime() {
-        return minTime;
+        return values.minTime;
     }
 
     /** The node's time when it made the template, seconds since 1970. */
     public long curTime() {
-        return curTime;
+        return values.curTime;
     }
 
     /** Subsidy and fees in base units, without {@link #requiredPayments}: what the pool can pay out. */
     public long coinbaseValue() {
-        return coinbaseValue;
+        return values.coinbaseValue;
     }
 
     /** Whom the coinbase must pay besides, out of what the block creates; mostly nobody. */
     public List<Payment> requiredPayments() {
-        return requiredPayments;
+        return values.requiredPayments;
     }
 
     /** Whether the coinbase of another template must pay the same besides. */
     public boolean paysAs(BlockTemplate other) {
-        List<Payment> its = other.requiredPayments;
-        boolean same = its.size() == requiredPayments.size();
+        List<Payment> its = other.requiredPayments();
+        boolean same = its.size() == requiredPayments().size();
         for (int i = 0; same && i < its.size(); i++) {
-            Payment mine = requiredPayments.get(i);
+            Payment mine = requiredPayments().get(i);
             same = mine.value() == its.get(i).value()
                     && Arrays.equals(mine.script(), its.get(i).script());
         }
@@ -147,42 +101,42 @@ public final class BlockTemplate {
 
     /** The coinbase transaction's own. */
     public int coinbaseVersion() {
-        return coinbaseVersion;
+        return values.coinbaseVersion;
     }
 
     /** Bytes that follow the coinbase's lock time, behind their number; mostly none. Shared, not to be modified. */
     public byte[] coinbasePayload() {
-        return coinbasePayload;
+        return values.coinbasePayload;
     }
 
     /** Weight units of the whole block. */
     public long weightLimit() {
-        return weightLimit;
+        return values.weightLimit;
     }
 
     /** All transactions but the coinbase, in order. */
     public List<TemplateTransaction> transactions() {
-        return transactions;
+        return values.transactions;
     }
 
     /** Bytes the node wants in the coinbase script; often empty. Shared, not to be modified. */
     public byte[] coinbaseAux() {
-        return coinbaseAux;
+        return values.coinbaseAux;
     }
 
     /** Full output script of the node's witness commitment, or null without one. Shared, not to be modified. */
     public byte @Nullable [] witnessCommitment() {
-        return witnessCommitment;
+        return values.witnessCommitment;
     }
 
     /** Scripts that the coinbase must have in outputs without value, beside the commitment. Shared, not to be modified. */
     public List<byte[]> requiredOutputs() {
-        return requiredOutputs;
+        return values.requiredOutputs;
     }
 
     /** Litecoin's extension block that follows the transactions, or null. Shared, not to be modified. */
     public byte @Nullable [] mweb() {
-        return mweb;
+        return values.mweb;
     }
 
     /**
@@ -191,37 +145,38 @@ public final class BlockTemplate {
      */
     public BlockTemplate sharingTransactionsOf(BlockTemplate older) {
         Map<Hash256, TemplateTransaction> known = new HashMap<>();
-        older.transactions.forEach(tx -> known.put(tx.wtxid(), tx));
-        return new BlockTemplate(
-                this,
-                minTime,
-                transactions.stream()
-                        .map(tx -> known.getOrDefault(tx.wtxid(), tx))
-                        .toList());
+        older.transactions().forEach(tx -> known.put(tx.wtxid(), tx));
+        List<TemplateTransaction> shared = transactions().stream()
+                .map(tx -> known.getOrDefault(tx.wtxid(), tx))
+                .toList();
+        return values.copy().transactions(shared).build();
     }
 
     /** The same template with another earliest time, of its own time at most. */
     public BlockTemplate withMinTime(long seconds) {
-        return new BlockTemplate(this, Math.min(seconds, curTime), transactions);
+        return values.copy().minTime(Math.max(0, Math.min(seconds, curTime()))).build();
     }
 
     /** What all transactions pay, base units; 0 when the template does not tell. */
     public long fees() {
-        return transactions.stream().mapToLong(TemplateTransaction::fee).sum();
+        return values.transactions.stream().mapToLong(TemplateTransaction::fee).sum();
     }
 
     /** Weight of all transactions but the coinbase. */
     public long transactionWeight() {
-        return transactions.stream().mapToLong(TemplateTransaction::weight).sum();
+        return values.transactions.stream()
+                .mapToLong(TemplateTransaction::weight)
+                .sum();
     }
 
     @Override
     public String toString() {
-        return "template " + height + " on " + previousBlock + ", " + transactions.size() + " transactions";
+        return "template " + height() + " on " + previousBlock + ", "
+                + transactions().size() + " transactions";
     }
 
     /** Collects the fields; {@link #build()} checks them. */
-    public static final class Builder {
+    public static final class Builder implements Cloneable {
         private int version = 0x20000000;
         private @Nullable Hash256 previousBlock;
         private int height;
@@ -240,6 +195,17 @@ public final class BlockTemplate {
         private byte[] coinbasePayload = new byte[0];
 
         private Builder() {}
+
+        private Builder copy() {
+            try {
+                return ((Builder) clone())
+                        .transactions(List.copyOf(transactions))
+                        .requiredOutputs(List.copyOf(requiredOutputs))
+                        .requiredPayments(List.copyOf(requiredPayments));
+            } catch (CloneNotSupportedException e) {
+                throw new AssertionError(e);
+            }
+        }
 
         public Builder version(int v) {
             version = v;

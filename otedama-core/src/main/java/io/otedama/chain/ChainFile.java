@@ -2,7 +2,6 @@ package io.otedama.chain;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.RecordCopy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -162,10 +161,10 @@ final class ChainFile {
         if (checked != null && known.id().equals(read.id())) {
             return before == null || !checked.isBefore(before) ? read : known;
         }
-        ChainRules dated = RecordCopy.with(
-                read.rules(),
-                Map.of("needs", known.rules().needs(), "fees", known.rules().fees()));
-        return known.equals(RecordCopy.with(read, Map.of("rules", dated))) ? known : null;
+        ChainRules its = read.rules();
+        ChainRules dated = its.with(
+                its.coinbaseMaturity(), known.rules().needs(), known.rules().fees());
+        return known.equals(read.with(read.algorithm(), dated)) ? known : null;
     }
 
     private @Nullable Network find(String name) {

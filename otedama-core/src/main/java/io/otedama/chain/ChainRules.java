@@ -1,8 +1,6 @@
 package io.otedama.chain;
 
-import io.otedama.internal.RecordCopy;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -203,6 +201,31 @@ public record ChainRules(
 
     /** The same, with another number of confirmations after which a coinbase may be spent. */
     public ChainRules withMaturity(int confirmations) {
-        return RecordCopy.with(this, Map.of("coinbaseMaturity", confirmations));
+        return with(confirmations, needs, fees);
+    }
+
+    ChainRules with(int maturity, DaemonNeeds itsNeeds, Fees itsFees) {
+        return new ChainRules(
+                ticker,
+                algorithms,
+                templateRules,
+                cashaddrPrefix,
+                maturity,
+                blockSeconds,
+                firstSubsidy,
+                versionMask,
+                chainId,
+                landmark,
+                id,
+                templateOutputs,
+                forbiddenParentBits,
+                oldestDaemon,
+                retargetBlocks,
+                demands,
+                decimals,
+                blockNames,
+                extraHalving,
+                itsNeeds,
+                itsFees);
     }
 }

@@ -1,8 +1,6 @@
 package io.otedama.chain;
 
-import io.otedama.internal.RecordCopy;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -134,6 +132,19 @@ public record Network(
         if (!rules.algorithms().contains(other)) {
             throw new IllegalArgumentException(name + " is mined with " + String.join(" or ", rules.algorithms()));
         }
-        return RecordCopy.with(this, Map.of("algorithm", other));
+        return with(other, rules);
+    }
+
+    Network with(String minedWith, ChainRules itsRules) {
+        return new Network(
+                name,
+                genesis,
+                minedWith,
+                p2pkhVersion,
+                p2shVersions,
+                bech32Prefix,
+                subsidyHalvingInterval,
+                test,
+                itsRules);
     }
 }

@@ -35,6 +35,21 @@ public final class ConfigChecks {
         return require(holds, key, "is " + value, "Use a power of two from " + least + " to " + most);
     }
 
+    public ConfigChecks add(String key, String problem, String remedy) {
+        return require(false, key, problem, remedy);
+    }
+
+    /** Takes what another check has found; its keys stay as they are. */
+    public ConfigChecks addAll(List<ConfigProblem> found) {
+        problems.addAll(found);
+        return this;
+    }
+
+    /** In the order in which they were found; a copy. */
+    public List<ConfigProblem> problems() {
+        return new ArrayList<>(problems);
+    }
+
     /** @throws ConfigurationException with every mistake found */
     public void throwIfAny() {
         if (!problems.isEmpty()) {

@@ -1,7 +1,7 @@
 package io.otedama.merged;
 
 import io.otedama.error.ConfigProblem;
-import java.util.ArrayList;
+import io.otedama.internal.ConfigChecks;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,28 +30,27 @@ public final class MergedChains {
 
     /** The same of chain ids, each with the key by which problems name its chain. */
     public static List<ConfigProblem> problemsOfIds(List<Map.Entry<String, Integer>> chains, int versionMask) {
-        List<ConfigProblem> problems = new ArrayList<>();
+        ConfigChecks checks = new ConfigChecks("");
         Map<Integer, String> ids = new HashMap<>();
         Set<String> keys = new HashSet<>();
         for (Map.Entry<String, Integer> chain : chains) {
             String key = chain.getKey();
             String other = ids.putIfAbsent(chain.getValue(), key);
             if (!keys.add(key)) {
-                problems.add(new ConfigProblem(key, "is there twice", "Name each chain once"));
+                checks.add(key, "is there twice", "Name each chain once");
             } else if (other != null) {
-                problems.add(
-                        new ConfigProblem(
-                                key,
-                                "has chain id " + chain.getValue() + ", as " + other + " has",
-                                "Leave one of them out: a header has one place for each id. Several daemons of one chain belong into its nodes"));
+                checks.add(
+                        key,
+                        "has chain id " + chain.getValue() + ", as " + other + " has",
+                        "Leave one of them out: a header has one place for each id. Several daemons of one chain belong into its nodes");
             }
         }
         if (!chains.isEmpty() && (versionMask & AUXPOW_VERSION_BIT) != 0) {
-            problems.add(new ConfigProblem(
+            checks.add(
                     "versionMask",
                     "has bit 8, which merged chains read",
-                    "Leave it at 1fffe000, or 0 for no version rolling"));
+                    "Leave it at 1fffe000, or 0 for no version rolling");
         }
-        return problems;
+        return checks.problems();
     }
 }

@@ -5,16 +5,17 @@ import io.otedama.chain.ChainRules.Fees;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
 import io.otedama.error.ConfigProblem;
-import io.otedama.internal.RecordCopy;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.spi.FeeRate;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * What an operator decides about payments. Begin with {@link #defaults}, change with the {@code with} methods; {@link
@@ -95,7 +96,7 @@ public record PaymentPolicy(
     }
 
     public PaymentPolicy withThreshold(long units) {
-        return RecordCopy.with(this, Map.of("threshold", units));
+        return with(draft -> draft.threshold = units);
     }
 
     /**
@@ -103,88 +104,109 @@ public record PaymentPolicy(
      * {@link #thresholdProblems} names it.
      */
     public PaymentPolicy withThresholds(Map<String, Long> byAccount) {
-        return RecordCopy.with(this, Map.of("thresholds", byAccount));
+        return with(draft -> draft.thresholds = byAccount);
     }
 
     /** When runs are due, and how often open payments are looked at. */
     public PaymentPolicy withSchedule(Duration runs, Duration checks) {
-        return RecordCopy.with(this, Map.of("interval", runs, "checkInterval", checks));
+        return with(draft -> {
+            draft.interval = Objects.requireNonNull(runs);
+            draft.checkInterval = Objects.requireNonNull(checks);
+        });
     }
 
     /**
      * @param most what a transaction may cost, base units
      */
     public PaymentPolicy withFee(FeeRate rate, FeePayer payer, long most) {
-        return RecordCopy.with(this, Map.of("feeRate", rate, "feePayer", payer, "maxFee", most));
+        return with(draft -> {
+            draft.feeRate = Objects.requireNonNull(rate);
+            draft.feePayer = Objects.requireNonNull(payer);
+            draft.maxFee = most;
+        });
     }
 
     public PaymentPolicy withConfirmations(int depth) {
-        return RecordCopy.with(this, Map.of("confirmations", depth));
+        return with(draft -> draft.confirmations = depth);
     }
 
     public PaymentPolicy withDust(long units) {
-        return RecordCopy.with(this, Map.of("dust", units));
+        return with(draft -> draft.dust = units);
     }
 
     public PaymentPolicy withMaxOutputs(int outputs) {
-        return RecordCopy.with(this, Map.of("maxOutputs", outputs));
+        return with(draft -> draft.maxOutputs = outputs);
     }
 
     public PaymentPolicy withApproval(Approval mode) {
-        return RecordCopy.with(this, Map.of("approval", mode));
+        return with(draft -> draft.approval = Objects.requireNonNull(mode));
     }
 
     /** Everything that is wrong with it. */
     public List<ConfigProblem> problems() {
-        List<ConfigProblem> problems = new ArrayList<>();
-        check(problems, threshold > 0, "threshold", "is " + threshold, "Use at least 1 base unit");
+        ConfigChecks checks = new ConfigChecks("payments.");
+        checks.require(threshold > 0, "threshold", "is " + threshold, "Use at least 1 base unit");
         new TreeMap<>(thresholds)
-                .forEach((account, units) -> check(
-                        problems, units > 0, "thresholds", account + " has " + units, "Use at least 1 base unit"));
+                .forEach((account, units) ->
+                        checks.require(units > 0, "thresholds", account + " has " + units, "Use at least 1 base unit"));
         boolean whole = interval.isZero() || interval.compareTo(Duration.ofMillis(1)) >= 0;
-        check(problems, whole, "interval", "is " + interval, "Use 1 ms or more, or zero for a run with every check");
-        check(
-                problems,
+        checks.require(whole, "interval", "is " + interval, "Use 1 ms or more, or zero for a run with every check");
+        checks.require(
                 checkInterval.compareTo(MIN_CHECK_INTERVAL) >= 0,
                 "checkInterval",
                 "is " + checkInterval,
                 "Use at least " + MIN_CHECK_INTERVAL.toMillis() + " ms");
-        check(problems, maxFee > 0, "maxFee", "is " + maxFee, "Use at least 1 base unit");
-        check(problems, confirmations > 0, "confirmations", "is " + confirmations, "Use at least 1");
-        check(problems, dust >= 0, "dust", "is " + dust, "Use 0 or more base units");
-        check(
-                problems,
-                maxOutputs > 0 && maxOutputs <= TransactionPlan.MAX_OUTPUTS,
-                "maxOutputs",
-                "is " + maxOutputs,
-                "Use 1 to " + TransactionPlan.MAX_OUTPUTS);
-        return problems;
+        checks.require(maxFee > 0, "maxFee", "is " + maxFee, "Use at least 1 base unit");
+        checks.atLeast("confirmations", confirmations, 1);
+        checks.require(dust >= 0, "dust", "is " + dust, "Use 0 or more base units");
+        checks.range("maxOutputs", maxOutputs, 1, TransactionPlan.MAX_OUTPUTS);
+        return checks.problems();
     }
 
     /** Single accounts' thresholds that count for nobody on this chain, or for one account twice. */
     public List<ConfigProblem> thresholdProblems(Network chain) {
-        List<ConfigProblem> problems = new ArrayList<>();
+        ConfigChecks checks = new ConfigChecks("payments.");
         Map<String, String> spelled = new HashMap<>();
         for (String name : new TreeMap<>(thresholds).keySet()) {
             try {
                 String other = spelled.putIfAbsent(Address.parse(name, chain).canonical(), name);
-                check(
-                        problems,
-                        other == null,
-                        "thresholds",
-                        name + " is the same address as " + other,
-                        "Write it once");
+                checks.require(other == null, "thresholds", name + " is the same address as " + other, "Write it once");
             } catch (AddressException e) {
-                problems.add(new ConfigProblem(
-                        "payments.thresholds", String.valueOf(e.getMessage()), "Give addresses of " + chain.name()));
+                checks.add("thresholds", String.valueOf(e.getMessage()), "Give addresses of " + chain.name());
             }
         }
-        return problems;
+        return checks.problems();
     }
 
-    private static void check(List<ConfigProblem> problems, boolean holds, String key, String problem, String remedy) {
-        if (!holds) {
-            problems.add(new ConfigProblem("payments." + key, problem, remedy));
-        }
+    private PaymentPolicy with(Consumer<Draft> change) {
+        Draft draft = new Draft();
+        change.accept(draft);
+        return new PaymentPolicy(
+                draft.threshold,
+                draft.thresholds,
+                draft.interval,
+                draft.checkInterval,
+                draft.feeRate,
+                draft.feePayer,
+                draft.maxFee,
+                draft.confirmations,
+                draft.dust,
+                draft.maxOutputs,
+                draft.approval);
+    }
+
+    /** These values, while some of them are changed. */
+    private final class Draft {
+        private long threshold = threshold();
+        private Map<String, Long> thresholds = thresholds();
+        private Duration interval = interval();
+        private Duration checkInterval = checkInterval();
+        private FeeRate feeRate = feeRate();
+        private FeePayer feePayer = feePayer();
+        private long maxFee = maxFee();
+        private int confirmations = confirmations();
+        private long dust = dust();
+        private int maxOutputs = maxOutputs();
+        private Approval approval = approval();
     }
 }

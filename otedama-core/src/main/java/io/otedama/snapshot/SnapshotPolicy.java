@@ -1,10 +1,8 @@
 package io.otedama.snapshot;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * When a snapshot of the books is taken: whichever comes first, and at a clean close in any case.
@@ -25,17 +23,11 @@ public record SnapshotPolicy(long records, Duration interval) {
      * @throws ConfigurationException with everything that is out of range
      */
     public SnapshotPolicy {
-        List<ConfigProblem> problems = new ArrayList<>();
-        if (records < MIN_RECORDS) {
-            problems.add(new ConfigProblem(
-                    "snapshots.records", records + " records are too few", "Use at least " + MIN_RECORDS));
-        }
-        if (interval.compareTo(MIN_INTERVAL) < 0) {
-            problems.add(new ConfigProblem(
-                    "snapshots.interval", interval + " is too short", "Use at least " + MIN_INTERVAL));
-        }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        ConfigChecks checks = new ConfigChecks("snapshots.");
+        checks.require(
+                records >= MIN_RECORDS, "records", records + " records are too few", "Use at least " + MIN_RECORDS);
+        boolean isLong = interval.compareTo(MIN_INTERVAL) >= 0;
+        checks.require(isLong, "interval", interval + " is too short", "Use at least " + MIN_INTERVAL);
+        checks.throwIfAny();
     }
 }
