@@ -5,12 +5,33 @@ import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.link.MessageLink;
 import io.otedama.stratum.v2.frame.FrameException;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnection;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionError;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.MessageReader;
+import io.otedama.stratum.v2.message.MessageType;
+import io.otedama.stratum.v2.message.Protocol;
+import io.otedama.stratum.v2.message.TemplateMessages.CoinbaseOutputConstraints;
+import io.otedama.stratum.v2.message.TemplateMessages.NewTemplate;
+import io.otedama.stratum.v2.message.TemplateMessages.RequestTransactionDataError;
+import io.otedama.stratum.v2.message.TemplateMessages.RequestTransactionDataSuccess;
+import io.otedama.stratum.v2.message.TemplateMessages.SetNewPrevHash;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** One connection to the provider. Event loop only. */
-final class ProviderConnection extends MessageLink implements TemplateDialog.Wire {
+/**
+ * One connection to the provider, and what is said on it. A message that has no place here ends it. Event loop only.
+ *
+ * <pre>
+ *   SetupConnection (protocol 2) -> .Success -> CoinbaseOutputConstraints -> NewTemplate, SetNewPrevHash ... (intake)
+ * </pre>
+ */
+final class ProviderConnection extends MessageLink {
+    private static final Logger LOG = LoggerFactory.getLogger(ProviderConnection.class);
+
     /** Longest message before the setup: an error with its code. */
     static final int MAX_SETUP_BYTES = 1_024;
 
@@ -20,27 +41,21 @@ final class ProviderConnection extends MessageLink implements TemplateDialog.Wir
     /** Without a new block or fee a provider has nothing to say. */
     private static final Duration MAX_SILENCE = Duration.ofDays(1);
 
-    /** Hears how it goes. */
-    interface Events {
-        void established();
-
-        /** Nothing follows. */
-        void closed(DisconnectReason why, String words);
-    }
-
     private final TemplateProviderConfig config;
-    private final Events events;
+    private final BiConsumer<DisconnectReason, String> onClosed;
     private final TemplateIntake intake;
-    private final TemplateDialog dialog;
+
+    private boolean running;
     private boolean waits;
     private long waitsSinceNs;
 
+    /** @param onClosed hears of the end, last of all */
     ProviderConnection(
             TemplateProviderConfig config,
             long number,
             InetSocketAddress server,
             EventLoop loop,
-            Events events,
+            BiConsumer<DisconnectReason, String> onClosed,
             TemplateIntake intake) {
         super(
                 number,
@@ -51,19 +66,60 @@ final class ProviderConnection extends MessageLink implements TemplateDialog.Wir
                 new Trust(config.encrypted(), config.authority()),
                 MAX_SETUP_BYTES);
         this.config = config;
-        this.events = events;
+        this.onClosed = onClosed;
         this.intake = intake;
-        this.dialog = new TemplateDialog(config, intake, this);
     }
 
     @Override
     protected void begin() {
-        dialog.start();
+        send(new SetupConnection(
+                Protocol.TEMPLATE_DISTRIBUTION,
+                Protocol.VERSION,
+                Protocol.VERSION,
+                0,
+                config.host(),
+                config.port(),
+                "Otedama",
+                "",
+                "",
+                ""));
+    }
+
+    @Override
+    protected void onMessage(MessageReader message) throws FrameException {
+        MessageType type = message.type();
+        if (running && type == MessageType.NEW_TEMPLATE) {
+            intake.onNewTemplate(message.read(NewTemplate.class));
+        } else if (running && type == MessageType.TEMPLATE_SET_NEW_PREV_HASH) {
+            intake.onPrevHash(message.read(SetNewPrevHash.class));
+        } else if (running && type == MessageType.REQUEST_TRANSACTION_DATA_SUCCESS) {
+            intake.onTransactions(message.read(RequestTransactionDataSuccess.class));
+        } else if (running && type == MessageType.REQUEST_TRANSACTION_DATA_ERROR) {
+            intake.onTransactionsError(message.read(RequestTransactionDataError.class));
+        } else if (!running && type == MessageType.SETUP_CONNECTION_SUCCESS) {
+            onSetup(message.read(SetupConnectionSuccess.class));
+        } else if (!running && type == MessageType.SETUP_CONNECTION_ERROR) {
+            end("it refuses the connection: "
+                    + message.read(SetupConnectionError.class).errorCode());
+        } else {
+            end(type.title() + " came, which has no place " + (running ? "here" : "in a setup"));
+        }
+    }
+
+    private void onSetup(SetupConnectionSuccess success) {
+        if (success.usedVersion() != Protocol.VERSION) {
+            end("it chose version " + success.usedVersion() + ", only " + Protocol.VERSION + " was offered");
+            return;
+        }
+        running = true;
+        maxFrameBytes(MAX_PAYLOAD_BYTES);
+        LOG.info("connected to {}", config.name());
+        send(new CoinbaseOutputConstraints(config.outputBytes(), config.outputSigOps()));
     }
 
     @Override
     protected boolean isUsable() {
-        return dialog.isRunning();
+        return running;
     }
 
     @Override
@@ -83,25 +139,14 @@ final class ProviderConnection extends MessageLink implements TemplateDialog.Wir
         }
     }
 
-    @Override
-    protected void onMessage(MessageReader message) throws FrameException {
-        dialog.onMessage(message);
-    }
-
-    @Override
-    public void established() {
-        maxFrameBytes(MAX_PAYLOAD_BYTES);
-        events.established();
-    }
-
-    @Override
-    public void end(String words) {
+    /** The provider breaks the protocol. */
+    void end(String words) {
         end(DisconnectReason.PROTOCOL_ERROR, words);
     }
 
     @Override
     protected void closed(DisconnectReason why, String words) {
         super.closed(why, words);
-        events.closed(why, words);
+        onClosed.accept(why, words);
     }
 }

@@ -31,25 +31,12 @@ final class SolutionSubmitter implements BlockSubmitter {
 
     private final String name;
     private final AnnouncedTable announced;
-    private final SolutionWire wire;
+    private final TemplateProviderClient client;
 
-    /** What solutions leave through. */
-    interface SolutionWire {
-        /** True from the first template of a connection to its end. */
-        boolean isConnected();
-
-        /**
-         * Sends SubmitSolution and waits until it has left.
-         *
-         * @throws NodeException when it has not
-         */
-        void send(long templateId, BlockHeader header, byte[] coinbase);
-    }
-
-    SolutionSubmitter(String name, AnnouncedTable announced, SolutionWire wire) {
+    SolutionSubmitter(String name, AnnouncedTable announced, TemplateProviderClient client) {
         this.name = name;
         this.announced = announced;
-        this.wire = wire;
+        this.client = client;
     }
 
     @Override
@@ -67,7 +54,7 @@ final class SolutionSubmitter implements BlockSubmitter {
         } catch (IllegalArgumentException e) {
             return new SubmitResult(Outcome.REJECTED, "no block: " + e.getMessage());
         }
-        if (!wire.isConnected()) {
+        if (!client.isConnected()) {
             throw new NodeException(name + " is not connected, or has given no template yet");
         }
         OptionalLong template = announced.find(header, coinbase.txid(new Sha256d()));
@@ -76,7 +63,7 @@ final class SolutionSubmitter implements BlockSubmitter {
                     Outcome.REJECTED,
                     "it solves none of the last templates of this connection; other nodes can take it");
         }
-        wire.send(template.getAsLong(), header, coinbase.toBytes());
+        client.send(template.getAsLong(), header, coinbase.toBytes());
         LOG.info("block {} sent to {} as solution of template {}", blockHash, name, template.getAsLong());
         return new SubmitResult(Outcome.INCONCLUSIVE, "sent; the protocol has no answer");
     }

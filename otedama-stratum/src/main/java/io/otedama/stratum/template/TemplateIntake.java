@@ -4,13 +4,13 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.internal.RecentMap;
 import io.otedama.spi.PoolClock;
 import io.otedama.stratum.v2.message.TemplateMessages.NewTemplate;
 import io.otedama.stratum.v2.message.TemplateMessages.RequestTransactionDataError;
 import io.otedama.stratum.v2.message.TemplateMessages.RequestTransactionDataSuccess;
 import io.otedama.stratum.v2.message.TemplateMessages.SetNewPrevHash;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +66,7 @@ final class TemplateIntake {
         }
     }
 
-    private final Map<Long, Candidate> candidates = new LinkedHashMap<>();
+    private final Map<Long, Candidate> candidates = RecentMap.byAge(MAX_CANDIDATES);
     private final AnnouncedTable announced;
     private final PoolClock clock;
     private final Sink sink;
@@ -92,9 +92,7 @@ final class TemplateIntake {
         Candidate candidate = new Candidate(message.templateId());
         candidate.tip = message.futureTemplate() ? null : tip;
         candidates.put(candidate.id, candidate);
-        if (candidates.size() > MAX_CANDIDATES) {
-            candidates.remove(candidates.keySet().iterator().next());
-        }
+
         try {
             AnnouncedTemplate template = AnnouncedTemplate.read(message);
             if (candidate.tip != null && tipHeight != 0 && template.height() != tipHeight) {
@@ -179,21 +177,13 @@ final class TemplateIntake {
     }
 
     private void deliverIfComplete(Candidate candidate) {
-        if (candidate.tip != null && candidate.template != null && candidate.transactions != null) {
-            candidates
-                    .values()
-                    .removeIf(other -> other.tip != null && Long.compareUnsigned(other.id, candidate.id) < 0);
-            deliver(candidate);
-        }
-    }
-
-    private void deliver(Candidate candidate) {
         AnnouncedTemplate template = candidate.template;
         ChainTip on = candidate.tip;
         List<TemplateTransaction> transactions = candidate.transactions;
         if (template == null || on == null || transactions == null) {
             return;
         }
+        candidates.values().removeIf(other -> other.tip != null && Long.compareUnsigned(other.id, candidate.id) < 0);
         try {
             BlockTemplate block = template.on(on, transactions, clock.nanoTime());
             boolean reorg = isOtherBlock(on) && template.height() <= height;
@@ -220,8 +210,7 @@ final class TemplateIntake {
     }
 
     private boolean isOtherBlock(ChainTip next) {
-        ChainTip before = deliveredOn;
-        return before != null && !before.prevHash().equals(next.prevHash());
+        return deliveredOn != null && !deliveredOn.prevHash().equals(next.prevHash());
     }
 
     /** True while transactions are missing without which there is no work on the present tip. */

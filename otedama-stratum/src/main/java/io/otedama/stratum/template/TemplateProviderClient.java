@@ -17,20 +17,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a connection to the provider: its life is {@link ClientLife}. Its fields belong to its event loop unless they are
- * volatile; {@link #start}, {@link #close}, {@link #refresh} and the wire for solutions come from any thread.
+ * volatile; {@link #start}, {@link #close}, {@link #refresh} and {@link #send} come from any thread.
  */
-final class TemplateProviderClient
-        implements ClientLife.Owner<ProviderConnection>,
-                ProviderConnection.Events,
-                TemplateIntake.Sink,
-                SolutionSubmitter.SolutionWire,
-                AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(TemplateProviderClient.class);
+final class TemplateProviderClient implements ClientLife.Owner<ProviderConnection>, TemplateIntake.Sink, AutoCloseable {
+
     private static final int CHECKS_PER_PATIENCE = 5;
 
     private final TemplateProviderConfig config;
@@ -83,21 +76,14 @@ final class TemplateProviderClient
             long checkMs = Math.max(1, config.patience().toMillis() / CHECKS_PER_PATIENCE);
             var unused = loop.scheduleWithFixedDelay(this::check, checkMs, checkMs, TimeUnit.MILLISECONDS);
         }
-        TemplateIntake pieces = new TemplateIntake(announced, clock, this);
-        intake = pieces;
-        return new ProviderConnection(config, number, server, loop, this, pieces);
+        intake = new TemplateIntake(announced, clock, this);
+        return new ProviderConnection(config, number, server, loop, this::closed, intake);
     }
 
     @Override
     public void stopped() {}
 
-    @Override
-    public void established() {
-        LOG.info("connected to {}", config.name());
-    }
-
-    @Override
-    public void closed(DisconnectReason why, String words) {
+    private void closed(DisconnectReason why, String words) {
         connected = false;
         intake = null;
         announced.clear();
@@ -149,13 +135,17 @@ final class TemplateProviderClient
         }
     }
 
-    @Override
-    public boolean isConnected() {
+    /** True from the first template of a connection to its end. */
+    boolean isConnected() {
         return connected;
     }
 
-    @Override
-    public void send(long templateId, BlockHeader header, byte[] coinbase) {
+    /**
+     * Sends SubmitSolution and waits until it has left.
+     *
+     * @throws NodeException when it has not
+     */
+    void send(long templateId, BlockHeader header, byte[] coinbase) {
         CompletableFuture<Void> left = new CompletableFuture<>();
         boolean queued = life.onLoop(() -> {
             ProviderConnection present = life.link();

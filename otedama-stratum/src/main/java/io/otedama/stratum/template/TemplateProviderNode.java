@@ -11,8 +11,8 @@ import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.TemplateSource;
 import io.otedama.spi.TemplateUpdate;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +57,8 @@ public final class TemplateProviderNode implements CoinNode {
         this.config = config;
         this.relay = new TemplateRelay(config, clock, errors, this::refresh);
         this.client = new TemplateProviderClient(config, clock, errors, relay);
-        this.submitters = submitters(client.submitter(), node);
+        this.submitters = Stream.concat(Stream.of(client.submitter()), node.submitters().stream())
+                .toList();
         node.templates().subscribe(this::onNode);
     }
 
@@ -67,13 +68,6 @@ public final class TemplateProviderNode implements CoinNode {
         if (relay.isConfirmed()) {
             client.refresh();
         }
-    }
-
-    private static List<BlockSubmitter> submitters(BlockSubmitter first, CoinNode node) {
-        List<BlockSubmitter> all = new ArrayList<>();
-        all.add(first);
-        all.addAll(node.submitters());
-        return List.copyOf(all);
     }
 
     private void refresh() {

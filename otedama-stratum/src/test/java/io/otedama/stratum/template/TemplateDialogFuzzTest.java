@@ -3,18 +3,20 @@ package io.otedama.stratum.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.spi.PoolClock;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
-import io.otedama.stratum.v2.message.Message;
 import io.otedama.stratum.v2.message.MessageReader;
 import io.otedama.stratum.v2.message.MessageType;
 import io.otedama.stratum.v2.message.TemplateMessages.NewTemplate;
 import io.otedama.stratum.v2.message.TemplateMessages.RequestTransactionDataSuccess;
 import io.otedama.stratum.v2.message.TemplateMessages.SetNewPrevHash;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -22,23 +24,11 @@ import org.junit.jupiter.api.Test;
 /** Whatever a provider says, the dialog goes on or ends the connection; it throws nothing. */
 class TemplateDialogFuzzTest {
     private static final int ROUNDS = 20_000;
+    private static final EventLoop NEVER_RUNS = new DefaultEventLoop();
 
-    private static final class Nothing implements TemplateIntake.Sink, TemplateDialog.Wire {
+    private static final class Nothing implements TemplateIntake.Sink {
         private boolean over;
         private int delivered;
-
-        @Override
-        public void send(Message message) {
-            message.encode(new FrameWriter());
-        }
-
-        @Override
-        public void established() {}
-
-        @Override
-        public void end(String why) {
-            over = true;
-        }
 
         @Override
         public void request(long templateId) {}
@@ -92,10 +82,13 @@ class TemplateDialogFuzzTest {
     private static int run(byte[] frames) {
         Nothing nothing = new Nothing();
         TemplateIntake intake = new TemplateIntake(new AnnouncedTable(), PoolClock.system(), nothing);
-        TemplateDialog dialog = new TemplateDialog(TemplateProviderConfig.plain("127.0.0.1", 8442), intake, nothing);
-        dialog.start();
+        TemplateProviderConfig config = TemplateProviderConfig.plain("127.0.0.1", 8442);
+        InetSocketAddress nowhere = InetSocketAddress.createUnresolved(config.host(), config.port());
+        ProviderConnection dialog =
+                new ProviderConnection(config, 1, nowhere, NEVER_RUNS, (why, words) -> {}, intake); // never opened
+        dialog.begin();
         int at = 0;
-        while (!nothing.over && frames.length - at >= FrameHeader.BYTES) {
+        while (!nothing.over && dialog.isReady() && frames.length - at >= FrameHeader.BYTES) {
             int length = FrameHeader.payloadBytes(frames, at);
             int payload = at + FrameHeader.BYTES;
             if (length > frames.length - payload) {
