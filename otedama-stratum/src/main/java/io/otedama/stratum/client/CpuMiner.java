@@ -21,23 +21,22 @@ public final class CpuMiner implements AutoCloseable {
     private final MiningSource source;
     private final JobSlot slot = new JobSlot();
     private final MinerTally tally;
-    private final long nonceSpan;
+
     private final List<Thread> workers = new ArrayList<>();
     private final WorkListener listener = slot::set;
-    private final int threads;
+
     private boolean started;
     private boolean closed;
 
     CpuMiner(CpuMinerBuilder settings) {
         source = settings.source;
-        threads = settings.threads;
-        nonceSpan = settings.nonceSpan;
+        int threads = settings.threads;
         tally = new MinerTally(Math.min(settings.maxOutstanding, source.maxOutstanding()));
         long perThread = settings.hashesPerSecond / threads;
         for (int i = 0; i < threads; i++) {
             long rate = perThread + (i < settings.hashesPerSecond % threads ? 1 : 0);
             HashThrottle throttle = new HashThrottle(rate, System::nanoTime, LockSupport::parkNanos);
-            MiningWorker worker = new MiningWorker(this, settings.proofOfWork.newHasher(), throttle, i);
+            MiningWorker worker = new MiningWorker(settings, slot, tally, throttle, i);
             workers.add(Threads.of("cpu-miner-" + (i + 1), worker));
         }
     }
@@ -78,25 +77,5 @@ public final class CpuMiner implements AutoCloseable {
         slot.close();
         workers.forEach(Thread::interrupt);
         workers.forEach(worker -> Threads.join(worker, TimeUnit.SECONDS.toMillis(CLOSE_WAIT_SECONDS)));
-    }
-
-    MiningSource source() {
-        return source;
-    }
-
-    JobSlot slot() {
-        return slot;
-    }
-
-    MinerTally tally() {
-        return tally;
-    }
-
-    int threads() {
-        return threads;
-    }
-
-    long nonceSpan() {
-        return nonceSpan;
     }
 }

@@ -3,26 +3,21 @@ package io.otedama.stratum.client;
 import org.jspecify.annotations.Nullable;
 
 /** Hands the newest job from the event loop to the mining threads; empty while there is no connection. Thread-safe. */
+@SuppressWarnings("ReferenceEquality") // see Held
 final class JobSlot {
     /** One content of the slot; compared by identity, so that the same job set twice counts as two. */
-    static final class Held {
-        private final @Nullable MinerJob job;
+    record Held(MinerJob job) {}
 
-        private Held(@Nullable MinerJob job) {
-            this.job = job;
-        }
-    }
-
-    private volatile Held held = new Held(null);
+    private volatile @Nullable Held held;
     private boolean closed;
 
     synchronized void set(@Nullable MinerJob job) {
-        held = new Held(job);
+        held = job == null ? null : new Held(job);
         notifyAll();
     }
 
     synchronized void setIfEmpty(@Nullable MinerJob job) {
-        if (held.job == null) {
+        if (held == null) {
             set(job);
         }
     }
@@ -44,17 +39,9 @@ final class JobSlot {
      * @return {@code null} when the slot was closed
      */
     synchronized @Nullable Held awaitNext(@Nullable Held last) throws InterruptedException {
-        while (!closed && (held.job == null || held == last)) {
+        while (!closed && (held == null || held == last)) {
             wait();
         }
         return closed ? null : held;
-    }
-
-    static MinerJob jobOf(Held content) {
-        MinerJob job = content.job;
-        if (job == null) {
-            throw new IllegalStateException("an empty slot was taken for a job");
-        }
-        return job;
     }
 }

@@ -4,7 +4,6 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
 import io.otedama.pow.PowHasher;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,18 +31,18 @@ final class MiningWorker implements Runnable {
     private final long nonceSpan;
     private byte[][] headers = new byte[0][];
     private byte[][] hashes = new byte[0][];
-    private @Nullable WorkUnit reusable;
+
     private long nextExtranonce2;
     private int nextVersionBits;
     private int sincePace;
 
-    MiningWorker(CpuMiner miner, PowHasher hasher, HashThrottle throttle, int index) {
-        this.source = miner.source();
-        this.slot = miner.slot();
-        this.tally = miner.tally();
-        this.threads = miner.threads();
-        this.nonceSpan = miner.nonceSpan();
-        this.hasher = hasher;
+    MiningWorker(CpuMinerBuilder settings, JobSlot slot, MinerTally tally, HashThrottle throttle, int index) {
+        this.source = settings.source;
+        this.slot = slot;
+        this.tally = tally;
+        this.threads = settings.threads;
+        this.nonceSpan = settings.nonceSpan;
+        this.hasher = settings.proofOfWork.newHasher();
         this.throttle = throttle;
         this.index = index;
     }
@@ -68,7 +67,7 @@ final class MiningWorker implements Runnable {
     }
 
     private void mine(JobSlot.Held held) throws InterruptedException {
-        WorkUnit unit = load(JobSlot.jobOf(held));
+        WorkUnit unit = new WorkUnit(held.job());
         long choices = unit.job().extranonceCount();
         for (long tried = 0; tried < choices; tried++) {
             unit.extranonce2(nextExtranonce2++);
@@ -76,17 +75,6 @@ final class MiningWorker implements Runnable {
                 return;
             }
         }
-    }
-
-    private WorkUnit load(MinerJob job) {
-        WorkUnit unit = reusable;
-        if (unit == null) {
-            unit = new WorkUnit(job);
-            reusable = unit;
-        } else {
-            unit.load(job);
-        }
-        return unit;
     }
 
     /**
