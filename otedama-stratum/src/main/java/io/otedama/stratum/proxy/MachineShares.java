@@ -7,6 +7,7 @@ import io.netty.channel.EventLoop;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.internal.RecentMap;
 import io.otedama.pow.PowHasher;
 import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
@@ -14,7 +15,6 @@ import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.v1.Ascii;
 import io.otedama.stratum.v1.V1Replies;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +35,7 @@ final class MachineShares {
     private final EventLoop loop;
     private final ProxyTally tally;
     private final PowHasher hasher;
-    private final Map<String, ProxyJob> jobs = new LinkedHashMap<>();
+    private final Map<String, ProxyJob> jobs = RecentMap.byAge(MAX_JOBS);
     private final List<Runnable> batch = new ArrayList<>();
     private final byte[] hash = new byte[Hash256.BYTES];
     private int mask;
@@ -95,8 +95,6 @@ final class MachineShares {
     ProxyJob add(long number, Sv2Job job, long line, Machine machine, boolean newBlock) {
         if (newBlock) {
             jobs.clear();
-        } else if (jobs.size() >= MAX_JOBS) {
-            jobs.remove(jobs.keySet().iterator().next());
         }
         boolean brings = withoutTransactions && !job.merkleBranch().isEmpty();
         withoutTransactions = job.merkleBranch().isEmpty();

@@ -5,12 +5,16 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.otedama.chain.Target;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.MinerAuthenticator;
+import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.ReconnectPolicy;
+import io.otedama.stratum.client.Redirect;
 import io.otedama.stratum.client.SubmitListener;
 import io.otedama.stratum.client.SubmitOutcome;
+import io.otedama.stratum.client.sv2.Sv2Channel;
 import io.otedama.stratum.client.sv2.Sv2Client;
 import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
 import io.otedama.stratum.client.sv2.Sv2Job;
+import io.otedama.stratum.client.sv2.Sv2Listener;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
@@ -32,6 +36,9 @@ final class Uplink {
     private static final int LINGER_CHECKS = 100;
 
     private static final long LINGER_CHECK_MS = 100;
+
+    /** A pool that drops a channel sooner has not really taken it: the next one is tried, and the pauses grow. */
+    private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ProxyConfig config;
     private final EventLoopGroup group;
@@ -148,7 +155,7 @@ final class Uplink {
                 .maxTarget(easiest())
                 .reconnect(ReconnectPolicy.OFF)
                 .build();
-        Attempt made = new Attempt(this, client, ++lines, pool, place, follows);
+        Attempt made = new Attempt(client, pool, place, follows);
         client.addListener(made);
         client.start().exceptionally(problem -> null); // the listener hears it as well
         return made;
@@ -159,7 +166,7 @@ final class Uplink {
      *
      * @return false when it is not needed any more
      */
-    synchronized boolean opened(Attempt by) {
+    private synchronized boolean opened(Attempt by) {
         if (by != current) {
             if (closed || by.place >= order.place()) {
                 by.client.disconnect();
@@ -194,7 +201,7 @@ final class Uplink {
     }
 
     /** Work of a connection that the machine has left must not come behind that of the next one. */
-    synchronized void job(Sv2Job job, long line) {
+    private synchronized void job(Sv2Job job, long line) {
         if (isOpen(line)) {
             events.job(job, line);
             Target before = easiest();
@@ -206,7 +213,7 @@ final class Uplink {
     }
 
     /** A connection has ended, or could not be made; true when it was the machine's. */
-    synchronized boolean disconnected(Attempt by) {
+    private synchronized boolean disconnected(Attempt by) {
         if (isOpen(by.line)) {
             openLine = 0;
         }
@@ -214,7 +221,7 @@ final class Uplink {
     }
 
     /** One attempt is over. */
-    synchronized void ended(Attempt by, boolean lasted, boolean refused, String why) {
+    private synchronized void ended(Attempt by, boolean lasted, boolean refused, String why) {
         if (by != current) {
             return;
         }
@@ -227,7 +234,7 @@ final class Uplink {
     }
 
     /** The attempt is over because the pool has sent the machine elsewhere. */
-    synchronized void follow(Attempt by, UpstreamAddress elsewhere) {
+    private synchronized void follow(Attempt by, UpstreamAddress elsewhere) {
         if (by == current) {
             current = null;
             sentTo = elsewhere;
@@ -304,6 +311,71 @@ final class Uplink {
         }
         if (last != null) {
             last.disconnect(); // close would wait, on a loop that others need; this client connects once
+        }
+    }
+
+    /** One connection of the machine to a pool, from the attempt to make it until its end. Event loop of its client. */
+    private final class Attempt implements Sv2Listener {
+
+        private final Sv2Client client;
+        private final long line = ++lines; // never used twice
+        private final int place;
+        private final UpstreamAddress pool;
+        private final boolean follows;
+        private @Nullable UpstreamAddress elsewhere;
+        private boolean open;
+        private long openedNs;
+        private boolean refused;
+        private String why = "";
+
+        /**
+         * @param client that has not started
+         * @param place of the pool in the list
+         * @param follows false where another pool has sent the machine: nobody is sent on and on
+         */
+        Attempt(Sv2Client client, UpstreamAddress pool, int place, boolean follows) {
+            this.client = client;
+            this.pool = pool;
+            this.place = place;
+            this.follows = follows;
+        }
+
+        @Override
+        public void onOpened(Sv2Channel channel) {
+            open = opened(this);
+            openedNs = System.nanoTime();
+            if (open) {
+                tell(pool + "opened", "mines at " + pool);
+            }
+        }
+
+        @Override
+        public void onJob(Sv2Job job) {
+            job(job, line);
+        }
+
+        @Override
+        public void onDisconnected(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
+            elsewhere = follows && redirect != null ? pool.at(redirect.address()) : null;
+            refused = reason == DisconnectReason.REFUSED;
+            why = detail;
+            boolean isNews = disconnected(this) || open; // that an earlier pool is still away is none
+            if (isNews && reason == DisconnectReason.CLOSED_BY_CALLER) {
+                tell(pool + "left", "has left " + pool);
+            } else if (isNews) {
+                tell(
+                        pool + reason.name(),
+                        (open ? "has lost " : "cannot mine at ") + pool + ": " + reason + " (" + detail + ")");
+            }
+        }
+
+        @Override
+        public void onStopped() {
+            if (elsewhere == null || elsewhere.equals(pool)) {
+                ended(this, open && System.nanoTime() - openedNs >= STEADY_NS, refused, why);
+            } else {
+                follow(this, elsewhere);
+            }
         }
     }
 }

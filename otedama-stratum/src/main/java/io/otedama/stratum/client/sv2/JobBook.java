@@ -1,11 +1,11 @@
 package io.otedama.stratum.client.sv2;
 
 import io.otedama.chain.Target;
+import io.otedama.internal.RecentMap;
 import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.MiningMessages.SetNewPrevHash;
 import io.otedama.stratum.v2.message.SetupFlags;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ final class JobBook {
     private record Stored(Sv2Channel channel, JobNotice notice) {}
 
     private final int versionMask;
-    private final Map<Long, Stored> future = new LinkedHashMap<>();
+    private final Map<Long, Stored> future = RecentMap.byAge(MAX_FUTURE_JOBS);
     private Sv2Channel channel;
     private @Nullable ChainTip tip;
 
@@ -65,22 +65,14 @@ final class JobBook {
     @Nullable
     Sv2Job add(JobNotice notice, long minTime) {
         if (minTime == FrameWriter.ABSENT) {
-            store(notice);
+            future.remove(notice.jobId()); // enters again as the youngest
+            future.put(notice.jobId(), new Stored(channel, notice));
             return null;
         }
-        ChainTip known = tip;
-        if (known == null) {
+        if (tip == null) {
             throw new ProtocolException("job " + notice.jobId() + " came before any SetNewPrevHash");
         }
-        return activate(channel, notice, known.withMinTime((int) minTime));
-    }
-
-    private void store(JobNotice notice) {
-        future.remove(notice.jobId());
-        if (future.size() >= MAX_FUTURE_JOBS) {
-            future.remove(future.keySet().iterator().next());
-        }
-        future.put(notice.jobId(), new Stored(channel, notice));
+        return activate(channel, notice, tip.withMinTime((int) minTime));
     }
 
     /**
@@ -95,9 +87,9 @@ final class JobBook {
                     + future.size() + " stored");
         }
         future.clear();
-        ChainTip next = new ChainTip(message.prevHash(), (int) message.minNtime(), (int) message.nbits());
-        tip = next;
-        return activate(named.channel(), named.notice(), next);
+        tip = new ChainTip(message.prevHash(), (int) message.minNtime(), (int) message.nbits());
+
+        return activate(named.channel(), named.notice(), tip);
     }
 
     /** A job of the miner's own. */

@@ -16,33 +16,22 @@ import java.util.Arrays;
  *   signed: SHA256(version | valid_from | not_valid_after | x of the static key), BIP 340
  * </pre>
  *
- * <p>Immutable.
+ * <p>Immutable; the signature is not to be changed.
  */
-public final class Certificate {
-    public static final int ENCODED_BYTES = 74;
+@SuppressWarnings("ArrayRecordComponent") // written or checked, never compared
+record Certificate(int version, long validFrom, long notValidAfter, byte[] signature) {
+    static final int ENCODED_BYTES = 74;
 
     /** The only version there is. */
-    public static final int VERSION = 0;
+    static final int VERSION = 0;
 
     /** How far the clocks of signer and verifier may differ, in seconds; what the reference implementation allows. */
-    public static final int CLOCK_SKEW_SECONDS = 10;
+    static final int CLOCK_SKEW_SECONDS = 10;
 
     /** The last second that a U32 can name. */
-    public static final long MAX_EPOCH_SECONDS = 0xffff_ffffL;
+    static final long MAX_EPOCH_SECONDS = 0xffff_ffffL;
 
     private static final int SIGNED_BYTES = ENCODED_BYTES - Curve.SIGNATURE_BYTES;
-
-    private final int version;
-    private final long validFrom;
-    private final long notValidAfter;
-    private final byte[] signature;
-
-    private Certificate(int version, long validFrom, long notValidAfter, byte[] signature) {
-        this.version = version;
-        this.validFrom = validFrom;
-        this.notValidAfter = notValidAfter;
-        this.signature = signature;
-    }
 
     /**
      * Makes one.
@@ -62,7 +51,7 @@ public final class Certificate {
     }
 
     /** @throws HandshakeException when the length is not {@link #ENCODED_BYTES}; nothing else is checked */
-    public static Certificate decode(byte[] encoded) throws HandshakeException {
+    static Certificate decode(byte[] encoded) throws HandshakeException {
         if (encoded.length != ENCODED_BYTES) {
             throw new HandshakeException(
                     Reason.LENGTH, "a certificate has " + ENCODED_BYTES + " bytes, not " + encoded.length);
@@ -75,7 +64,7 @@ public final class Certificate {
                 Arrays.copyOfRange(encoded, SIGNED_BYTES, ENCODED_BYTES));
     }
 
-    public byte[] encode() {
+    byte[] encode() {
         return head(version, validFrom, notValidAfter, ENCODED_BYTES)
                 .put(signature)
                 .array();
@@ -88,7 +77,7 @@ public final class Certificate {
      * @param epochSeconds now
      * @throws HandshakeException for the first check that fails
      */
-    public void verify(AuthorityKey authority, byte[] staticX, long epochSeconds) throws HandshakeException {
+    void verify(AuthorityKey authority, byte[] staticX, long epochSeconds) throws HandshakeException {
         if (version != VERSION) {
             throw new HandshakeException(
                     Reason.VERSION,
@@ -112,20 +101,6 @@ public final class Certificate {
                     "the server's certificate was valid until " + time(notValidAfter) + ", the clock here says "
                             + time(epochSeconds) + "; the server does not renew it, or one of the clocks is wrong");
         }
-    }
-
-    int version() {
-        return version;
-    }
-
-    /** Seconds since 1970. */
-    long validFrom() {
-        return validFrom;
-    }
-
-    /** Seconds since 1970. */
-    long notValidAfter() {
-        return notValidAfter;
     }
 
     @Override
