@@ -7,7 +7,7 @@
  *      |  ^                                                                |                          |
  *      |  | SubmitSolution                                                 | templates                | submitters
  *      v  |                                                                v                          |
- *   ProviderConnection (Noise or plain) --------+                    TemplateRelay ---&gt; listeners      |
+ *   ProviderConnection (Noise or plain) ---------+                  TemplateRelay ---&gt; listeners      |
  *      ^  one after the other                    |                    ^   either one or the other     |
  *      |                                         v                    |                               |
  *   TemplateProviderClient (ClientLife)      TemplateIntake ----------+                               |
