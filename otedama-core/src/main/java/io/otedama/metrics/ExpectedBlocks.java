@@ -1,8 +1,5 @@
 package io.otedama.metrics;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-
 /**
  * How many blocks credited work should have contained, and how many it did. A credited share whose target is T was a block with
  * probability p = (T_network + 1) / (T + 1) = work / network work; the sum of p is the expected number of blocks.
@@ -17,12 +14,7 @@ import java.lang.invoke.VarHandle;
  *
  * <p>One thread adds; any thread reads at any time and never makes the writer wait. Adding allocates nothing.
  */
-final class ExpectedBlocks {
-    private static final VarHandle VERSION = version();
-    private static final double TWO_64 = 0x1p64;
-
-    /** Odd while the writer writes; a reader that saw it odd or changed reads again. */
-    private volatile long version;
+final class ExpectedBlocks extends SeqLocked {
 
     private long sumHi;
     private long sumLo;
@@ -35,23 +27,13 @@ final class ExpectedBlocks {
     /** Network work of {@link #bits}. */
     private double networkWork = 1;
 
-    private static VarHandle version() {
-        try {
-            return MethodHandles.lookup().findVarHandle(ExpectedBlocks.class, "version", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the field is right here", e);
-        }
-    }
-
     /**
      * One credited share. Only one thread may do this.
      *
      * @param networkBits compact network target of its job
      */
     void add(long workHi, long workLo, int networkBits, boolean isBlock) {
-        long odd = (long) VERSION.getOpaque(this) + 1;
-        VERSION.setOpaque(this, odd);
-        VarHandle.storeStoreFence();
+        long odd = beginWrite();
         if (networkBits != bits) {
             settled += sinceMark() / networkWork;
             markHi = sumHi;
@@ -65,18 +47,17 @@ final class ExpectedBlocks {
         if (isBlock) {
             blocks++;
         }
-        VERSION.setRelease(this, odd + 1);
+        endWrite(odd);
     }
 
     /** What has been added until now; the three belong together. Any thread; allocates. */
     BlockExpectation read() {
         while (true) {
-            long before = version;
+            long before = beginRead();
             double work = number(sumHi, sumLo);
             double expected = settled + sinceMark() / networkWork;
             long found = blocks;
-            VarHandle.acquireFence();
-            if ((before & 1) == 0 && before == version) {
+            if (endRead(before)) {
                 return new BlockExpectation(work, expected, found);
             }
             Thread.onSpinWait();
@@ -93,13 +74,5 @@ final class ExpectedBlocks {
         int mantissa = compact & 0x7fffff;
         int exponent = compact >>> 24;
         return mantissa == 0 ? Double.POSITIVE_INFINITY : Math.scalb(1.0 / mantissa, 256 - 8 * (exponent - 3));
-    }
-
-    private static double number(long hi, long lo) {
-        return unsigned(hi) * TWO_64 + unsigned(lo);
-    }
-
-    private static double unsigned(long value) {
-        return value >= 0 ? value : value + TWO_64;
     }
 }

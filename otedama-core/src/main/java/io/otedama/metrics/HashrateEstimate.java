@@ -1,8 +1,5 @@
 package io.otedama.metrics;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-
 /**
  * The hashrate behind a stream of credited shares, over several windows. For a worker, a user, or the whole pool.
  *
@@ -25,16 +22,11 @@ import java.lang.invoke.VarHandle;
  *
  * <p>One thread adds; any thread reads at any time and never makes the writer wait. Adding allocates nothing.
  */
-public final class HashrateEstimate {
+public final class HashrateEstimate extends SeqLocked {
     /** Shortest time that a mean is taken over, in milliseconds. */
     public static final long MIN_OBSERVED_MS = 10_000;
 
     private static final HashrateWindow[] WINDOWS = HashrateWindow.values();
-    private static final VarHandle VERSION = version();
-    private static final double TWO_64 = 0x1p64;
-
-    /** Odd while the writer writes, without a fence of its own; a reader that saw it odd or changed reads again. */
-    private volatile long version;
 
     private final double[] decayed = new double[WINDOWS.length];
     private long lastMs;
@@ -44,14 +36,6 @@ public final class HashrateEstimate {
 
     public HashrateEstimate() {}
 
-    private static VarHandle version() {
-        try {
-            return MethodHandles.lookup().findVarHandle(HashrateEstimate.class, "version", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the field is right here", e);
-        }
-    }
-
     /**
      * Credits one share. Only one thread may do this.
      *
@@ -60,20 +44,18 @@ public final class HashrateEstimate {
      * @param workLo lower 64 bits, unsigned
      */
     public void add(long timeMs, long workHi, long workLo) {
-        long odd = (long) VERSION.getOpaque(this) + 1;
-        VERSION.setOpaque(this, odd);
-        VarHandle.storeStoreFence();
+        long odd = beginWrite();
         if (observedMs < 0) {
             observedMs = 0;
         } else {
             advance(Math.max(timeMs - lastMs, 0));
-            double work = unsigned(workHi) * TWO_64 + unsigned(workLo);
+            double work = number(workHi, workLo);
             for (int i = 0; i < decayed.length; i++) {
                 decayed[i] += work;
             }
         }
         lastMs = timeMs;
-        VERSION.setRelease(this, odd + 1);
+        endWrite(odd);
     }
 
     private void advance(long passedMs) {
@@ -89,12 +71,11 @@ public final class HashrateEstimate {
     /** Hashes per second at {@code nowMs}; 0 before the second share. Any thread. */
     public double hashesPerSecond(HashrateWindow window, long nowMs) {
         while (true) {
-            long before = version;
+            long before = beginRead();
             double sum = decayed[window.slot()];
             long last = lastMs;
             long observed = observedMs;
-            VarHandle.acquireFence();
-            if ((before & 1) == 0 && before == version) {
+            if (endRead(before)) {
                 return rate(sum, window.millis(), observed, Math.max(nowMs - last, 0));
             }
             Thread.onSpinWait();
@@ -117,9 +98,5 @@ public final class HashrateEstimate {
         double windows = (double) Math.max(observedMs + idleMs, MIN_OBSERVED_MS) / windowMs;
         double seen = -Math.expm1(-windows);
         return sum * Math.exp(-(double) idleMs / windowMs) / (windowMs / 1e3 * seen);
-    }
-
-    private static double unsigned(long bits) {
-        return bits >= 0 ? bits : bits + TWO_64;
     }
 }
