@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Hash functions one after the other, of which the last gives the first half of its result. */
-final class ChainedProofOfWork implements ProofOfWork {
+final class ChainedProofOfWork extends BuiltInProofOfWork {
     /** Of Dash, which names its blocks by it, too. */
     static final ChainedProofOfWork X11 = new ChainedProofOfWork(
             "x11",
@@ -27,27 +27,11 @@ final class ChainedProofOfWork implements ProofOfWork {
     static final ChainedProofOfWork QUBIT = new ChainedProofOfWork(
             "qubit", List.of(Luffa512::new, CubeHash512::new, Shavite512::new, Simd512::new, Echo512::new));
 
-    private final String name;
     private final List<Supplier<Hash512>> functions;
 
     private ChainedProofOfWork(String name, List<Supplier<Hash512>> functions) {
-        this.name = name;
+        super(name, CostClass.EXPENSIVE, 1);
         this.functions = functions;
-    }
-
-    @Override
-    public String name() {
-        return name;
-    }
-
-    @Override
-    public CostClass costClass() {
-        return CostClass.EXPENSIVE;
-    }
-
-    @Override
-    public long shareMultiplier() {
-        return 1;
     }
 
     @Override

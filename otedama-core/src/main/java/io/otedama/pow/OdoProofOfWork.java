@@ -8,7 +8,7 @@ import java.util.Arrays;
  * Odocrypt, one of DigiByte's: a cipher that is another one every ten days, by the header's time, and twelve rounds of Keccak. Daemons
  * call it {@code odo}. Test networks change it more often, and are not meant.
  */
-public final class OdoProofOfWork implements ProofOfWork {
+public final class OdoProofOfWork extends BuiltInProofOfWork {
     /** The name by which configurations ask for it. */
     public static final String NAME = "odo";
 
@@ -23,21 +23,8 @@ public final class OdoProofOfWork implements ProofOfWork {
     };
 
     /** Cheap: memory is taken by {@link #newHasher()}. */
-    public OdoProofOfWork() {}
-
-    @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public CostClass costClass() {
-        return CostClass.EXPENSIVE;
-    }
-
-    @Override
-    public long shareMultiplier() {
-        return 1;
+    public OdoProofOfWork() {
+        super(NAME, CostClass.EXPENSIVE, 1);
     }
 
     @Override

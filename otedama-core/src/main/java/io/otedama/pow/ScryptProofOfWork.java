@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Litecoin's and Dogecoin's scrypt: N = 1024, r = 1, p = 1 over the 80-byte header. Only the proof of work; a block's
  * identity stays its double SHA-256. A hash takes some 0.2 to 0.4 ms and each hasher holds 128 KiB.
  */
-public final class ScryptProofOfWork implements ProofOfWork {
+public final class ScryptProofOfWork extends BuiltInProofOfWork {
     /** The name by which configurations ask for it. */
     public static final String NAME = "scrypt";
 
@@ -23,22 +23,8 @@ public final class ScryptProofOfWork implements ProofOfWork {
     }
 
     private ScryptProofOfWork(@Nullable Supplier<ScryptMixer> mixers) {
+        super(NAME, CostClass.EXPENSIVE, SHARE_MULTIPLIER);
         this.mixers = mixers;
-    }
-
-    @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public CostClass costClass() {
-        return CostClass.EXPENSIVE;
-    }
-
-    @Override
-    public long shareMultiplier() {
-        return SHARE_MULTIPLIER;
     }
 
     @Override

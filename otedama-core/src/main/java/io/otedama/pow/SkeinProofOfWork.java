@@ -6,26 +6,13 @@ import java.security.DigestException;
 import java.security.MessageDigest;
 
 /** SHA-256 of Skein-512 (version 1.3, 512 bits) of the header; one of DigiByte's. */
-public final class SkeinProofOfWork implements ProofOfWork {
+public final class SkeinProofOfWork extends BuiltInProofOfWork {
     /** The name by which configurations ask for it. */
     public static final String NAME = "skein";
 
     /** Cheap: memory is taken by {@link #newHasher()}. */
-    public SkeinProofOfWork() {}
-
-    @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public CostClass costClass() {
-        return CostClass.CHEAP;
-    }
-
-    @Override
-    public long shareMultiplier() {
-        return 1;
+    public SkeinProofOfWork() {
+        super(NAME, CostClass.CHEAP, 1);
     }
 
     @Override
