@@ -103,7 +103,9 @@ final class PipelineLane implements IngressLane {
             return refused(s.worker, ShareVerdict.OVERLOADED); // one may wait; the front end should not have read on
         }
         if (!publish(session, s.worker, scratch, s.token, receivedNs)) {
-            parked.put(session, new ParkedShare(scratch, s.worker, s.token, receivedNs));
+            ShareCandidate kept = new ShareCandidate();
+            kept.copyFrom(scratch);
+            parked.put(session, new ParkedShare(kept, s.worker, s.token, receivedNs));
             session.setParked(true);
             context.parked().incrementAndGet();
             pipeline.metrics().parked.increment();
@@ -267,17 +269,6 @@ final class PipelineLane implements IngressLane {
     }
 
     /** A share that waits for room. Allocated: this is the slow path of an overload. */
-    private static final class ParkedShare {
-        private final ShareCandidate candidate = new ShareCandidate();
-        private final @Nullable Worker worker;
-        private final long token;
-        private final long receivedNs;
-
-        private ParkedShare(ShareCandidate from, @Nullable Worker worker, long token, long receivedNs) {
-            candidate.copyFrom(from);
-            this.worker = worker;
-            this.token = token;
-            this.receivedNs = receivedNs;
-        }
-    }
+    private record ParkedShare(
+            ShareCandidate candidate, @Nullable Worker worker, long token, long receivedNs) {}
 }

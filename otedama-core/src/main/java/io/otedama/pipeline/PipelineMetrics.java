@@ -8,11 +8,12 @@ import io.otedama.spi.MetricsSink.LatencyRecorder;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /** The pipeline's instruments, made once. Counting is safe from any thread. */
 final class PipelineMetrics {
     private final Map<ShareVerdict, Counter> byVerdict = new EnumMap<>(ShareVerdict.class);
-    private final HashrateEstimate poolHashrate = new HashrateEstimate();
+    final HashrateEstimate poolHashrate = new HashrateEstimate();
     final LatencyRecorder shareLatency;
     final Counter parked;
     final Counter records;
@@ -68,13 +69,6 @@ final class PipelineMetrics {
     }
 
     void count(ShareVerdict verdict) {
-        Counter counter = byVerdict.get(verdict);
-        if (counter != null) {
-            counter.increment();
-        }
-    }
-
-    HashrateEstimate poolHashrate() {
-        return poolHashrate;
+        Objects.requireNonNull(byVerdict.get(verdict)).increment();
     }
 }

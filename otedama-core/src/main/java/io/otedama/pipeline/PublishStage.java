@@ -57,7 +57,7 @@ final class PublishStage implements Stage {
             Work work = target.work();
             long at = event.shareRecord.epochMillis();
             worker.statistics().accepted(at, work.hi(), work.lo(), event.shareRecord.bits(), event.candidate.isBlock);
-            metrics.poolHashrate().add(at, work.hi(), work.lo());
+            metrics.poolHashrate.add(at, work.hi(), work.lo());
         } else {
             worker.statistics().rejected(event.verdict.reason());
         }

@@ -4,6 +4,7 @@ import com.lmax.disruptor.BatchEventProcessor;
 import com.lmax.disruptor.BatchEventProcessorBuilder;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.ExceptionHandler;
+import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.SequenceBarrier;
@@ -32,6 +33,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharePipeline implements BooksGate, AutoCloseable {
     private static final long WAIT_STEP_NS = 100_000;
+    private static final long JOIN_MS = TimeUnit.SECONDS.toMillis(5);
 
     /** A batch that is being written for longer is on a disk that hangs. */
     private static final long MAX_COMMIT_NS = TimeUnit.SECONDS.toNanos(2);
@@ -63,7 +67,8 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     private final @Nullable PatientWaitStrategy patient;
     private final PipelineMetrics metrics;
     private final ErrorHandler errors;
-    private final StageThreads threads = new StageThreads();
+    private final List<BatchEventProcessor<ShareEvent>> processors = new ArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
     private final AtomicBoolean failed = new AtomicBoolean();
     private final Accounting accounting;
     private final List<MergedBooks> merged = new ArrayList<>();
@@ -126,7 +131,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         for (List<Stage> group : StageGroup.onThreads(config.stageThreads(), groups)) {
             barrier = ring.newBarrier(add(barrier, new StageGroup(ring, group, failed::get)));
         }
-        this.last = threads.last();
+        this.last = processors.get(processors.size() - 1).getSequence();
         ring.addGatingSequences(last);
     }
 
@@ -148,7 +153,8 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         BatchEventProcessor<ShareEvent> processor =
                 new BatchEventProcessorBuilder().setMaxBatchSize(maxBatch).build(ring, barrier, handler);
         processor.setExceptionHandler(new FatalStop(failed, this::halt, errors));
-        return threads.add(processor);
+        processors.add(processor);
+        return processor.getSequence();
     }
 
     /** Books of other chains that are kept up as well: filled before {@link #start}, with all that the journal has. */
@@ -159,7 +165,9 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     public void start() {
         accounting.startReadingAhead(new NamedThreadFactory("otedama-tail"));
         merged.forEach(other -> other.books().startReadingAhead(new NamedThreadFactory("otedama-tail-merged")));
-        threads.start();
+        ThreadFactory factory = new NamedThreadFactory("otedama-pipeline");
+        processors.forEach(processor -> threads.add(factory.newThread(processor)));
+        threads.forEach(Thread::start);
     }
 
     @Override
@@ -209,7 +217,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
 
     /** Hashrate of all credited work. */
     public HashrateEstimate hashrate() {
-        return metrics.poolHashrate();
+        return metrics.poolHashrate;
     }
 
     boolean isStopped() {
@@ -254,8 +262,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     @Override
-    public <T extends @Nullable Object> CompletableFuture<T> query(
-            java.util.function.Function<Accounting, T> question) {
+    public <T extends @Nullable Object> CompletableFuture<T> query(Function<Accounting, T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         if (!claimed(forRecords, this::isStuck, event -> {
             event.kind = ShareEvent.Kind.QUERY;
@@ -278,8 +285,8 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      * @param leave slots that stay free
      * @param givesUp asked while there is no room
      */
-    private boolean claimed(int leave, BooleanSupplier givesUp, java.util.function.Consumer<ShareEvent> fill) {
-        while (!closed && !failed.get()) {
+    private boolean claimed(int leave, BooleanSupplier givesUp, Consumer<ShareEvent> fill) {
+        while (!isStopped()) {
             long sequence = tryNext(leave);
             if (sequence >= 0) {
                 fill.accept(ring.get(sequence));
@@ -307,7 +314,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     private void halt() {
-        threads.halt();
+        processors.forEach(BatchEventProcessor::halt);
         wake();
     }
 
@@ -324,7 +331,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     private long tryNext(int leave) {
         try {
             return ring.hasAvailableCapacity(leave + 1) ? ring.tryNext() : -1;
-        } catch (com.lmax.disruptor.InsufficientCapacityException e) {
+        } catch (InsufficientCapacityException e) {
             return -1;
         }
     }
@@ -351,7 +358,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     public void close() {
         closed = true;
         halt();
-        threads.join();
+        threads.forEach(thread -> Threads.join(thread, JOIN_MS));
         accounting.stopReadingAhead();
         merged.forEach(other -> other.books().stopReadingAhead());
         for (long s = last.get() + 1; s <= ring.getCursor(); s++) {
@@ -378,46 +385,6 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         @Override
         public void handleOnShutdownException(Throwable error) {
             errors.onError("pipeline shutdown", error, false);
-        }
-    }
-
-    /** The threads of the stages, one each. Started and ended by whoever starts and ends the pipeline; {@link #halt} by any thread. */
-    private static final class StageThreads {
-        private static final long JOIN_MS = TimeUnit.SECONDS.toMillis(5);
-
-        private final List<BatchEventProcessor<ShareEvent>> processors = new ArrayList<>();
-        private final List<Thread> threads = new ArrayList<>();
-        private final ThreadFactory factory = new NamedThreadFactory("otedama-pipeline");
-
-        StageThreads() {}
-
-        /** One more stage, behind all others. */
-        Sequence add(BatchEventProcessor<ShareEvent> processor) {
-            processors.add(processor);
-            return processor.getSequence();
-        }
-
-        /** How far the last stage is. */
-        Sequence last() {
-            return processors.get(processors.size() - 1).getSequence();
-        }
-
-        void start() {
-            for (BatchEventProcessor<ShareEvent> processor : processors) {
-                Thread thread = factory.newThread(processor);
-                threads.add(thread);
-                thread.start();
-            }
-        }
-
-        void halt() {
-            processors.forEach(BatchEventProcessor::halt);
-        }
-
-        void join() {
-            for (Thread thread : threads) {
-                Threads.join(thread, JOIN_MS);
-            }
         }
     }
 }
