@@ -81,21 +81,17 @@ final class AddressEntry implements BoundedTable.Ranked {
 
     /** Misbehaviour to which no worker's name belongs. */
     synchronized BehaviourScore strangers(long nowMillis) {
-        BehaviourScore known = strangers;
-        if (known == null) {
-            known = new BehaviourScore(config, nowMillis);
-            strangers = known;
+        if (strangers == null) {
+            strangers = new BehaviourScore(config, nowMillis);
         }
-        return known;
+        return strangers;
     }
 
     private BehaviourScore crowd(long nowMillis) {
-        BehaviourScore known = crowd;
-        if (known == null) {
-            known = new BehaviourScore(config, nowMillis);
-            crowd = known;
+        if (crowd == null) {
+            crowd = new BehaviourScore(config, nowMillis);
         }
-        return known;
+        return crowd;
     }
 
     /** Shares of some worker were accepted. */
@@ -221,7 +217,7 @@ final class AddressEntry implements BoundedTable.Ranked {
             }
         }
         if (kept.badMilli() > 0 || !others.isEmpty()) {
-            GuardStep step = StandingReport.stepOf(kept.step());
+            GuardStep step = GuardStep.named(kept.step());
             strangers(kept.atMillis()).restore(kept.goodMilli(), kept.badMilli(), step, kept.atMillis(), others);
         }
         keptOutUntil(nowMillis);

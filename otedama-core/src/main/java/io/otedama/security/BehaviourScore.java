@@ -85,12 +85,10 @@ final class BehaviourScore {
     }
 
     private void note(Misbehaviour kind, long count, long points, long nowMillis) {
-        EnumMap<Misbehaviour, Tally> known = tallies;
-        if (known == null) {
-            known = new EnumMap<>(Misbehaviour.class);
-            tallies = known;
+        if (tallies == null) {
+            tallies = new EnumMap<>(Misbehaviour.class);
         }
-        Tally tally = known.computeIfAbsent(kind, name -> new Tally());
+        Tally tally = tallies.computeIfAbsent(kind, name -> new Tally());
         tally.times = Math.min(tally.times + count, MAX_TIMES);
         tally.points = Math.min(tally.points + points, MAX_POINTS);
         tally.lastMillis = Math.max(tally.lastMillis, nowMillis);
@@ -183,9 +181,8 @@ final class BehaviourScore {
         if (work != null) {
             all.add(work);
         }
-        EnumMap<Misbehaviour, Tally> known = tallies;
-        if (known != null) {
-            known.forEach((kind, tally) ->
+        if (tallies != null) {
+            tallies.forEach((kind, tally) ->
                     all.add(new StandingEvent(tally.lastMillis, kind.name(), tally.times, -tally.points)));
         }
         all.sort(Comparator.comparingLong(StandingEvent::epochMillis).reversed());

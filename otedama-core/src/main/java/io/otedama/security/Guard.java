@@ -3,6 +3,7 @@ package io.otedama.security;
 import io.otedama.event.PoolEvent;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.MetricsSink;
+import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolControl.Ban;
 import io.otedama.spi.PoolControl.Standing;
@@ -90,41 +91,33 @@ public final class Guard {
 
     /** Whether a handshake that costs arithmetic may be worked on now. */
     public boolean admitHandshake(InetAddress from) {
-        boolean admitted = take(from, GuardedAction.HANDSHAKE);
-        if (!admitted) {
-            judge.metrics.handshakesRefused.increment();
-        }
-        return admitted;
+        return take(from, GuardedAction.HANDSHAKE, judge.metrics.handshakesRefused);
     }
 
     /** Whether a request over HTTP may be answered now; what is refused should be told to come again in a second. */
     public boolean admitRequest(InetAddress from) {
-        boolean admitted = take(from, GuardedAction.REQUEST);
-        if (!admitted) {
-            judge.metrics.requestsRefused.increment();
-        }
-        return admitted;
+        return take(from, GuardedAction.REQUEST, judge.metrics.requestsRefused);
     }
 
     /** Whether one more mining channel may be opened from there now. */
     public boolean admitChannel(InetAddress from) {
-        boolean admitted = take(from, GuardedAction.CHANNEL);
-        if (!admitted) {
-            judge.metrics.channelsRefused.increment();
-        }
-        return admitted;
+        return take(from, GuardedAction.CHANNEL, judge.metrics.channelsRefused);
     }
 
-    private boolean take(InetAddress from, GuardedAction action) {
+    private boolean take(InetAddress from, GuardedAction action, Counter refused) {
         byte[] bytes = from.getAddress();
         if (judge.isExempt(bytes)) {
             return true;
         }
         Source source = Source.of(bytes);
         long nowNs = judge.clock.nanoTime();
-        return judge.address(source).rates().take(action, nowNs)
+        boolean admitted = judge.address(source).rates().take(action, nowNs)
                 && judge.subnet(source).take(action, nowNs)
                 && judge.global.take(action, nowNs);
+        if (!admitted) {
+            refused.increment();
+        }
+        return admitted;
     }
 
     /** The hand on a connection that was admitted; its thread's own, to be closed with it. */
@@ -213,7 +206,7 @@ public final class Guard {
      * @return false when there is none of exactly that
      */
     public boolean unban(String network) {
-        BanRecord ban = judge.bans.find(archive.canonical(network));
+        BanRecord ban = judge.bans.find(canonical(network));
         if (ban == null || !judge.bans.lift(ban)) {
             return false;
         }

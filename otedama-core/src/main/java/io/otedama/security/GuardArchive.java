@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What a guard knows, in words that people and stores understand. Any thread; looks through the tables. */
 record GuardArchive(GuardJudge judge) {
+    /** Most events that a standing lists. */
+    private static final int MAX_EVENTS = 100;
+
     // ---- subjects: NETWORK, or NETWORK and WORKER
 
     private record Subject(AddressRange network, @Nullable String worker) {
@@ -60,7 +63,37 @@ record GuardArchive(GuardJudge judge) {
                         : ban.subject().equals(subject.toString()))
                 .toList();
         Ban cover = subject == null ? null : cover(subject);
-        return StandingReport.of(text, found, bans, cover, judge.clock.epochMillis());
+        return standing(text, found, bans, cover, judge.clock.epochMillis());
+    }
+
+    /** Puts together what several records say of one subject. */
+    private static Optional<Standing> standing(
+            String subject, List<GuardRecord> records, List<BanRecord> bans, @Nullable Ban cover, long nowMillis) {
+        if (records.isEmpty() && bans.isEmpty() && cover == null) {
+            return Optional.empty();
+        }
+        long score = records.stream()
+                .mapToLong(record -> (record.goodMilli() - record.badMilli()) / 1_000)
+                .min()
+                .orElse(0);
+        GuardStep step = GuardStep.NONE;
+        List<StandingEvent> events = new ArrayList<>();
+        for (GuardRecord record : records) {
+            step = step.atLeast(GuardStep.named(record.step()));
+            events.addAll(record.events());
+        }
+        Ban ban = bans.stream()
+                .filter(known -> known.isInForce(nowMillis))
+                .max(Comparator.comparingLong(BanRecord::untilMillis))
+                .map(BanRecord::view)
+                .orElse(cover);
+        events.sort(Comparator.comparingLong(StandingEvent::epochMillis).reversed());
+        return Optional.of(new Standing(
+                subject,
+                score,
+                (ban == null ? step : GuardStep.BAN).name(),
+                List.copyOf(events.subList(0, Math.min(events.size(), MAX_EVENTS))),
+                ban));
     }
 
     private List<GuardRecord> known(Subject subject, Function<AddressEntry, GuardRecord> ofAddress) {
@@ -211,7 +244,7 @@ record GuardArchive(GuardJudge judge) {
                     .restore(
                             record.goodMilli(),
                             record.badMilli(),
-                            StandingReport.stepOf(record.step()),
+                            GuardStep.named(record.step()),
                             record.atMillis(),
                             record.events());
         }

@@ -99,7 +99,7 @@ final class GuardJudge {
         conduct.increment();
         GuardStep step = address.blameStranger(kind, now, allowed);
         if (step == GuardStep.BAN) {
-            punish(address, kind, now);
+            punish(address.source(), null, kind, now);
         }
         return noted(step);
     }
@@ -117,21 +117,16 @@ final class GuardJudge {
             return noted(step);
         }
         if (worker.address().blameWorker(kind, now)) {
-            punish(worker.address(), kind, now);
+            punish(worker.address().source(), null, kind, now);
             step = GuardStep.BAN;
         } else if (step == GuardStep.BAN) {
-            WorkerEntry.Key key = worker.key();
-            announce(bans.punish(key.source(), key.worker(), reason(kind), now));
+            punish(worker.key().source(), worker.key().worker(), kind, now);
         }
         return noted(step);
     }
 
-    private void punish(AddressEntry address, Misbehaviour kind, long now) {
-        announce(bans.punish(address.source(), null, reason(kind), now));
-    }
-
-    private static String reason(Misbehaviour last) {
-        return "misbehaviour, the last time " + last;
+    private void punish(Source source, @Nullable String worker, Misbehaviour last, long now) {
+        announce(bans.punish(source, worker, "misbehaviour, the last time " + last, now));
     }
 
     private GuardStep noted(GuardStep step) {
@@ -155,15 +150,12 @@ final class GuardJudge {
         }
     }
 
+    /** A ban was ended: what led to it is forgiven. */
     void lifted(BanRecord ban) {
-        keepOut(ban, clock.epochMillis());
-        changes.incrementAndGet();
-        events.accept(new PoolEvent.BanLifted(clock.epochMillis(), ban.subject()));
-        forgiveSubject(ban);
-    }
-
-    private void forgiveSubject(BanRecord ban) {
         long now = clock.epochMillis();
+        keepOut(ban, now);
+        changes.incrementAndGet();
+        events.accept(new PoolEvent.BanLifted(now, ban.subject()));
         Source source = Source.of(ban.network());
         AddressEntry address = source == null ? null : addresses.find(source);
         String name = ban.worker();

@@ -27,4 +27,14 @@ public enum GuardStep {
     GuardStep atLeast(GuardStep limit) {
         return isAbove(limit) ? this : limit;
     }
+
+    /** The step of that name; NONE for a name that is not known. */
+    static GuardStep named(String name) {
+        for (GuardStep step : values()) {
+            if (step.name().equals(name)) {
+                return step;
+            }
+        }
+        return NONE;
+    }
 }

@@ -26,7 +26,6 @@ public final class GuardedConnection {
 
     private final GuardJudge judge;
     private final byte[] bytes;
-    private final boolean exempt;
     private final boolean allowed;
     private final @Nullable AddressEntry address;
     private final @Nullable Rates subnet;
@@ -43,7 +42,7 @@ public final class GuardedConnection {
     GuardedConnection(GuardJudge judge, InetAddress from) {
         this.judge = judge;
         this.bytes = from.getAddress();
-        this.exempt = judge.isExempt(bytes);
+        boolean exempt = judge.isExempt(bytes);
         this.allowed = exempt || judge.isAllowed(bytes);
         this.banVersion =
                 judge.bans.version() - 1; // what was banned since the door let it in is seen by the first tick
@@ -85,11 +84,9 @@ public final class GuardedConnection {
     }
 
     private void charge(GuardedAction action, long amount, long nowNs) {
-        AddressEntry entry = address;
-        Rates neighbours = subnet;
-        if (amount > 0 && entry != null && neighbours != null) {
-            long wait = entry.rates().charge(action, amount, nowNs);
-            wait = Math.max(wait, neighbours.charge(action, amount, nowNs));
+        if (amount > 0 && address != null && subnet != null) {
+            long wait = address.rates().charge(action, amount, nowNs);
+            wait = Math.max(wait, subnet.charge(action, amount, nowNs));
             hold(Math.max(wait, judge.global.charge(action, amount, nowNs)), nowNs);
         }
     }
@@ -132,14 +129,13 @@ public final class GuardedConnection {
                 return known.isBanned() ? null : known.again();
             }
         }
-        AddressEntry entry = address;
-        if (entry == null) {
+        if (address == null) {
             return GuardedWorker.EXEMPT;
         }
         if (refusal(name) != null) {
             return null;
         }
-        GuardedWorker worker = new GuardedWorker(this, judge.worker(entry, name));
+        GuardedWorker worker = new GuardedWorker(this, judge.worker(address, name));
         workers.add(worker);
         return worker;
     }
@@ -190,8 +186,7 @@ public final class GuardedConnection {
      * against the address when there never was one, unless a login failed.
      */
     public GuardStep onMisbehaviour(Misbehaviour kind) {
-        AddressEntry entry = address;
-        if (entry == null) {
+        if (address == null) {
             return GuardStep.NONE;
         }
         if (workers.size() == 1) {
@@ -200,7 +195,7 @@ public final class GuardedConnection {
         if (workers.isEmpty() && kind == Misbehaviour.FAILED_LOGIN) { // of who sends shares without one
             return onFailedLogin();
         }
-        GuardStep step = workers.isEmpty() ? judge.blameStranger(entry, kind, allowed) : GuardStep.NONE;
+        GuardStep step = workers.isEmpty() ? judge.blameStranger(address, kind, allowed) : GuardStep.NONE;
         return step.atLeast(blameOwn(kind));
     }
 
@@ -209,11 +204,10 @@ public final class GuardedConnection {
      * tries again for as long as it is on. The connection itself ends when there are too many.
      */
     public GuardStep onFailedLogin() {
-        AddressEntry entry = address;
-        if (entry == null) {
+        if (address == null) {
             return GuardStep.NONE;
         }
-        entry.loginFailed(judge.clock.epochMillis());
+        address.loginFailed(judge.clock.epochMillis());
         return blameOwn(Misbehaviour.FAILED_LOGIN);
     }
 
@@ -239,14 +233,13 @@ public final class GuardedConnection {
     }
 
     private GuardStep blameOwn(Misbehaviour kind) {
-        BehaviourScore conduct = own;
-        if (conduct == null) {
+        if (own == null) {
             return GuardStep.NONE;
         }
         long now = judge.clock.epochMillis();
-        conduct.praise(acceptedHere, now);
+        own.praise(acceptedHere, now);
         acceptedHere = 0;
-        return conduct.blame(kind, now).atMost(HARSHEST_HERE);
+        return own.blame(kind, now).atMost(HARSHEST_HERE);
     }
 
     /** True while somebody may mine here, or nobody has tried yet. */
@@ -285,12 +278,11 @@ public final class GuardedConnection {
 
     /** The connection is gone. Harmless when repeated. */
     public void close(long nowNs) {
-        AddressEntry entry = address;
-        if (!closed && entry != null) {
+        if (!closed && address != null) {
             closed = true;
             settleBytes(nowNs);
             workers.forEach(worker -> worker.leave(nowNs));
-            entry.disconnected();
+            address.disconnected();
         }
     }
 

@@ -57,32 +57,27 @@ public final class GuardedWorker {
 
     /** A share was accepted. */
     public void onAccepted() {
-        GuardedConnection on = connection;
-        if (on != null) {
+        if (connection != null) {
             accepted++;
             acceptedHere++;
-            on.countAccepted();
+            connection.countAccepted();
         }
     }
 
     /** A share was refused, or the worker misbehaved otherwise; what is to be done about it. */
     public GuardStep onMisbehaviour(Misbehaviour kind) {
-        GuardedConnection on = connection;
-        WorkerEntry worker = entry;
-        return on == null || worker == null ? GuardStep.NONE : on.blame(this, worker, kind);
+        return connection == null || entry == null ? GuardStep.NONE : connection.blame(this, entry, kind);
     }
 
     /** One more misbehaviour; true when what was done on this connection, and no other, leads to a step. */
     boolean blame(Misbehaviour kind, GuardConfig config, long nowMillis) {
-        BehaviourScore known = here;
-        if (known == null) {
-            known = new BehaviourScore(config, nowMillis);
-            here = known;
+        if (here == null) {
+            here = new BehaviourScore(config, nowMillis);
         }
-        known.praise(acceptedHere, nowMillis);
+        here.praise(acceptedHere, nowMillis);
         acceptedHere = 0;
-        known.blame(kind, nowMillis);
-        return known.step(nowMillis) != GuardStep.NONE;
+        here.blame(kind, nowMillis);
+        return here.step(nowMillis) != GuardStep.NONE;
     }
 
     /** True while it may not mine here. */
@@ -104,24 +99,20 @@ public final class GuardedWorker {
     }
 
     void look(long nowMillis) {
-        GuardedConnection on = connection;
-        WorkerEntry worker = entry;
-        if (on != null && worker != null) {
-            WorkerEntry.Key key = worker.key();
-            banned = on.bans().of(key.source(), key.worker(), nowMillis) != null;
+        if (connection != null && entry != null) {
+            WorkerEntry.Key key = entry.key();
+            banned = connection.bans().of(key.source(), key.worker(), nowMillis) != null;
             expelledUntilMillis = nowMillis < expelledUntilMillis ? expelledUntilMillis : 0;
         }
     }
 
     void settle(long nowNs) {
-        GuardedConnection on = connection;
-        WorkerEntry worker = entry;
-        if (on != null && worker != null && (shares | accepted) != 0) {
+        if (connection != null && entry != null && (shares | accepted) != 0) {
             int sent = shares;
             int good = accepted;
             shares = 0;
             accepted = 0;
-            on.settle(worker, sent, good, nowNs);
+            connection.settle(entry, sent, good, nowNs);
         }
     }
 
