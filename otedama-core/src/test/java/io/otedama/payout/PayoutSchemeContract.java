@@ -152,8 +152,11 @@ public abstract class PayoutSchemeContract {
             found.addAll(history.play(part, at, to, 1));
             at = to;
             byte[] state = part.state();
-            part = part.continued();
+            SchemeBench before = part;
+            part = before.continued();
             assertThat(part.state()).isEqualTo(state);
+            // a stale block has no share of its own that would tell the new book the time again
+            assertSameBlocks(List.of(part.continued().block(5)), List.of(before.block(5)));
             assertThat(part.book().isReserveSpent())
                     .isEqualTo(part.continued().book().isReserveSpent());
         }
