@@ -38,6 +38,7 @@ public final class CreditedShare {
                 .by(share.workerId(), share.epochMillis());
     }
 
+    /** Leaves worker and time as they are: see {@link #by}. */
     public CreditedShare set(long sequenceNumber, int accountId, long hi, long lo, int compactBits, long jobSubsidy) {
         sequence = sequenceNumber;
         account = accountId;

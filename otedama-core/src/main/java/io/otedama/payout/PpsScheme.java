@@ -39,7 +39,7 @@ public final class PpsScheme implements PayoutScheme {
 
     private static final class Book implements PayoutBook {
         private static final int FRACTION_BITS = 64;
-        private static final BigInteger BASIS_POINTS = BigInteger.valueOf(10_000);
+        private static final BigInteger BASIS_POINTS = BigInteger.valueOf(PayoutTerms.ALL_BASIS_POINTS);
 
         private final long deposit;
         private final BigInteger keep;
@@ -81,8 +81,7 @@ public final class PpsScheme implements PayoutScheme {
             work.add(account, 0, 0);
             grow();
             BigInteger worked = new Work(share.workHi(), share.workLo()).toBigInteger();
-            BigInteger more =
-                    value(worked, share.bits(), share.subsidy()).add(new Work(0, fraction[account]).toBigInteger());
+            BigInteger more = value(account, worked, share.bits(), share.subsidy());
             settled[account] = Math.subtractExact(
                     settled[account], more.shiftRight(FRACTION_BITS).longValueExact());
             fraction[account] = more.longValue();
@@ -133,17 +132,17 @@ public final class PpsScheme implements PayoutScheme {
             return all;
         }
 
-        /** In 2^-64 base units, with what was left from before. */
         private BigInteger earned(int account) {
-            BigInteger exact = value(work.get(account), bits, subsidy);
-            return exact.add(new Work(0, fraction[account]).toBigInteger());
+            return value(account, work.get(account), bits, subsidy);
         }
 
-        private BigInteger value(BigInteger worked, int jobBits, long jobSubsidy) {
+        /** In 2^-64 base units, with what the account has left from before. */
+        private BigInteger value(int account, BigInteger worked, int jobBits, long jobSubsidy) {
             return worked.multiply(BigInteger.valueOf(jobSubsidy))
                     .multiply(keep)
                     .shiftLeft(FRACTION_BITS)
-                    .divide(ScoreTable.networkWork(jobBits).toBigInteger().multiply(BASIS_POINTS));
+                    .divide(ScoreTable.networkWork(jobBits).toBigInteger().multiply(BASIS_POINTS))
+                    .add(new Work(0, fraction[account]).toBigInteger());
         }
 
         private void carry() {

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * What an operator wrote behind a scheme's name. Every getter takes one key and remembers what is wrong with it; {@link
@@ -35,9 +37,21 @@ public final class SchemeParameters {
 
     /** A decimal number from {@code min} to {@code max}. */
     public BigDecimal decimal(String key, String byDefault, String min, String max) {
+        return number(key, byDefault, BigDecimal::new, "a number", min, max);
+    }
+
+    /** A whole number from {@code min} to {@code max}. */
+    public long whole(String key, long byDefault, long min, long max) {
+        Function<String, BigDecimal> parser = text -> BigDecimal.valueOf(Long.parseLong(text));
+        return number(key, Long.toString(byDefault), parser, "a whole number", Long.toString(min), Long.toString(max))
+                .longValue();
+    }
+
+    private BigDecimal number(
+            String key, String byDefault, Function<String, BigDecimal> parser, String kind, String min, String max) {
         String text = take(key, byDefault);
         try {
-            BigDecimal value = new BigDecimal(text);
+            BigDecimal value = parser.apply(text);
             if (value.compareTo(new BigDecimal(min)) >= 0 && value.compareTo(new BigDecimal(max)) <= 0) {
                 meant.put(key, value.stripTrailingZeros().toPlainString());
                 return value;
@@ -45,24 +59,8 @@ public final class SchemeParameters {
         } catch (NumberFormatException e) {
             // reported below, as a number that is out of range
         }
-        problem(key, text, "a number from " + min + " to " + max);
+        problem(key, text, kind + " from " + min + " to " + max);
         return new BigDecimal(byDefault);
-    }
-
-    /** A whole number from {@code min} to {@code max}. */
-    public long whole(String key, long byDefault, long min, long max) {
-        String text = take(key, Long.toString(byDefault));
-        try {
-            long value = Long.parseLong(text);
-            if (value >= min && value <= max) {
-                meant.put(key, Long.toString(value));
-                return value;
-            }
-        } catch (NumberFormatException e) {
-            // reported below, as a number that is out of range
-        }
-        problem(key, text, "a whole number from " + min + " to " + max);
-        return byDefault;
     }
 
     /** One of several words; the first is the default. */
@@ -129,6 +127,6 @@ public final class SchemeParameters {
     private static String text(Map<String, String> values) {
         return values.entrySet().stream()
                 .map(e -> e.getKey() + "=" + e.getValue())
-                .collect(java.util.stream.Collectors.joining(","));
+                .collect(Collectors.joining(","));
     }
 }
