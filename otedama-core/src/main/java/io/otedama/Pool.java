@@ -27,6 +27,17 @@ import org.slf4j.LoggerFactory;
 /**
  * A mining pool inside your application.
  *
+ * <pre>{@code
+ * try (Pool pool = Pool.builder()
+ *         .node(node) // a CoreNode of otedama-node
+ *         .payoutAddress("bc1…")
+ *         .frontEnd(stratum) // a StratumServer of otedama-stratum
+ *         .build()) {
+ *     pool.start();
+ *     pool.termination().join(); // its threads keep no process alive
+ * }
+ * }</pre>
+ *
  * <p>{@link #start()} connects to the node, waits for the first template, then opens the front ends; it either succeeds
  * whole or leaves nothing running. {@link #close()} drains and ends every thread. A pool starts once. Several pools live in
  * one JVM without knowing of each other. All methods are thread-safe.

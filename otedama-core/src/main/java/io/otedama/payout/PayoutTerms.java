@@ -11,6 +11,12 @@ import java.util.TreeMap;
 /**
  * What an operator decides about payouts.
  *
+ * <pre>{@code
+ * Pool.builder()
+ *         .payout(PayoutTerms.parse("pplns:window=2,fee=100")) // a fee of 1 %
+ *         .payments(wallet, PaymentPolicy.defaults().withThreshold(5_000_000));
+ * }</pre>
+ *
  * @param scheme name of the {@link PayoutScheme}
  * @param parameters of the scheme, by key
  * @param feeBasisPoints the pool's fee; {@code floor(B·fee/10000)} is taken before the block is shared

@@ -3,6 +3,16 @@ package io.otedama.spi;
 /**
  * Decides who may mine, and says whom the work belongs to. Called on an event loop: must answer at once, from memory, and
  * never throw. Any thread. One that does not know now answers {@link Admission#unavailable}.
+ *
+ * <pre>{@code
+ * Set<String> customers = Set.of("alice", "bob");
+ * Pool.builder().authenticator((user, password) -> {
+ *     String account = MinerAuthenticator.accountOf(user); // alice of alice.rig7
+ *     return customers.contains(account)
+ *             ? Admission.admitted(Owner.of(account))
+ *             : Admission.refused("sign up at pool.example");
+ * });
+ * }</pre>
  */
 @FunctionalInterface
 public interface MinerAuthenticator {

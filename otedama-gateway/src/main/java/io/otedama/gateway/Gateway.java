@@ -40,6 +40,15 @@ import org.jspecify.annotations.Nullable;
  * Serves a pool over HTTP. Either it has a server of its own, from {@link #start} to {@link #close}, or its host mounts the routes
  * on a router that it serves itself ({@link #mountOn}); not both. It owns neither the pool nor the host's Vert.x. It may start before
  * the pool, whose health it tells then; close it before the pool. All methods are thread-safe.
+ *
+ * <pre>{@code
+ * Gateway gateway = Gateway.builder()
+ *         .pool(pool)
+ *         .card(PoolCard.of("My pool"))
+ *         .listen(new InetSocketAddress("127.0.0.1", 8080))
+ *         .build();
+ * gateway.start();
+ * }</pre>
  */
 public final class Gateway implements PoolComponent {
     private static final String NAME = "gateway";

@@ -19,6 +19,13 @@ import java.util.concurrent.atomic.AtomicReference;
  * One or several Bitcoin-family daemons (Bitcoin Core, Litecoin Core and others) of the same chain, with failover. Make one with
  * {@link #builder}.
  *
+ * <pre>{@code
+ * Pool.builder().node(CoreNode.builder()
+ *         .endpoint("http://user:password@127.0.0.1:8332")
+ *         .endpoint(NodeEndpoint.cookie("http://10.0.0.2:8332", Path.of("/data/.cookie"))) // takes over
+ *         .build());
+ * }</pre>
+ *
  * <p>Threads, all daemon, named {@code otedama-node-…}, gone after {@link #close}: {@code feed} (fetches templates and
  * calls the listeners), {@code watch} (looks after every node), {@code longpoll}, and with ZMQ {@code zmq} and two of
  * its library.

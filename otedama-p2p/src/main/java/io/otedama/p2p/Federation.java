@@ -38,7 +38,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This pool among others that know each other by key: found blocks reach the network through all of them, and each hears when its
- * node is on another chain than the rest. Give it to {@code Pool.builder().relay(…)}.
+ * node is on another chain than the rest.
+ *
+ * <pre>{@code
+ * Pool.builder().relay(Federation.builder()
+ *         .keyFile(Path.of("data/federation.key"))
+ *         .listen(new InetSocketAddress(3340))
+ *         .member("KEY_OF_B@pool-b.example:3340")
+ *         .build());
+ * }</pre>
  */
 public final class Federation implements BlockRelay {
     /** Messages that wait to be worked on, before a member that sends more is dropped. */

@@ -25,6 +25,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves miners over Stratum V1, and over Stratum V2 when configured. Give it to a pool, or drive it as any {@code
  * PoolComponent}: attach, start, drain, close. {@link #localAddress()} and {@link #health()} may be asked from any thread.
+ *
+ * <pre>{@code
+ * Pool.builder().frontEnd(new StratumServer(StratumConfig.builder()
+ *         .listen(new InetSocketAddress(3333))
+ *         .build()));
+ * }</pre>
  */
 public final class StratumServer implements FrontEnd {
     private static final Logger LOG = LoggerFactory.getLogger(StratumServer.class);

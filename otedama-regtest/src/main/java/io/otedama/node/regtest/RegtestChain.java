@@ -21,6 +21,14 @@ import org.jspecify.annotations.Nullable;
  * with the same words, keeps the branch with the most work, and always has transactions waiting for the next block.
  * Serve it with {@link RegtestServer} to run a real node adapter against it.
  *
+ * <pre>{@code
+ * RegtestChain chain = RegtestChain.builder().build();
+ * try (RegtestServer daemon = RegtestServer.start(chain)) {
+ *     CoreNode node = CoreNode.builder().endpoint(daemon.url()).build();
+ *     chain.mineBlock();
+ * }
+ * }</pre>
+ *
  * <p>Any thread; one lock guards everything. No block is ever forgotten, up to 250,000. With a {@linkplain
  * RegtestChainBuilder#directory directory} the chain outlives its process, however that ends: what anybody was told of is
  * on the disk by then. When the disk fails, so does every later call. Without a directory nothing is written.

@@ -22,6 +22,13 @@ import org.slf4j.LoggerFactory;
  * The journal on a disk: what it has acknowledged survives kill and power loss. One write and, as the {@link Durability}
  * says, one force per batch. Drawn in this package's description.
  *
+ * <pre>{@code
+ * Pool.builder() // the pool closes all three
+ *         .journal(FileJournal.open(Path.of("data/journal"), JournalConfig.defaults()))
+ *         .ledgerStore(FileLedgerStore.open(Path.of("data/snapshots")))
+ *         .store(SqliteStore.at(Path.of("data/store.db")));
+ * }</pre>
+ *
  * <p>A write or force that fails ends the segment file; it is never tried again on the same file. The batch is taken back, and
  * the next segment says so on disk before {@link #flush()} throws. While no new segment can be made, because the disk is
  * full or dead, every append is refused with the reason, and one of them tries again twice a second. Only then, a batch that
