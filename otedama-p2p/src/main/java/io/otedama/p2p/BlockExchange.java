@@ -32,7 +32,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,7 @@ import org.slf4j.LoggerFactory;
  *   what does not come this way -&gt; BlockFetch
  * </pre>
  */
-class BlockExchange {
+final class BlockExchange {
     /** Block hashes that are remembered. */
     static final int MAX_SEEN = 1_024;
 
@@ -69,12 +68,11 @@ class BlockExchange {
 
     private static final Logger LOG = LoggerFactory.getLogger(BlockExchange.class);
 
-    private final OwnNodes nodes;
-    private final Executor own;
+    private final FetchContext with;
     private final LongSupplier clock;
     private final ProofCheck proof;
     private final BlockFetch fetch;
-    private final KnownHeaders shown;
+    private final boolean relays;
     private final KnownTransactions known = new KnownTransactions();
     private final RecentBlocks shelf = new RecentBlocks();
     /** Blocks of this pool that no member has taken yet: whoever links hears of them. */
@@ -102,12 +100,14 @@ class BlockExchange {
         default void passOver(CompactBlock block) {}
     }
 
-    BlockExchange(FetchContext with) {
-        this.nodes = with.nodes();
-        this.own = with.own();
+    /**
+     * @param relays false: members hear which block this pool builds on, and that it has none for them; it takes none
+     */
+    BlockExchange(FetchContext with, boolean relays) {
+        this.with = with;
         this.clock = with.clock();
         this.proof = with.proof();
-        this.shown = with.shown();
+        this.relays = relays;
         this.fetch = new BlockFetch(with);
     }
 
@@ -130,8 +130,8 @@ class BlockExchange {
 
     /** What a member says about blocks; all else is passed over. */
     void onMessage(Link from, Message message) {
-        if (message instanceof Tip m) {
-            onTip(from, m);
+        if (message instanceof Tip m && relays) {
+            fetch.onTip(from, m);
         } else if (message instanceof CompactBlock m) {
             onCompact(from, m);
         } else if (message instanceof AskForTransactions m) {
@@ -141,7 +141,7 @@ class BlockExchange {
         } else if (message instanceof AskForBlock m) {
             onAskForBlock(from, m);
         } else if (message instanceof WholeBlock m) {
-            onWhole(from, m);
+            fetch.onWhole(from, m);
         } else if (message instanceof HeaderMessage m) {
             onHeaders(from, m);
         } else if (message instanceof Verdict m) {
@@ -161,7 +161,9 @@ class BlockExchange {
     void onClosed(Link link) {
         questions.remove(link);
         List<Hash256> lost = new ArrayList<>(fetch.onClosed(link));
-        rebuilds.values().stream().filter(rebuild -> rebuild.from == link).forEach(rebuild -> lost.add(rebuild.hash));
+        rebuilds.values().stream()
+                .filter(rebuild -> rebuild.from() == link)
+                .forEach(rebuild -> lost.add(rebuild.hash()));
         lost.forEach(rebuilds::remove);
         lost.forEach(seen::remove); // they may be offered again
     }
@@ -187,6 +189,9 @@ class BlockExchange {
 
     /** The pool has found a block. */
     void onFound(FoundBlock block) {
+        if (!relays) {
+            return;
+        }
         seen.add(block.hash());
         shelf.add(block);
         CompactBlock compact = CompactBlock.of(block);
@@ -195,11 +200,11 @@ class BlockExchange {
         others.spread(compact, null);
     }
 
-    void onTip(Link from, Tip theirs) {
-        fetch.onTip(from, theirs);
-    }
-
     void onCompact(Link from, CompactBlock compact) {
+        if (!relays) {
+            others.passOver(compact); // else it would be fetched each time that a member speaks of it
+            return;
+        }
         BlockHeader header = BlockHeader.parse(compact.header(), 0);
         Hash256 hash = proof.nameOf(compact.header());
         if (seen.contains(hash)) {
@@ -211,7 +216,7 @@ class BlockExchange {
             }
             return;
         }
-        shown.add(hash, header);
+        with.shown().add(hash, header);
         if (!proof.counts(ProofCheck.work(header))) {
             return; // of a branch that has become easy: it is asked for once there is more work on that than on ours
         }
@@ -231,7 +236,7 @@ class BlockExchange {
 
     void onTransactions(Link from, Transactions answer) {
         CompactBlockRebuild rebuild = rebuilds.get(answer.block());
-        if (rebuild != null && rebuild.from == from) {
+        if (rebuild != null && rebuild.from() == from) {
             rebuilds.remove(answer.block());
             rebuild.fill(answer.transactions());
             finish(rebuild);
@@ -241,12 +246,12 @@ class BlockExchange {
     private void finish(CompactBlockRebuild rebuild) {
         FoundBlock block = rebuild.block();
         if (block == null) {
-            fetch.ask(rebuild.from, rebuild.hash);
+            fetch.ask(rebuild.from(), rebuild.hash());
             return;
         }
         byte[] raw = block.toBytes();
         Hash256 parent = BlockHeader.parse(raw, 0).previousBlock();
-        nodes.submit(raw, rebuild.hash, parent, answer -> own.execute(() -> judged(rebuild.from, block, answer)));
+        with.submit(raw, rebuild.hash(), parent, answer -> judged(rebuild.from(), block, answer));
     }
 
     private void judged(Link from, FoundBlock block, Answer answer) {
@@ -269,8 +274,7 @@ class BlockExchange {
 
     void onAskForTransactions(Link from, AskForTransactions question) {
         FoundBlock block = shelf.get(question.block());
-        TokenBucket allowed = questions.get(from);
-        if (block == null || allowed == null || !allowed.tryTake(1, clock.getAsLong())) {
+        if (block == null || !mayAsk(from, 1)) {
             from.send(new Transactions(question.block(), List.of())); // then it asks for the whole block
             return;
         }
@@ -290,23 +294,27 @@ class BlockExchange {
     }
 
     void onAskForBlock(Link from, AskForBlock question) {
-        TokenBucket allowed = questions.get(from);
         FoundBlock block = shelf.get(question.hash());
-        if (allowed == null || !allowed.tryTake(1, clock.getAsLong())) {
+        if (!mayAsk(from, 1)) {
             from.send(new WholeBlock(question.hash(), new byte[0]));
         } else if (block != null) {
             from.send(WholeBlock.of(question.hash(), block.toBytes()));
         } else {
-            nodes.fetch(question.hash(), raw -> from.sendPacked(WholeBlock.of(question.hash(), raw)));
+            // packed on the thread that has read it
+            with.nodes().fetch(question.hash(), raw -> from.sendPacked(WholeBlock.of(question.hash(), raw)));
         }
+    }
+
+    private boolean mayAsk(Link from, int cost) {
+        TokenBucket allowed = questions.get(from);
+        return relays && allowed != null && allowed.tryTake(cost, clock.getAsLong());
     }
 
     void onHeaders(Link from, HeaderMessage message) {
         if (message instanceof Headers answer) {
             fetch.onHeaders(from, answer);
         } else if (message instanceof AskForHeaders question) {
-            TokenBucket allowed = questions.get(from);
-            if (allowed != null && allowed.tryTake(HEADERS_COST, clock.getAsLong())) {
+            if (mayAsk(from, HEADERS_COST)) {
                 sendHeaders(from, question.last(), question.last(), new ByteArrayOutputStream());
             } else {
                 from.send(new Headers(question.last(), new byte[0]));
@@ -321,37 +329,27 @@ class BlockExchange {
      * @param next to be added to what there is
      */
     private void sendHeaders(Link to, Hash256 last, Hash256 next, ByteArrayOutputStream headers) {
-        nodes.header(
-                next,
-                header -> own.execute(() -> {
-                    boolean found = header.length == BlockHeader.BYTES
-                            && proof.nameOf(header).equals(next);
-                    if (found) {
-                        headers.writeBytes(header);
-                    }
-                    Hash256 previous = found ? BlockHeader.parse(header, 0).previousBlock() : Hash256.ZERO;
-                    if (previous.equals(Hash256.ZERO)
-                            || headers.size() == HeaderMessage.MAX_HEADERS * BlockHeader.BYTES) {
-                        to.send(new Headers(last, headers.toByteArray()));
-                    } else {
-                        sendHeaders(to, last, previous, headers);
-                    }
-                }));
-    }
-
-    void onWhole(Link from, WholeBlock answer) {
-        fetch.onWhole(from, answer);
+        with.header(next, header -> {
+            boolean found = header.length > 0;
+            headers.writeBytes(header);
+            Hash256 previous = found ? BlockHeader.parse(header, 0).previousBlock() : Hash256.ZERO;
+            if (previous.equals(Hash256.ZERO) || headers.size() == HeaderMessage.MAX_HEADERS * BlockHeader.BYTES) {
+                to.send(new Headers(last, headers.toByteArray()));
+            } else {
+                sendHeaders(to, last, previous, headers);
+            }
+        });
     }
 
     /** Now and then: asks for what does not come by itself. */
     void tick() {
         long nowNs = clock.getAsLong();
         List<CompactBlockRebuild> overdue = rebuilds.values().stream()
-                .filter(rebuild -> nowNs - rebuild.askedAtNs > PATIENCE_NS)
+                .filter(rebuild -> nowNs - rebuild.askedAtNs() > PATIENCE_NS)
                 .toList();
         overdue.forEach(rebuild -> {
-            rebuilds.remove(rebuild.hash);
-            fetch.ask(rebuild.from, rebuild.hash);
+            rebuilds.remove(rebuild.hash());
+            fetch.ask(rebuild.from(), rebuild.hash());
         });
         fetch.tick();
     }

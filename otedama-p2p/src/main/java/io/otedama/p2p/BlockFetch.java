@@ -10,7 +10,6 @@ import io.otedama.p2p.wire.Message.WholeBlock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +42,6 @@ final class BlockFetch {
     private static final Logger LOG = LoggerFactory.getLogger(BlockFetch.class);
 
     private final FetchContext with;
-    private final OwnNodes nodes;
-    private final Executor own;
     private final LongSupplier clock;
     private final Map<Link, Branch> branches = new LinkedHashMap<>();
 
@@ -55,8 +52,6 @@ final class BlockFetch {
 
     BlockFetch(FetchContext with) {
         this.with = with;
-        this.nodes = with.nodes();
-        this.own = with.own();
         this.clock = with.clock();
     }
 
@@ -119,17 +114,11 @@ final class BlockFetch {
     }
 
     private void begin(Link from, Branch branch, Hash256 goal, boolean pushed) {
-        Catchup[] self = new Catchup[1];
-        Catchup catchup = new Catchup(from, goal, pushed, with, end -> ended(from, branch, self[0], end));
-        self[0] = catchup;
-        branch.catchup = catchup;
-        catchup.begin();
+        branch.catchup = new Catchup(from, goal, pushed, with, end -> ended(from, branch, goal, end));
+        branch.catchup.begin();
     }
 
-    private void ended(Link from, Branch branch, Catchup catchup, Catchup.End end) {
-        if (branch.catchup != catchup) {
-            return;
-        }
+    private void ended(Link from, Branch branch, Hash256 goal, Catchup.End end) {
         String pool = from.member().shortText();
         if (end == Catchup.End.TOO_FAR) {
             LOG.warn(
@@ -137,7 +126,7 @@ final class BlockFetch {
                     ForkSearch.MAX_HEADERS,
                     pool);
         } else {
-            LOG.info("blocks up to {} of pool {}: {}", catchup.goal(), pool, end);
+            LOG.info("blocks up to {} of pool {}: {}", goal, pool, end);
         }
         branch.pause(clock.getAsLong());
         if (end == Catchup.End.TOO_FAR) {
@@ -190,10 +179,10 @@ final class BlockFetch {
         }
         branch.looks = true;
         BlockHeader header = with.shown().header(theirs.hash());
-        nodes.look(
+        with.look(
                 theirs.hash(),
                 header == null ? Hash256.ZERO : header.previousBlock(),
-                holding -> own.execute(() -> looked(from, branch, theirs, holding)));
+                holding -> looked(from, branch, theirs, holding));
     }
 
     private void looked(Link from, Branch branch, Tip theirs, Holding holding) {

@@ -18,7 +18,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -33,7 +32,7 @@ import java.util.function.Consumer;
  *
  * One thread.
  */
-final class Catchup implements ForkSearch.Listener {
+final class Catchup {
     /** Blocks that are asked for at one time, once our nodes have taken one. */
     static final int BATCH = 4;
 
@@ -44,8 +43,6 @@ final class Catchup implements ForkSearch.Listener {
     private final Hash256 goal;
     private final boolean pushed;
     private final FetchContext with;
-    private final OwnNodes nodes;
-    private final Executor own;
     private final Consumer<End> then;
     private final ForkSearch search;
     final Map<Hash256, byte[]> arrived = new HashMap<>();
@@ -91,8 +88,6 @@ final class Catchup implements ForkSearch.Listener {
         this.goal = goal;
         this.pushed = pushed;
         this.with = with;
-        this.nodes = with.nodes();
-        this.own = with.own();
         this.then = then;
         this.search = new ForkSearch(from, goal, with, this);
     }
@@ -112,46 +107,42 @@ final class Catchup implements ForkSearch.Listener {
         }
     }
 
-    @Override
-    public void onProgress() {
+    void onProgress() {
         progressNs = with.clock().getAsLong();
     }
 
-    @Override
-    public void onEnd(End how) {
+    void onEnd(End how) {
         if (!ended) {
             ended = true;
             then.accept(how);
         }
     }
 
-    /** Blocks cost room on our nodes' disks for good, and a branch from long ago is cheap to make. */
-    @Override
-    public void onFork(List<Step> missing, Hash256 fork) {
+    /**
+     * Blocks cost room on our nodes' disks for good, and a branch from long ago is cheap to make.
+     *
+     * @param missing blocks that our chain does not have, the newest first
+     * @param fork the one before them
+     */
+    void onFork(List<Step> missing, Hash256 fork) {
         if (ended || missing.isEmpty()) {
             onEnd(End.DONE);
             return;
         }
         BigInteger theirs = with.proof().decides() ? ForkSearch.work(missing) : BigInteger.ZERO;
-        nodes.workAbove(
-                fork,
-                ours -> own.execute(() -> {
-                    boolean worked = with.proof().decides() && with.proof().counts(theirs);
-                    with.forks()
-                            .onBranch(
-                                    from.member(),
-                                    missing.stream().map(Step::hash).toList(),
-                                    ours.signum() > 0,
-                                    worked);
-                    if (pushed || !with.proof().decides() || (worked && theirs.compareTo(ours) > 0)) {
-                        road = missing;
-                        due = missing.size() - 1;
-                        asked = due;
-                        goOn();
-                    } else {
-                        onEnd(End.LESS_WORK);
-                    }
-                }));
+        with.workAbove(fork, ours -> {
+            boolean worked = with.proof().decides() && with.proof().counts(theirs);
+            with.forks()
+                    .onBranch(from.member(), missing.stream().map(Step::hash).toList(), ours.signum() > 0, worked);
+            if (pushed || !with.proof().decides() || (worked && theirs.compareTo(ours) > 0)) {
+                road = missing;
+                due = missing.size() - 1;
+                asked = due;
+                goOn();
+            } else {
+                onEnd(End.LESS_WORK);
+            }
+        });
     }
 
     private void goOn() {
@@ -174,10 +165,7 @@ final class Catchup implements ForkSearch.Listener {
         if (!ended && !looks && asked >= 0 && due - asked < ahead) {
             looks = true;
             Step next = road.get(asked);
-            nodes.look(
-                    next.hash(),
-                    next.header().previousBlock(),
-                    holding -> own.execute(() -> looked(next.hash(), holding)));
+            with.look(next.hash(), next.header().previousBlock(), holding -> looked(next.hash(), holding));
         }
     }
 
@@ -207,7 +195,7 @@ final class Catchup implements ForkSearch.Listener {
         if (known != null) {
             onWhole(new WholeBlock(block, known));
         } else if (near) {
-            nodes.fetch(block, raw -> own.execute(() -> onWhole(new WholeBlock(block, raw))));
+            with.fetch(block, raw -> onWhole(new WholeBlock(block, raw)));
         } else {
             from.send(new AskForBlock(block));
         }
@@ -240,11 +228,7 @@ final class Catchup implements ForkSearch.Listener {
         byte[] raw = submits ? null : arrived.remove(next.hash());
         if (raw != null) {
             submits = true;
-            nodes.submit(
-                    raw,
-                    next.hash(),
-                    next.header().previousBlock(),
-                    answer -> own.execute(() -> judged(next.hash(), raw, answer)));
+            with.submit(raw, next.hash(), next.header().previousBlock(), answer -> judged(next.hash(), raw, answer));
         }
     }
 
@@ -265,17 +249,14 @@ final class Catchup implements ForkSearch.Listener {
 
     /** Who refuses a block refuses all on it; another node may be of another mind. */
     private void refused(Hash256 block) {
-        nodes.look(
-                goal,
-                block,
-                holding -> own.execute(() -> {
-                    if (holding.standing() == Standing.REFUSED) {
-                        onEnd(End.REFUSED);
-                    } else {
-                        done.add(block);
-                        goOn();
-                    }
-                }));
+        with.look(goal, block, holding -> {
+            if (holding.standing() == Standing.REFUSED) {
+                onEnd(End.REFUSED);
+            } else {
+                done.add(block);
+                goOn();
+            }
+        });
     }
 
     /** Now and then: asks again for what was put off, and ends what does not go on. */

@@ -8,31 +8,22 @@ import io.otedama.p2p.wire.Message.CompactBlock;
 import io.otedama.p2p.wire.Message.Transactions;
 import io.otedama.spi.FoundBlock;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A compact block on its way to a whole one. One thread. */
-final class CompactBlockRebuild {
-    final Link from;
-    final Hash256 hash;
-    final long askedAtNs;
-    private final CompactBlock compact;
-    private final @Nullable TemplateTransaction[] transactions;
-
-    /**
-     * @param known in the block's order, null where one is missing; filled up here
-     */
-    CompactBlockRebuild(
-            Link from, CompactBlock compact, Hash256 hash, @Nullable TemplateTransaction[] known, long nowNs) {
-        this.from = from;
-        this.askedAtNs = nowNs;
-        this.compact = compact;
-        this.hash = hash;
-        this.transactions = known;
-    }
+/**
+ * A compact block on its way to a whole one. One thread.
+ *
+ * @param transactions in the block's order, null where one is missing; filled up here
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record CompactBlockRebuild(
+        Link from,
+        CompactBlock compact,
+        Hash256 hash,
+        @Nullable TemplateTransaction[] transactions,
+        long askedAtNs) {
 
     /** Places of transactions that this pool does not know. */
     int[] missing() {
@@ -53,12 +44,13 @@ final class CompactBlockRebuild {
     /** The block, or null when something is missing or is not what the header commits to. */
     @Nullable
     FoundBlock block() {
-        if (Arrays.stream(transactions).anyMatch(Objects::isNull)) {
-            return null;
-        }
+
         List<TemplateTransaction> all = new ArrayList<>();
         for (TemplateTransaction transaction : transactions) {
-            all.add(Objects.requireNonNull(transaction));
+            if (transaction == null) {
+                return null;
+            }
+            all.add(transaction);
         }
         FoundBlock block = new FoundBlock(
                 compact.height(), hash, compact.header(), compact.coinbase(), compact.witness(), all, compact.mweb());

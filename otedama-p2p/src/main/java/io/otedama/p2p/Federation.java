@@ -64,14 +64,13 @@ public final class Federation implements BlockRelay {
     private final boolean relay;
     private final boolean watch;
     private final boolean lookUp;
-    private volatile TipWatch tips;
+
     private final WorkQueue work = new WorkQueue(MAX_WAITING);
-    private @Nullable OwnDaemons submission;
-    private @Nullable BlockExchange exchange;
+
     private final Map<Hash256, MergedExchange> merged = new ConcurrentHashMap<>();
-    private @Nullable Links links;
+
     private RelayHost host = RelayHost.SILENT;
-    private volatile @Nullable MemberMessages news;
+    private volatile @Nullable Attachment attached;
     private @Nullable MemberFinder finder;
     private volatile boolean closed;
 
@@ -88,7 +87,7 @@ public final class Federation implements BlockRelay {
         this.doors = doors;
         this.relay = relay;
         this.watch = watch;
-        this.tips = new TipWatch(System::nanoTime, watch, true);
+
         this.identity = identity;
         this.members = members;
         this.listen = listen;
@@ -147,7 +146,7 @@ public final class Federation implements BlockRelay {
 
     /** Where members connect to, once started; nothing when this pool only dials. */
     public Optional<InetSocketAddress> address() {
-        return links == null ? Optional.empty() : Optional.ofNullable(links.address());
+        return Optional.ofNullable(attached).map(pool -> pool.links.address());
     }
 
     @Override
@@ -162,25 +161,7 @@ public final class Federation implements BlockRelay {
 
     @Override
     public void attach(CoinNode node, Network network) {
-        OwnDaemons own = OwnDaemons.of(node);
-        submission = own;
-        tips = new TipWatch(System::nanoTime, watch, ProofCheck.decides(network));
-        FetchContext with =
-                new FetchContext(own, work, System::nanoTime, new ProofCheck(network), new KnownHeaders(), tips);
-        BlockExchange blocks = relay ? new BlockExchange(with) : new ClosedExchange(with);
-        exchange = blocks;
-        Links open = new Links(identity, members, new Greeting(network, name, software()), new LinkEvents());
-        links = open;
-        MemberMessages others = new MemberMessages(
-                new LiveProtocolContext(open, work),
-                identity,
-                open.keys(),
-                ServiceOffer.scope(network.genesis(), name),
-                host,
-                doors,
-                new TipProofs(with, tips));
-        blocks.spreadBy(others);
-        news = others;
+        attached = new Attachment(node, network);
     }
 
     @Override
@@ -197,46 +178,20 @@ public final class Federation implements BlockRelay {
 
     @Override
     public void start() {
-        if (links == null) {
+        Attachment pool = attached;
+        if (pool == null) {
             throw new IllegalStateException("a federation belongs to a pool: Pool.builder().relay(federation)");
         }
-        links.start(listen);
-        finder = lookUp ? MemberFinder.start(links, work, identity, () -> members) : null;
-        work.execute(this::tick);
+        pool.links.start(listen);
+        finder = lookUp ? MemberFinder.start(pool.links, work, identity, () -> members) : null;
+        work.execute(pool::tick);
         LOG.info("federation: this pool has the key {}, {} members", key(), members.size());
         if (members.isEmpty()) {
             LOG.warn("federation.members names no other pool: write the keys of the others, not this pool's own");
         }
     }
 
-    /** Comes back by itself; between two it works on what has come. */
-    private void tick() {
-        if (closed) {
-            return;
-        }
-        tell(BlockExchange::tick);
-        along(MergedExchange::tick);
-        hear(MemberMessages::tick);
-        tell(blocks -> tips.alarm(host));
-        links().schedule(() -> work.execute(this::tick), TICK_MS);
-    }
-
-    private Links links() {
-        if (links == null) {
-            throw new IllegalStateException("not attached");
-        }
-        return links;
-    }
-
-    /** A step of the exchange of blocks; the federation's own thread. */
-    private void tell(Consumer<BlockExchange> step) {
-        BlockExchange blocks = exchange;
-        if (blocks != null) {
-            WorkQueue.run(() -> step.accept(blocks));
-        }
-    }
-
-    /** A step of the exchange of each chain that is mined along; the same thread. */
+    /** A step of the exchange of each chain that is mined along; the federation's own thread. */
     private void along(Consumer<MergedExchange> step) {
         merged.values().forEach(chain -> WorkQueue.run(() -> step.accept(chain)));
     }
@@ -248,28 +203,26 @@ public final class Federation implements BlockRelay {
         }
     }
 
-    /** A step of the rest; the same thread. */
-    private void hear(Consumer<MemberMessages> step) {
-        MemberMessages others = news;
-        if (others != null) {
-            tell(blocks -> step.accept(others));
+    @Override
+    public void onDraining() {
+        Attachment pool = attached;
+        if (pool != null) {
+            work.execute(pool.others::drain);
         }
     }
 
     @Override
-    public void onDraining() {
-        work.execute(() -> hear(MemberMessages::drain));
-    }
-
-    @Override
     public List<BackupPool> backupPools() {
-        MemberMessages others = news;
-        return others == null ? List.of() : others.backupPools();
+        Attachment pool = attached;
+        return pool == null ? List.of() : pool.others.backupPools();
     }
 
     @Override
     public void onFound(FoundBlock block) {
-        work.executeFirst(() -> tell(blocks -> blocks.onFound(block)));
+        Attachment pool = attached;
+        if (pool != null) {
+            work.executeFirst(() -> pool.blocks.onFound(block));
+        }
     }
 
     @Override
@@ -284,9 +237,12 @@ public final class Federation implements BlockRelay {
 
     @Override
     public void onTemplate(BlockTemplate template) {
-        tips.onOwnTip(new Tip(template.height() - 1, template.previousBlock()));
-        work.execute(() -> tell(blocks -> blocks.onTemplate(template)));
-        work.execute(() -> hear(others -> others.onTemplate(template)));
+        Attachment pool = attached;
+        if (pool != null) {
+            pool.tips.onOwnTip(new Tip(template.height() - 1, template.previousBlock()));
+            work.execute(() -> pool.blocks.onTemplate(template));
+            work.execute(() -> pool.others.onTemplate(template));
+        }
     }
 
     /**
@@ -299,19 +255,20 @@ public final class Federation implements BlockRelay {
         FederationBuilder list = new FederationBuilder();
         now.forEach(list::member);
         members = list.membersBeside(identity.key());
-        if (links != null) {
-            links.members(members);
+        Attachment pool = attached;
+        if (pool != null) {
+            pool.links.members(members);
         }
         LOG.info("federation: {} members now", members.size());
     }
 
     /** Each member as it is now; none before the pool is built. */
     public List<MemberState> members() {
-        Links known = links;
-        return known == null
+        Attachment pool = attached;
+        return pool == null
                 ? List.of()
                 : members.stream()
-                        .map(member -> MemberState.of(member, known, tips))
+                        .map(member -> MemberState.of(member, pool.links, pool.tips))
                         .toList();
     }
 
@@ -326,22 +283,59 @@ public final class Federation implements BlockRelay {
         if (finder != null) {
             finder.close();
         }
-        if (links != null) {
-            links.close();
+        Attachment pool = attached;
+        if (pool != null) {
+            pool.links.close();
         }
         work.close();
-        if (submission != null) {
-            submission.close();
+        if (pool != null) {
+            pool.daemons.close();
         }
         merged.values().forEach(MergedExchange::close);
     }
 
-    /** Takes what comes from the event loop to the federation's own thread. */
-    private final class LinkEvents implements LinkListener {
+    /** What there is once the federation belongs to a pool. Takes what comes from the event loop to the federation's own thread. */
+    private final class Attachment implements LinkListener {
+        private final OwnDaemons daemons;
+        private final TipWatch tips;
+        private final BlockExchange blocks;
+        private final Links links;
+        private final MemberMessages others;
+
+        Attachment(CoinNode node, Network network) {
+            daemons = OwnDaemons.of(node);
+            tips = new TipWatch(System::nanoTime, watch, ProofCheck.decides(network));
+            FetchContext with = new FetchContext(
+                    daemons, work, System::nanoTime, new ProofCheck(network), new KnownHeaders(), tips);
+            blocks = new BlockExchange(with, relay);
+            links = new Links(identity, members, new Greeting(network, name, software()), this);
+            others = new MemberMessages(
+                    new LiveProtocolContext(links, work),
+                    identity,
+                    links.keys(),
+                    ServiceOffer.scope(network.genesis(), name),
+                    host,
+                    doors,
+                    new TipProofs(with, tips));
+            blocks.spreadBy(others);
+        }
+
+        /** Comes back by itself; between two it works on what has come. */
+        private void tick() {
+            if (closed) {
+                return;
+            }
+            WorkQueue.run(blocks::tick);
+            along(MergedExchange::tick);
+            WorkQueue.run(others::tick);
+            WorkQueue.run(() -> tips.alarm(host));
+            links.schedule(() -> work.execute(this::tick), TICK_MS);
+        }
+
         @Override
         public void onOpen(Link link) {
-            orDrop(link, 0, blocks -> blocks.onOpen(link));
-            work.execute(() -> hear(others -> others.onOpen(link)));
+            orDrop(link, 0, () -> blocks.onOpen(link));
+            work.execute(() -> others.onOpen(link));
             work.execute(() -> along(chain -> chain.onOpen(link)));
         }
 
@@ -350,28 +344,28 @@ public final class Federation implements BlockRelay {
             if (message instanceof Tip tip) {
                 tips.onTip(link.member(), tip);
             }
-            orDrop(link, message.sizeBytes(), blocks -> dispatch(blocks, link, message));
+            orDrop(link, message.sizeBytes(), () -> dispatch(link, message));
         }
 
         @Override
         public void onClosed(Link link) {
-            boolean last = links().to(link.member()) == null;
+            boolean last = links.to(link.member()) == null;
             if (last) {
                 tips.onClosed(link.member());
             }
-            work.execute(() -> hear(others -> others.onClosed(link, last)));
-            work.execute(() -> tell(blocks -> blocks.onClosed(link)));
+            work.execute(() -> others.onClosed(link, last));
+            work.execute(() -> blocks.onClosed(link));
             work.execute(() -> along(chain -> chain.onClosed(link)));
         }
 
-        private void orDrop(Link link, int bytes, Consumer<BlockExchange> step) {
-            if (!work.offer(link.member(), bytes, () -> tell(step))) {
+        private void orDrop(Link link, int bytes, Runnable step) {
+            if (!work.offer(link.member(), bytes, step)) {
                 link.close("it sends faster than its messages can be worked on");
             }
         }
 
-        private void dispatch(BlockExchange blocks, Link link, Message message) {
-            hear(others -> others.onMessage(link, message));
+        private void dispatch(Link link, Message message) {
+            WorkQueue.run(() -> others.onMessage(link, message));
             if (message instanceof Merged merged) {
                 along(chain -> chain.onMessage(link, merged));
             } else {

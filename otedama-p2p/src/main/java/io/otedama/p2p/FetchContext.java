@@ -1,6 +1,12 @@
 package io.otedama.p2p;
 
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.p2p.OwnNodes.Answer;
+import io.otedama.p2p.OwnNodes.Holding;
+import java.math.BigInteger;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -11,4 +17,34 @@ import java.util.function.LongSupplier;
  * @param shown shared with whatever else hears members' headers
  */
 record FetchContext(
-        OwnNodes nodes, Executor own, LongSupplier clock, ProofCheck proof, KnownHeaders shown, ForkWatch forks) {}
+        OwnNodes nodes, Executor own, LongSupplier clock, ProofCheck proof, KnownHeaders shown, ForkWatch forks) {
+    /** As {@link OwnNodes#submit}. This and the following answer on the thread of the rest. */
+    void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
+        nodes.submit(rawBlock, hash, parent, onOwnThread(then));
+    }
+
+    void fetch(Hash256 hash, Consumer<byte[]> then) {
+        nodes.fetch(hash, onOwnThread(then));
+    }
+
+    /** The 80 bytes of that very block's header; nothing when the nodes give none, or something else. */
+    void header(Hash256 hash, Consumer<byte[]> then) {
+        nodes.header(hash, onOwnThread(header -> then.accept(isOf(hash, header) ? header : new byte[0])));
+    }
+
+    private boolean isOf(Hash256 block, byte[] header) {
+        return header.length == BlockHeader.BYTES && proof.nameOf(header).equals(block);
+    }
+
+    void look(Hash256 block, Hash256 parent, Consumer<Holding> then) {
+        nodes.look(block, parent, onOwnThread(then));
+    }
+
+    void workAbove(Hash256 block, Consumer<BigInteger> then) {
+        nodes.workAbove(block, onOwnThread(then));
+    }
+
+    private <T> Consumer<T> onOwnThread(Consumer<T> then) {
+        return answer -> own.execute(() -> then.accept(answer));
+    }
+}

@@ -10,7 +10,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Executor;
 
 /**
  * Finds the last block that our chain has in common with a member's.
@@ -25,12 +24,11 @@ final class ForkSearch {
     /** Twenty weeks of Bitcoin, five of Litecoin. */
     static final int MAX_HEADERS = 20_160;
 
+    private final FetchContext with;
     private final Link from;
-    private final OwnNodes nodes;
-    private final Executor own;
     private final ProofCheck proof;
     private final KnownHeaders shown;
-    private final Listener listener;
+    private final Catchup catchup;
 
     /** From the newest block back. */
     private final List<Step> road = new ArrayList<>();
@@ -42,30 +40,17 @@ final class ForkSearch {
     /** A block on the way. */
     record Step(Hash256 hash, BlockHeader header) {}
 
-    /** Hears once how it ended, and before that of each answer of the member. */
-    interface Listener {
-        void onProgress();
-
-        /**
-         * @param missing blocks that our chain does not have, the newest first
-         * @param fork the one before them
-         */
-        void onFork(List<Step> missing, Hash256 fork);
-
-        void onEnd(Catchup.End why);
-    }
-
     /**
      * @param newest where the way begins
+     * @param catchup hears once how it ended, and before that of each answer of the member
      */
-    ForkSearch(Link from, Hash256 newest, FetchContext with, Listener listener) {
+    ForkSearch(Link from, Hash256 newest, FetchContext with, Catchup catchup) {
+        this.with = with;
         this.from = from;
         this.wanted = newest;
-        this.nodes = with.nodes();
-        this.own = with.own();
         this.proof = with.proof();
         this.shown = with.shown();
-        this.listener = listener;
+        this.catchup = catchup;
     }
 
     /** As far as headers are known, then asks for more, unless our chain has what comes next. */
@@ -91,7 +76,7 @@ final class ForkSearch {
 
     private void askFurther() {
         if (road.size() > MAX_HEADERS) {
-            listener.onEnd(Catchup.End.TOO_FAR);
+            catchup.onEnd(Catchup.End.TOO_FAR);
         } else {
             from.send(new AskForHeaders(wanted));
         }
@@ -105,33 +90,30 @@ final class ForkSearch {
         if (headers.length == 0) {
             putOff = !road.isEmpty();
             if (road.isEmpty()) {
-                listener.onEnd(Catchup.End.NO_HEADERS);
+                catchup.onEnd(Catchup.End.NO_HEADERS);
             }
             return;
         }
         for (int at = 0; at < headers.length; at += BlockHeader.BYTES) {
             byte[] header = Arrays.copyOfRange(headers, at, at + BlockHeader.BYTES);
             if (!proof.nameOf(header).equals(wanted) || (proof.decides() && !proof.isProven(header))) {
-                listener.onEnd(Catchup.End.NO_HEADERS);
+                catchup.onEnd(Catchup.End.NO_HEADERS);
                 return;
             }
             step(BlockHeader.parse(header, 0));
         }
-        listener.onProgress();
+        catchup.onProgress();
         goBack();
     }
 
     private void ifInChain(Hash256 block, Hash256 parent, Runnable yes, Runnable no) {
-        nodes.look(
-                block,
-                parent,
-                holding -> own.execute(() -> {
-                    if (holding.standing() == Standing.SILENT) {
-                        listener.onEnd(Catchup.End.STUCK);
-                    } else {
-                        (holding.standing() == Standing.CHAIN ? yes : no).run();
-                    }
-                }));
+        with.look(block, parent, holding -> {
+            if (holding.standing() == Standing.SILENT) {
+                catchup.onEnd(Catchup.End.STUCK);
+            } else {
+                (holding.standing() == Standing.CHAIN ? yes : no).run();
+            }
+        });
     }
 
     /** Halves the part of the road in which the newest block of our chain lies; {@code high} is in it, or the end. */
@@ -146,7 +128,7 @@ final class ForkSearch {
                     () -> search(low, middle),
                     () -> search(middle + 1, high));
         } else {
-            listener.onFork(
+            catchup.onFork(
                     road.subList(0, low), low < road.size() ? road.get(low).hash() : wanted);
         }
     }

@@ -8,7 +8,6 @@ import java.io.ByteArrayOutputStream;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Headers of our nodes' chain, from the tip back as far as members need them. One thread. */
@@ -19,9 +18,8 @@ final class HeaderTrail {
     /** A node that is busy is asked again, so often for one tip. */
     private static final int MAX_FAILURES = 10;
 
-    private final OwnNodes nodes;
-    private final Executor own;
-    private final ProofCheck work;
+    private final FetchContext with;
+
     private final Runnable whole;
     private final TreeMap<Integer, byte[]> headers = new TreeMap<>();
     private final TreeMap<Integer, Hash256> blocks = new TreeMap<>();
@@ -35,9 +33,8 @@ final class HeaderTrail {
      * @param whole told when there is no gap any more
      */
     HeaderTrail(FetchContext with, Runnable whole) {
-        this.nodes = with.nodes();
-        this.own = with.own();
-        this.work = with.proof();
+        this.with = with;
+
         this.whole = whole;
     }
 
@@ -101,20 +98,17 @@ final class HeaderTrail {
 
     private void ask(int height, Hash256 hash) {
         asks = true;
-        nodes.header(
-                hash,
-                header -> own.execute(() -> {
-                    asks = false;
-                    if (header.length == BlockHeader.BYTES
-                            && work.nameOf(header).equals(hash)) {
-                        headers.put(height, header);
-                        blocks.put(height, hash);
-                        fill();
-                    } else {
-                        failed = true;
-                        failures++;
-                    }
-                }));
+        with.header(hash, header -> {
+            asks = false;
+            if (header.length > 0) {
+                headers.put(height, header);
+                blocks.put(height, hash);
+                fill();
+            } else {
+                failed = true;
+                failures++;
+            }
+        });
     }
 
     boolean has(int height, Hash256 block) {

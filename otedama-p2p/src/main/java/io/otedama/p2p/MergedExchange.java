@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
  */
 final class MergedExchange implements AutoCloseable {
     private final Hash256 chain;
-    private final Executor own;
+    private final FetchContext with;
     private final OwnDaemons submission;
     private final BlockExchange blocks;
     private final Map<Link, Link> links = new HashMap<>();
@@ -33,16 +33,17 @@ final class MergedExchange implements AutoCloseable {
      */
     MergedExchange(MergedNode node, Network network, Executor own) {
         this.chain = network.id();
-        this.own = own;
+
         this.submission =
                 new OwnDaemons(node::submitters, node.chain(), () -> {}); // the pool asks for work each second
-        this.blocks = new BlockExchange(new FetchContext(
+        this.with = new FetchContext(
                 submission,
                 own,
                 System::nanoTime,
                 new ProofCheck(network),
                 new KnownHeaders(),
-                (member, branch, apart, worked) -> {}));
+                (member, branch, apart, worked) -> {});
+        this.blocks = new BlockExchange(with, true);
     }
 
     /** A link as the exchange of one chain sees it. */
@@ -96,14 +97,12 @@ final class MergedExchange implements AutoCloseable {
 
     /** Only the daemon that has taken the pool's block knows the whole of it. */
     void onFound(Hash256 block, int height) {
-        submission.fetch(
-                block,
-                raw -> own.execute(() -> {
-                    if (raw.length > 0) {
-                        int proofBytes = AuxPowRules.length(raw, BlockHeader.BYTES);
-                        blocks.onFound(FoundBlock.parse(height, block, raw, BlockHeader.BYTES + proofBytes));
-                    }
-                }));
+        with.fetch(block, raw -> {
+            if (raw.length > 0) {
+                int proofBytes = AuxPowRules.length(raw, BlockHeader.BYTES);
+                blocks.onFound(FoundBlock.parse(height, block, raw, BlockHeader.BYTES + proofBytes));
+            }
+        });
     }
 
     void tick() {

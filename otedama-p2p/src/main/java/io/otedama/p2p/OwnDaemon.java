@@ -4,6 +4,7 @@ import io.otedama.block.NodeSubmitter;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.internal.RecentMap;
+import io.otedama.p2p.OwnNodes.Answer;
 import io.otedama.spi.BlockHolding;
 import io.otedama.spi.BlockHolding.Part;
 import io.otedama.spi.BlockSubmitter;
@@ -62,37 +63,26 @@ final class OwnDaemon {
         this.clock = clock;
     }
 
-    /**
-     * What it has answered.
-     *
-     * @param result null: nothing
-     * @param lacksParent it does not know the block before
-     */
-    record Reply(@Nullable SubmitResult result, boolean lacksParent, String silence) {
-        static Reply silent(String why) {
-            return new Reply(null, false, why);
-        }
-    }
-
-    /** Returns at once. One reply follows, whatever is thrown: without it the next block would wait for ever. */
-    void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Reply> then) {
+    /** Returns at once. One answer follows, whatever is thrown: without it the next block would wait for ever. */
+    void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
         try {
-            sender.submit(hash, node -> attempt(rawBlock, hash, parent), then, why -> then.accept(Reply.silent(why)));
+            sender.submit(
+                    hash, node -> attempt(rawBlock, hash, parent), then, why -> then.accept(new Answer.Silence(why)));
         } catch (RejectedExecutionException e) {
-            then.accept(Reply.silent(submitter.name() + " is busy with earlier blocks"));
+            then.accept(new Answer.Silence(submitter.name() + " is busy with earlier blocks"));
         }
     }
 
-    private Reply attempt(byte[] rawBlock, Hash256 hash, Hash256 parent) {
+    private Answer attempt(byte[] rawBlock, Hash256 hash, Hash256 parent) {
         try {
             SubmitResult result = submitter.submit(rawBlock, hash);
             if (result.outcome() == SubmitResult.Outcome.REJECTED) {
                 refuse(hash);
             }
-            return new Reply(result, false, "");
+            return new Answer.Judged(result);
         } catch (NodeException e) {
             if (lacks(parent)) {
-                return new Reply(null, true, String.valueOf(e.getMessage()));
+                return new Answer.ParentMissing();
             }
             throw e;
         }

@@ -3,7 +3,6 @@ package io.otedama.p2p;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Threads;
-import io.otedama.p2p.OwnDaemon.Reply;
 import io.otedama.spi.BlockHolding;
 import io.otedama.spi.BlockHolding.Part;
 import io.otedama.spi.BlockSubmitter;
@@ -17,10 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -56,7 +55,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     private final ExecutorService thread = Threads.ready("otedama-federation-node", MAX_WAITING);
     private final ExecutorService reads = Threads.pool("otedama-federation-read", 1, MAX_FETCHES);
     private final AtomicLong waitingBytes = new AtomicLong();
-    private final Semaphore fetches = new Semaphore(MAX_FETCHES);
+
     private final ExecutorService looks = Threads.pool("otedama-federation-look", 1, MAX_WAITING);
     private final Map<BlockSubmitter, OwnDaemon> daemons = new ConcurrentHashMap<>();
 
@@ -104,7 +103,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
 
     private Answer judge(byte[] rawBlock, Hash256 hash, Hash256 parent) {
         List<OwnDaemon> all = daemons();
-        BlockingQueue<Reply> replies = new LinkedBlockingQueue<>(Math.max(1, all.size()));
+        BlockingQueue<Answer> replies = new LinkedBlockingQueue<>(Math.max(1, all.size()));
         all.forEach(daemon -> daemon.submit(rawBlock, hash, parent, replies::add));
         Answer answer = best(replies, all.size());
         if (answer instanceof Answer.Judged judged && judged.result().isSuccess()) {
@@ -113,38 +112,37 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
         return answer;
     }
 
-    private static Answer best(BlockingQueue<Reply> replies, int daemons) {
+    private static Answer best(BlockingQueue<Answer> replies, int daemons) {
         SubmitResult best = null;
         boolean lacksParent = false;
-        String silence = "there is no node";
+        Answer silence = new Answer.Silence("there is no node");
         try {
             for (int i = 0; i < daemons && (best == null || !best.isSuccess()); i++) {
-                Reply reply = best == null ? replies.take() : replies.poll(OTHERS_MS, TimeUnit.MILLISECONDS);
+                Answer reply = best == null ? replies.take() : replies.poll(OTHERS_MS, TimeUnit.MILLISECONDS);
                 if (reply == null) {
                     break;
                 }
-                SubmitResult result = reply.result();
-                if (result == null) {
-                    lacksParent |= reply.lacksParent();
-                    silence = reply.silence();
-                } else if (best == null || result.outcome().compareTo(best.outcome()) < 0) {
-                    best = result;
+                if (reply instanceof Answer.Silence away) {
+                    silence = away;
+                } else if (!(reply instanceof Answer.Judged judged)) {
+                    lacksParent = true;
+                } else if (best == null || judged.result().outcome().compareTo(best.outcome()) < 0) {
+                    best = judged.result();
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            silence = "the pool ends";
+            silence = new Answer.Silence("the pool ends");
         }
-        boolean verdict = best != null && (!lacksParent || best.outcome() != SubmitResult.Outcome.REJECTED);
-        if (best != null && verdict) {
+        if (best != null && (!lacksParent || best.outcome() != SubmitResult.Outcome.REJECTED)) {
             return new Answer.Judged(best);
         }
-        return lacksParent ? new Answer.ParentMissing() : new Answer.Silence(silence);
+        return lacksParent ? new Answer.ParentMissing() : silence;
     }
 
     @Override
     public void look(Hash256 block, Hash256 parent, Consumer<Holding> then) {
-        ask(() -> holding(block, parent), new Holding(Standing.SILENT, false), then);
+        ask(looks, () -> holding(block, parent), new Holding(Standing.SILENT, false), then);
     }
 
     private Holding holding(Hash256 block, Hash256 parent) {
@@ -169,6 +167,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     @Override
     public void workAbove(Hash256 block, Consumer<BigInteger> then) {
         ask(
+                looks,
                 () -> daemons().stream()
                         .flatMap(daemon -> daemon.workAbove(block).stream())
                         .min(Comparator.naturalOrder())
@@ -177,10 +176,10 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
                 then);
     }
 
-    /** What daemons have is asked on a thread of its own: a new block waits neither for that nor behind it. */
-    private <T> void ask(Supplier<T> question, T busy, Consumer<T> then) {
+    /** Questions have threads of their own: a new block waits neither for them nor behind them. Who gets {@code busy} asks again. */
+    private static <T> void ask(Executor thread, Supplier<T> question, T busy, Consumer<T> then) {
         try {
-            looks.execute(() -> then.accept(question.get()));
+            thread.execute(() -> then.accept(question.get()));
         } catch (RejectedExecutionException e) {
             then.accept(busy);
         }
@@ -188,31 +187,12 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
 
     @Override
     public void fetch(Hash256 hash, Consumer<byte[]> then) {
-        read(hash, chain::block, then);
+        ask(reads, () -> answer(hash, chain::block), new byte[0], then);
     }
 
     @Override
     public void header(Hash256 hash, Consumer<byte[]> then) {
-        read(hash, chain::header, then);
-    }
-
-    private void read(Hash256 hash, Function<Hash256, Optional<byte[]>> question, Consumer<byte[]> then) {
-        if (!fetches.tryAcquire()) {
-            then.accept(new byte[0]); // it asks again
-            return;
-        }
-        try {
-            reads.execute(() -> {
-                try {
-                    then.accept(answer(hash, question));
-                } finally {
-                    fetches.release();
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            fetches.release();
-            then.accept(new byte[0]);
-        }
+        ask(reads, () -> answer(hash, chain::header), new byte[0], then);
     }
 
     private static byte[] answer(Hash256 hash, Function<Hash256, Optional<byte[]>> question) {

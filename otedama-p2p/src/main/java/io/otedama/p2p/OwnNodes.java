@@ -1,10 +1,8 @@
 package io.otedama.p2p;
 
-import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.spi.SubmitResult;
 import java.math.BigInteger;
-import java.util.Arrays;
 import java.util.function.Consumer;
 
 /** The pool's own nodes, which alone decide about a block, and alone know what they have. Answers come later, on any thread. */
@@ -16,9 +14,7 @@ interface OwnNodes {
     void fetch(Hash256 hash, Consumer<byte[]> then);
 
     /** The 80 bytes of a block's header, nothing when there is none. */
-    default void header(Hash256 hash, Consumer<byte[]> then) {
-        fetch(hash, raw -> then.accept(Arrays.copyOf(raw, Math.min(raw.length, BlockHeader.BYTES))));
-    }
+    void header(Hash256 hash, Consumer<byte[]> then);
 
     /**
      * What the nodes have of a block at this moment.
@@ -55,22 +51,12 @@ interface OwnNodes {
     /** What became of a block. */
     sealed interface Answer {
         /** The best that any node said. */
-        record Judged(SubmitResult result) implements Answer {
-            @Override
-            public String toString() {
-                return (result.outcome() + " " + result.reason()).trim();
-            }
-        }
+        record Judged(SubmitResult result) implements Answer {}
 
         /** The nodes lack the block before it. */
         record ParentMissing() implements Answer {}
 
         /** No node could be asked. */
-        record Silence(String reason) implements Answer {
-            @Override
-            public String toString() {
-                return reason;
-            }
-        }
+        record Silence(String reason) implements Answer {}
     }
 }

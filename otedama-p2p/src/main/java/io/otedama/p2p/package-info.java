@@ -8,7 +8,6 @@
  *   found block    -&gt; BlockExchange -&gt; all members, and a RecentBlocks for their questions
  *   member's block -&gt; BlockExchange: ProofCheck, then CompactBlockRebuild from KnownTransactions
  *                  -&gt; OwnNodes, that is OwnDaemons with an OwnDaemon for each -&gt; the core's NodeSubmitter -&gt; verdict
- *   without relay  -&gt; ClosedExchange in its place
  *   merged chains  -&gt; a MergedExchange for each: the same BlockExchange with that chain's daemons
  *   offers to miners, members' good blocks -&gt; MemberMessages: service, gossip
  *   member's tip   -&gt; BlockFetch: do all our nodes have it? else a Catchup, which begins with a ForkSearch

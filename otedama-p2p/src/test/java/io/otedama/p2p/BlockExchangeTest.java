@@ -45,7 +45,7 @@ class BlockExchangeTest {
     private long nowNs;
 
     private final FetchContext with = nodes.context(Network.BITCOIN_REGTEST, Runnable::run, () -> nowNs);
-    private final BlockExchange exchange = new BlockExchange(with);
+    private final BlockExchange exchange = new BlockExchange(with, true);
 
     private static final class ScriptedLink implements Link {
         private final MemberKey key;
@@ -173,7 +173,7 @@ class BlockExchangeTest {
         exchange.onCompact(sender, CompactBlock.of(first));
         exchange.onTransactions(sender, new Transactions(first.hash(), List.of()));
         assertThat(sender.last(AskForBlock.class).hash()).isEqualTo(first.hash());
-        exchange.onWhole(sender, new WholeBlock(first.hash(), first.toBytes()));
+        exchange.onMessage(sender, new WholeBlock(first.hash(), first.toBytes()));
         assertThat(chain).containsKey(first.hash());
 
         FoundBlock second = block(1, Hash256.ZERO, transactions);
@@ -244,7 +244,7 @@ class BlockExchangeTest {
             previous = block.hash();
         }
         FoundBlock tip = theirs.get(29);
-        exchange.onTip(sender, new Tip(30, tip.hash()));
+        exchange.onMessage(sender, new Tip(30, tip.hash()));
         Map<Hash256, FoundBlock> known = new HashMap<>();
         theirs.forEach(block -> known.put(block.hash(), block));
         for (int i = 0; i < 1_000 && !chain.containsKey(tip.hash()); i++) {
@@ -264,7 +264,7 @@ class BlockExchangeTest {
                     boolean refused = ++asked % refusedEach == 0;
                     byte[] raw =
                             refused ? new byte[0] : theirs.get(question.hash()).toBytes();
-                    exchange.onWhole(sender, new WholeBlock(question.hash(), raw));
+                    exchange.onMessage(sender, new WholeBlock(question.hash(), raw));
                 }
             }
             questions = List.copyOf(sender.sent);
@@ -282,7 +282,7 @@ class BlockExchangeTest {
             theirs.put(block.hash(), block);
             tip = block.hash();
         }
-        exchange.onTip(sender, new Tip(12, tip));
+        exchange.onMessage(sender, new Tip(12, tip));
         for (int i = 0; i < 20; i++) {
             nowNs += TimeUnit.SECONDS.toNanos(1);
             exchange.tick();
@@ -300,7 +300,7 @@ class BlockExchangeTest {
             ScriptedLink member = new ScriptedLink("a" + i);
             members.add(member);
             exchange.onOpen(member);
-            exchange.onTip(member, new Tip(2, block.hash()));
+            exchange.onMessage(member, new Tip(2, block.hash()));
         }
         for (int i = 0; i < 10; i++) {
             nowNs += TimeUnit.SECONDS.toNanos(1);
@@ -318,7 +318,7 @@ class BlockExchangeTest {
     }
 
     private int askedInAnHour(FoundBlock tip, int refusedEach) {
-        exchange.onTip(sender, new Tip(2, tip.hash()));
+        exchange.onMessage(sender, new Tip(2, tip.hash()));
         int asked = 0;
         for (int second = 0; second < 3_600; second++) {
             nowNs += TimeUnit.SECONDS.toNanos(1);
@@ -332,7 +332,7 @@ class BlockExchangeTest {
     void aMemberWhoseBlocksComeQuicklyIsAskedToo() {
         template(List.of());
         for (int height = 2; height < 8; height++) {
-            exchange.onTip(
+            exchange.onMessage(
                     sender,
                     new Tip(height, block(height, Hash256.ZERO, List.of()).hash()));
             nowNs += TimeUnit.SECONDS.toNanos(1);

@@ -44,7 +44,7 @@ class CatchupTest {
         private final ScriptedNodes nodes = new ScriptedNodes();
         private final Map<Hash256, byte[]> blocks = nodes.chain;
         private final BlockExchange exchange =
-                new BlockExchange(nodes.context(Network.BITCOIN_REGTEST, mail::add, () -> nowNs));
+                new BlockExchange(nodes.context(Network.BITCOIN_REGTEST, mail::add, () -> nowNs), true);
     }
 
     /** What is sent to a pool. */
@@ -78,7 +78,7 @@ class CatchupTest {
             } else if (message instanceof AskForBlock m) {
                 to.exchange.onAskForBlock(back, m);
             } else if (message instanceof WholeBlock m) {
-                to.exchange.onWhole(back, m);
+                to.exchange.onMessage(back, m);
             }
         }
 
@@ -116,7 +116,7 @@ class CatchupTest {
                 .build());
         behind.exchange.onOpen(toAhead);
         ahead.exchange.onOpen(toBehind);
-        behind.exchange.onTip(toAhead, new Tip(BLOCKS, chain.get(BLOCKS - 1)));
+        behind.exchange.onMessage(toAhead, new Tip(BLOCKS, chain.get(BLOCKS - 1)));
     }
 
     /** Until the one behind has all blocks. */

@@ -62,7 +62,7 @@ class ClosedExchangeTest {
     };
 
     private final BlockExchange exchange =
-            new ClosedExchange(nodes.context(Network.BITCOIN_REGTEST, Runnable::run, () -> nowNs));
+            new BlockExchange(nodes.context(Network.BITCOIN_REGTEST, Runnable::run, () -> nowNs), false);
 
     @BeforeEach
     void link() {
@@ -105,7 +105,7 @@ class ClosedExchangeTest {
 
     @Test
     void aMemberThatIsAheadIsAskedForNothing() {
-        exchange.onTip(member, new Tip(9, Hash256.ZERO));
+        exchange.onMessage(member, new Tip(9, Hash256.ZERO));
         nowNs += TimeUnit.HOURS.toNanos(1);
         exchange.tick();
         assertThat(sent).isEmpty();

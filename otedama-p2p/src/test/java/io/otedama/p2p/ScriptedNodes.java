@@ -1,10 +1,12 @@
 package io.otedama.p2p;
 
+import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.spi.SubmitResult;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -53,6 +55,11 @@ class ScriptedNodes implements OwnNodes {
     @Override
     public void fetch(Hash256 hash, Consumer<byte[]> then) {
         then.accept(chain.getOrDefault(hash, new byte[0]));
+    }
+
+    @Override
+    public void header(Hash256 hash, Consumer<byte[]> then) {
+        fetch(hash, raw -> then.accept(Arrays.copyOf(raw, Math.min(raw.length, BlockHeader.BYTES))));
     }
 
     @Override

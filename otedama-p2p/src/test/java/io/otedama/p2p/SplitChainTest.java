@@ -106,7 +106,7 @@ class SplitChainTest {
         private final TipWatch watch = new TipWatch(() -> nowNs, true, true);
         private final FetchContext with = nodes.context(Network.BITCOIN, mail::add, () -> nowNs, watch);
         private final TipProofs proofs = new TipProofs(with, watch);
-        private final BlockExchange exchange = new BlockExchange(with);
+        private final BlockExchange exchange = new BlockExchange(with, true);
         private final Wire wire;
         private Hash256 told = ORIGIN;
 
@@ -152,7 +152,7 @@ class SplitChainTest {
             if (message instanceof Tip m) {
                 watch.onTip(back.member(), m);
                 proofs.onTip(back, m);
-                exchange.onTip(back, m);
+                exchange.onMessage(back, m);
             } else if (message instanceof TipProof m) {
                 proofs.onProof(back, m);
             } else if (message instanceof HeaderMessage m) {
@@ -160,7 +160,7 @@ class SplitChainTest {
             } else if (message instanceof AskForBlock m) {
                 exchange.onAskForBlock(back, m);
             } else if (message instanceof WholeBlock m) {
-                exchange.onWhole(back, m);
+                exchange.onMessage(back, m);
             }
         }
     }

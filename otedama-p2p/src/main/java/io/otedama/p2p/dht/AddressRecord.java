@@ -62,7 +62,13 @@ record AddressRecord(
             MemberKey key = new MemberKey(record.key());
             Contact contact = new Contact(key, address.getHostAddress(), port);
             return new AddressRecord(
-                    contact, NodeId.of(key), AddressReach.of(address), subnet(address), number, expiresMs, record);
+                    contact,
+                    NodeId.of(key),
+                    AddressReach.of(address),
+                    Contact.subnet(address),
+                    number,
+                    expiresMs,
+                    record);
         } catch (BufferUnderflowException | UnknownHostException e) {
             return null;
         }
@@ -75,15 +81,5 @@ record AddressRecord(
     /** Not expired, and not made to last for ever; clocks may differ by hours. */
     boolean isCurrent(long calendarMs) {
         return expiresMs > calendarMs && expiresMs <= calendarMs + 2 * LIFE_MS;
-    }
-
-    private static long subnet(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        int length = bytes.length == 4 ? 3 : 6;
-        long subnet = length;
-        for (int i = 0; i < length; i++) {
-            subnet = (subnet << 8) | (bytes[i] & 0xff);
-        }
-        return subnet;
     }
 }

@@ -12,8 +12,10 @@ import io.otedama.p2p.wire.GossipMessage.Want;
 import io.otedama.p2p.wire.Message;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -47,6 +49,9 @@ public final class Gossip {
     /** Contents that are looked for at one time because the same pool was the first to announce them. */
     static final int MAX_SEARCHES_EACH = 64;
 
+    /** Of one content; one after the other is asked. */
+    private static final int MAX_ANNOUNCERS = 8;
+
     private static final long GRACE_MS = 300;
     private static final long PATIENCE_MS = 2_000;
     private static final long ROUND_MS = 1_000;
@@ -71,6 +76,20 @@ public final class Gossip {
 
         private Neighbour(Contact contact) {
             this.contact = contact;
+        }
+    }
+
+    /** A content that pools have announced and none has given yet. */
+    private static final class Search {
+        /** Has begun it: each pool may begin a bounded number. */
+        private final MemberKey first;
+
+        /** Those that have not been asked yet. */
+        private final Set<MemberKey> announcers = new LinkedHashSet<>();
+
+        private Search(MemberKey first) {
+            this.first = first;
+            announcers.add(first);
         }
     }
 
@@ -179,11 +198,10 @@ public final class Gossip {
             return;
         }
         Search search = searches.get(id);
-        if (search != null) {
-            search.announcedBy(key);
-        } else if (from.searches < MAX_SEARCHES_EACH) {
+        if (search != null && search.announcers.size() < MAX_ANNOUNCERS) {
+            search.announcers.add(key);
+        } else if (search == null && from.searches < MAX_SEARCHES_EACH) {
             Search begun = new Search(key);
-            begun.announcedBy(key);
             from.searches++;
             searches.put(id, begun);
             world.after(GRACE_MS, () -> ask(id, begun));
@@ -194,11 +212,14 @@ public final class Gossip {
         if (searches.get(id) != search) {
             return;
         }
-        MemberKey next = search.next(this::failures);
+        MemberKey next = search.announcers.stream()
+                .min(Comparator.comparingInt(this::failures))
+                .orElse(null);
         if (next == null) {
             end(id);
             return;
         }
+        search.announcers.remove(next);
         Neighbour giver = neighbours.get(next);
         if (giver != null) {
             giver.failures++;

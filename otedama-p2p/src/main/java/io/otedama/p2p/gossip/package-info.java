@@ -4,7 +4,6 @@
  * <pre>
  *   Gossip      pushes what was accepted here, announces it, asks for what others announce
  *     RecentMessages  the latest contents, to give them to those that ask
- *     Search    one content that was announced and has not come yet
  * </pre>
  */
 @NullMarked

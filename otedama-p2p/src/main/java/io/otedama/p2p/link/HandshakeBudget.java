@@ -3,8 +3,6 @@ package io.otedama.p2p.link;
 import io.otedama.internal.RecentMap;
 import io.otedama.security.TokenBucket;
 import java.net.InetAddress;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -26,7 +24,7 @@ final class HandshakeBudget {
     private static final int MAX_MEMBERS = 256;
 
     private final TokenBucket all;
-    private final Map<ByteBuffer, TokenBucket> subnets = RecentMap.byUse(MAX_SUBNETS);
+    private final Map<Long, TokenBucket> subnets = RecentMap.byUse(MAX_SUBNETS);
     private final Map<InetAddress, Boolean> members = RecentMap.byUse(MAX_MEMBERS);
     private final Map<InetAddress, TokenBucket> ofMembers = RecentMap.byUse(MAX_MEMBERS);
 
@@ -50,14 +48,9 @@ final class HandshakeBudget {
                     .computeIfAbsent(from, key -> new TokenBucket(BURST, PER_SECOND, nowNs))
                     .tryTake(1, nowNs);
         }
-        return subnets.computeIfAbsent(subnet(from), key -> new TokenBucket(SUBNET_BURST, SUBNET_PER_SECOND, nowNs))
+        return subnets.computeIfAbsent(
+                                Contact.subnet(from), key -> new TokenBucket(SUBNET_BURST, SUBNET_PER_SECOND, nowNs))
                         .tryTake(1, nowNs)
                 && all.tryTake(1, nowNs);
-    }
-
-    /** The neighbourhood that shares limits: IPv4 /24 or IPv6 /48. */
-    static ByteBuffer subnet(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        return ByteBuffer.wrap(Arrays.copyOf(bytes, bytes.length == 4 ? 3 : 6));
     }
 }

@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /** Listens for members and dials them, for as long as it lives; a member that goes is dialled again. Any thread. */
 public final class Links implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 10_000;
+    private static final int MAX_UNKNOWN_CALLERS = 256;
     private static final long FIRST_PAUSE_MS = 500;
     private static final long LONGEST_PAUSE_MS = 30_000;
 
@@ -51,7 +52,10 @@ public final class Links implements AutoCloseable {
 
     private final StrangerLinks strangers = new StrangerLinks(this);
     private final HandshakeBudget handshakes = new HandshakeBudget(System.nanoTime());
-    private final UnknownCallers unknown = new UnknownCallers(handshakes);
+
+    /** Connections that have not proved a key yet, in the order in which they came. Event loop. */
+    private final Set<Channel> unknown = new LinkedHashSet<>();
+
     private final Function<Member, InetSocketAddress> lookUp;
 
     /** Names are looked up here, one for each member at a time: the system may take half a minute, and all links share one loop. */
@@ -231,9 +235,27 @@ public final class Links implements AutoCloseable {
             return false;
         }
         if (!dialled) {
-            unknown.add(channel);
+            addUnknown(channel);
         }
         return channels.add(channel);
+    }
+
+    /** When places are short, the one that has been silent for longest gives way. */
+    private void addUnknown(Channel caller) {
+        if (unknown.size() >= MAX_UNKNOWN_CALLERS) {
+            Channel oldest = unknown.stream()
+                    .filter(channel -> !isFromMember(channel))
+                    .findFirst()
+                    .orElseGet(() -> unknown.iterator().next());
+            unknown.remove(oldest);
+            var unused = oldest.close();
+        }
+        unknown.add(caller);
+        caller.closeFuture().addListener(end -> unknown.remove(caller));
+    }
+
+    private boolean isFromMember(Channel channel) {
+        return channel.remoteAddress() instanceof InetSocketAddress from && handshakes.isTrusted(from.getAddress());
     }
 
     /** It has proved its key. */
@@ -286,42 +308,5 @@ public final class Links implements AutoCloseable {
         names.shutdown();
         channels.close().awaitUninterruptibly(CONNECT_TIMEOUT_MS);
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(CONNECT_TIMEOUT_MS);
-    }
-
-    /** Connections that have not proved a key yet. When places are short, who has been silent for longest gives way. Event loop. */
-    private static final class UnknownCallers {
-        /** At one time. */
-        static final int MAX_CALLERS = 256;
-
-        private final HandshakeBudget budget;
-
-        /** In the order in which they came. */
-        private final Set<Channel> waiting = new LinkedHashSet<>();
-
-        UnknownCallers(HandshakeBudget budget) {
-            this.budget = budget;
-        }
-
-        void add(Channel caller) {
-            if (waiting.size() >= MAX_CALLERS) {
-                Channel oldest = waiting.stream()
-                        .filter(channel -> !isFromMember(channel))
-                        .findFirst()
-                        .orElseGet(() -> waiting.iterator().next());
-                waiting.remove(oldest);
-                var unused = oldest.close();
-            }
-            waiting.add(caller);
-            caller.closeFuture().addListener(end -> waiting.remove(caller));
-        }
-
-        private boolean isFromMember(Channel channel) {
-            return channel.remoteAddress() instanceof InetSocketAddress from && budget.isTrusted(from.getAddress());
-        }
-
-        /** It is known now, or gone. */
-        void remove(Channel caller) {
-            waiting.remove(caller);
-        }
     }
 }

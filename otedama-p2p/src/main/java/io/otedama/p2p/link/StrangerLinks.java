@@ -5,7 +5,6 @@ import io.netty.channel.ChannelFuture;
 import io.otedama.p2p.wire.LookupMessage;
 import io.otedama.security.TokenBucket;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -116,18 +115,18 @@ public final class StrangerLinks {
         if (listener == null || dialled) {
             return listener != null;
         }
-        ByteBuffer subnet = subnet(channel);
+        long subnet = subnet(channel);
         List<StrangerHandler> visitors =
                 all.stream().filter(link -> !link.isDialled()).toList();
         return visitors.size() < MAX_VISITORS
                 && visitors.stream()
-                                .filter(link -> subnet(link.channel()).equals(subnet))
+                                .filter(link -> subnet(link.channel()) == subnet)
                                 .count()
                         < SUBNET_VISITORS;
     }
 
-    private static ByteBuffer subnet(Channel channel) {
-        return HandshakeBudget.subnet(((InetSocketAddress) channel.remoteAddress()).getAddress());
+    private static long subnet(Channel channel) {
+        return Contact.subnet(((InetSocketAddress) channel.remoteAddress()).getAddress());
     }
 
     void add(StrangerHandler link) {

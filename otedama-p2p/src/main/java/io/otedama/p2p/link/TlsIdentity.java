@@ -3,6 +3,7 @@ package io.otedama.p2p.link;
 import io.otedama.chain.Hex;
 import io.otedama.chain.SavedText;
 import io.otedama.error.PoolException;
+import io.otedama.internal.WholeFile;
 import io.otedama.p2p.wire.SignedRecord;
 import io.otedama.security.SecretFile;
 import java.io.ByteArrayInputStream;
@@ -35,7 +36,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509TrustManager;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -105,10 +106,7 @@ public final class TlsIdentity implements Signer {
     }
 
     private static void write(Path file, String text) throws IOException {
-        Path directory = file.toAbsolutePath().getParent();
-        if (directory != null && !Files.isDirectory(directory)) { // older Java 17 takes no link to one
-            Files.createDirectories(directory);
-        }
+        WholeFile.makeDirectory(file.toAbsolutePath().resolveSibling(""));
         try {
             SecretFile.create(file, text.getBytes(StandardCharsets.US_ASCII));
         } catch (FileAlreadyExistsException e) {
@@ -209,37 +207,13 @@ public final class TlsIdentity implements Signer {
     }
 
     /** Lets every Ed25519 key in; {@link LinkHandler} compares it with the members as soon as the handshake has proved it. */
-    private static final class AnyKey extends X509ExtendedTrustManager {
+    private static final class AnyKey implements X509TrustManager {
         private static final Set<String> NAMES = Set.of("EdDSA", ED25519);
 
         private static void check(X509Certificate[] chain) throws CertificateException {
             if (chain.length != 1 || !NAMES.contains(chain[0].getPublicKey().getAlgorithm())) {
                 throw new CertificateException("a pool shows one certificate, with an Ed25519 key");
             }
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
-                throws CertificateException {
-            check(chain);
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
-                throws CertificateException {
-            check(chain);
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-                throws CertificateException {
-            check(chain);
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-                throws CertificateException {
-            check(chain);
         }
 
         @Override

@@ -280,9 +280,7 @@ public final class MessageCodec {
         if (length % size != 0 || length / size > most) {
             throw new CorruptedFrameException(length + " bytes where " + most + " times " + size + " are the most");
         }
-        byte[] rows = new byte[length];
-        in.readBytes(rows);
-        return rows;
+        return exactly(in, length);
     }
 
     private static int[] places(ByteBuf in) {
@@ -329,7 +327,7 @@ public final class MessageCodec {
         return exactly(in, length);
     }
 
-    private static byte[] exactly(ByteBuf in, int length) {
+    static byte[] exactly(ByteBuf in, int length) {
         if (length > in.readableBytes()) {
             throw new CorruptedFrameException("a message ends too early");
         }

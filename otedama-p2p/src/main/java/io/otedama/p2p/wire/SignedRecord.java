@@ -139,19 +139,13 @@ public final class SignedRecord {
      * @throws IndexOutOfBoundsException when it ends too early
      */
     public static SignedRecord read(ByteBuf in) {
-        byte[] key = bytes(in, KEY_BYTES);
+        byte[] key = MessageCodec.exactly(in, KEY_BYTES);
         int kind = in.readUnsignedByte();
         int length = in.readUnsignedShort();
         if (length > MAX_BODY_BYTES) {
             throw new CorruptedFrameException("a record of " + length + " bytes");
         }
-        return new SignedRecord(key, kind, bytes(in, length), bytes(in, SIGNATURE_BYTES));
-    }
-
-    private static byte[] bytes(ByteBuf in, int length) {
-        byte[] bytes = new byte[length];
-        in.readBytes(bytes);
-        return bytes;
+        return new SignedRecord(key, kind, MessageCodec.exactly(in, length), MessageCodec.exactly(in, SIGNATURE_BYTES));
     }
 
     @Override
