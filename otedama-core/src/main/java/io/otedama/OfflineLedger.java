@@ -2,7 +2,6 @@ package io.otedama;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.BlockExplanation;
-import io.otedama.accounting.StateDigest;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
@@ -16,6 +15,7 @@ import io.otedama.ledger.PaymentBook;
 import io.otedama.payment.PaymentPlanner.Owed;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +123,7 @@ public final class OfflineLedger {
 
     /** SHA-256 of the serialised books: equal for equal books. */
     public Hash256 digest() {
-        return StateDigest.of(books.state());
+        return LedgerSnapshot.digest(books.state());
     }
 
     public String poolName() {

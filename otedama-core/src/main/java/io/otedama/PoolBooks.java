@@ -6,9 +6,9 @@ import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Network;
 import io.otedama.coin.AbsentCoins;
 import io.otedama.coin.BlockFinders;
-import io.otedama.coin.BooksOfThen;
 import io.otedama.coin.CoinBooks;
 import io.otedama.coin.MinedCoin;
+import io.otedama.coin.PastBooks;
 import io.otedama.error.ErrorHandler;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
@@ -129,7 +129,7 @@ final class PoolBooks implements AutoCloseable {
             @Nullable LedgerStore itsSnapshots,
             CoinBooks.News news,
             ErrorHandler errors) {
-        BooksOfThen history = new BooksOfThen(gate.journal(), itsSnapshots, settings.journal::durableSequence);
+        PastBooks history = new PastBooks(gate.journal(), itsSnapshots, settings.journal::durableSequence);
         return new PoolCoin(
                 new CoinBooks(coin, books, gate, history, finders, news, settings.clock, errors), settings.clock);
     }

@@ -8,16 +8,19 @@ import io.otedama.ledger.Ledger;
 import io.otedama.ledger.PaymentBook;
 import io.otedama.ledger.PostingListener;
 import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
@@ -27,6 +30,7 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
 import io.otedama.spi.SplitRecord;
 import io.otedama.spi.WeighingRecord;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +54,7 @@ public final class Accounting implements AutoCloseable {
     private final CoinbaseSplits splits = new CoinbaseSplits();
     private final BookRules rules = new BookRules();
     private final BlockBook blocks = new BlockBook(rules::recall);
-    private final JournalOrigin origin = new JournalOrigin(rules);
+
     private final Ledger ledger;
     private final PaymentBook payments;
     private final ActiveSchemes inForce;
@@ -58,17 +62,20 @@ public final class Accounting implements AutoCloseable {
     private final CarriedDebts carries;
     private final BlockWeigher weigher;
     private final BlockLife life;
-    private final PaymentIntents intents;
-    private final OperatorRecords decisions;
-    private final BooksState state;
+    private final Decisions decisions;
 
     private final ShareRecord shareView = new ShareRecord();
     private final BlockRecord block = new BlockRecord();
     private final JobRecord job = new JobRecord();
-    private final SnapshotRecord snapshot = new SnapshotRecord();
+
     private final CreditedShare credited = new CreditedShare(workers::name);
-    private final byte[] hash = new byte[Hash256.BYTES];
+
     private long lastSequence;
+
+    // whose journal it is, as its last start has said
+    private long bootNumber;
+    private String poolName = "";
+    private Hash256 genesis = Hash256.ZERO;
 
     /** The journal is read again where a payout window ends. */
     public Accounting(JournalSource journal) {
@@ -80,13 +87,11 @@ public final class Accounting implements AutoCloseable {
         payments = new PaymentBook(ledger, rules::recall);
         inForce = new ActiveSchemes(accounts, ledger, journal, workers, this::hasOpenRounds);
         carries = new CarriedDebts(ledger);
-        intents = new PaymentIntents(accounts, ledger, payments, carries);
-        decisions = new OperatorRecords(rules, accounts, ledger, inForce, payments, carries);
+
+        decisions = new Decisions(rules, accounts, ledger, inForce, payments, carries);
         weigher = new BlockWeigher(rules, inForce, accounts, ledger, journal.isPoolPaid());
         life = new BlockLife(rules, accounts, ledger, splits, carries, weigher);
         outlook = new PayoutOutlook(inForce, weigher);
-        state = new BooksState(
-                origin, accounts, workers, credits, bests, blocks, ledger, splits, carries, payments, inForce, life);
     }
 
     /**
@@ -102,7 +107,7 @@ public final class Accounting implements AutoCloseable {
             case SHARE -> applyShare(record);
             case BLOCK -> applyBlock(record);
             case WEIGHING -> life.onWeighing((WeighingRecord) new WeighingRecord().wrap(record));
-            case BOOT -> origin.onBoot(record);
+            case BOOT -> applyBoot((BootRecord) new BootRecord().wrap(record));
             case WORKER -> workers.add(record);
             case BEST_SHARE -> bests.add(record);
             case JOB -> {
@@ -110,11 +115,11 @@ public final class Accounting implements AutoCloseable {
                 inForce.onJob(job);
             }
             case SPLIT -> splits.add((SplitRecord) new SplitRecord().wrap(record));
-            case PAYMENT_INTENT -> intents.apply((PaymentIntentRecord) new PaymentIntentRecord().wrap(record));
+            case PAYMENT_INTENT -> decisions.apply((PaymentIntentRecord) new PaymentIntentRecord().wrap(record));
             case PAYMENT_STATUS -> payments.onStatus((PaymentStatusRecord) new PaymentStatusRecord().wrap(record));
             case CONFIG -> decisions.apply((ConfigRecord) new ConfigRecord().wrap(record));
             case CORRECTION -> decisions.apply((CorrectionRecord) new CorrectionRecord().wrap(record));
-            case SNAPSHOT -> checkSnapshot(record);
+            case SNAPSHOT -> checkSnapshot((SnapshotRecord) new SnapshotRecord().wrap(record));
             case JOIN -> decisions.apply((JoinRecord) new JoinRecord().wrap(record));
             case PAYMENT_NOTE -> payments.onNote((PaymentNoteRecord) new PaymentNoteRecord().wrap(record));
             case MERGED, TARGET -> {} // of other books, and for rounds
@@ -140,14 +145,20 @@ public final class Accounting implements AutoCloseable {
         inForce.reader().stop();
     }
 
+    private void applyBoot(BootRecord boot) {
+        bootNumber = boot.bootNumber();
+        poolName = boot.poolName();
+        genesis = boot.genesis();
+        rules.onBoot(boot);
+    }
+
     private void applyShare(RecordView record) {
         ShareRecord share = record instanceof ShareRecord fresh ? fresh : (ShareRecord) shareView.wrap(record);
         credits.credit(share.workerId(), share.workHi(), share.workLo());
         int account = workers.account(share.workerId());
         inForce.onShare(credited.set(share, account, inForce.subsidyOf(share.jobNumber())));
         if (share.isBlock()) {
-            share.headerHash(hash);
-            life.onFound(Hash256.ofInternal(hash.clone()), account);
+            life.onFound(share.headerHash(), account);
         }
     }
 
@@ -163,10 +174,9 @@ public final class Accounting implements AutoCloseable {
     }
 
     /** At a clean close it is written right behind the record that its books end with; {@link SnapshotMarks} know the others. */
-    private void checkSnapshot(RecordView record) {
-        snapshot.wrap(record);
-        if (snapshot.stateSequence() == lastSequence && !snapshot.digest().equals(StateDigest.of(state()))) {
-            throw new IllegalStateException("record " + record.sequence()
+    private void checkSnapshot(SnapshotRecord snapshot) {
+        if (snapshot.stateSequence() == lastSequence && !snapshot.digest().equals(LedgerSnapshot.digest(state()))) {
+            throw new IllegalStateException("record " + snapshot.sequence()
                     + " remembers other books than this replay has at record " + lastSequence);
         }
     }
@@ -195,14 +205,14 @@ public final class Accounting implements AutoCloseable {
         return payments;
     }
 
-    /** Payments that were refused. */
-    public PaymentIntents intents() {
-        return intents;
+    /** Payments that were refused since these books were opened, oldest first, each a sentence without its full stop. */
+    public List<String> refusals() {
+        return decisions.refusals();
     }
 
     /** Whether the last payment or correction, of that record, was more than an account has: it changed nothing. */
     public boolean isRefused(long sequence) {
-        return intents.isRefused(sequence) || decisions.isRefused(sequence);
+        return decisions.isRefused(sequence);
     }
 
     /** Debts that coinbases of found blocks pay. */
@@ -275,17 +285,17 @@ public final class Accounting implements AutoCloseable {
 
     /** Number of the last start that the journal knows, 0 when none. */
     public long bootNumber() {
-        return origin.bootNumber();
+        return bootNumber;
     }
 
     /** Name of the pool whose journal it is, empty before the first start. */
     public String poolName() {
-        return origin.poolName();
+        return poolName;
     }
 
     /** Block 0 of the chain whose journal it is. */
     public Hash256 genesis() {
-        return origin.genesis();
+        return genesis;
     }
 
     /** Sequence of the last record applied, 0 when none. */
@@ -303,9 +313,31 @@ public final class Accounting implements AutoCloseable {
         return format >= BookRules.OLDEST && format <= BookRules.NEWEST;
     }
 
-    /** All of the books; the same bytes for the same journal. */
+    /**
+     * All of the books; the same bytes for the same journal. Journals hold digests of them, so books that no newer record has touched are
+     * written as they always were: the format is the number of the {@link BookRules}.
+     */
     public byte[] state() {
-        return state.write(rules.number(), lastSequence);
+        int format = rules.number();
+        StateWriter out = new StateWriter().putInt(format).putLong(lastSequence);
+        out.putLong(bootNumber).putText(poolName).putHash(genesis);
+        accounts.write(out);
+        workers.write(out);
+        credits.write(out);
+        if (format >= BookRules.RECALL) {
+            bests.write(out);
+        }
+        blocks.write(out);
+        ledger.write(out);
+        if (format >= BookRules.KEEP_WORK) {
+            ledger.writeJoined(out);
+        }
+        splits.write(out);
+        carries.write(out);
+        payments.write(out);
+        inForce.write(out, format >= BookRules.KEEP_WORK);
+        life.write(out, format);
+        return out.toBytes();
     }
 
     /**
@@ -315,7 +347,22 @@ public final class Accounting implements AutoCloseable {
      */
     public void restore(byte[] bytes) {
         StateReader in = readWorkers(bytes);
-        state.read(in, rules.number());
+        int format = rules.number();
+        credits.read(in);
+        if (format >= BookRules.RECALL) {
+            bests.read(in);
+        }
+        blocks.read(in);
+        ledger.read(in);
+        if (format >= BookRules.KEEP_WORK) {
+            ledger.readJoined(in);
+        }
+        splits.read(in);
+        carries.read(in);
+        payments.read(in);
+        inForce.read(in, format >= BookRules.KEEP_WORK);
+        life.read(in, format);
+        in.end();
     }
 
     /** As {@link #restore}, but no more than workers and accounts, which takes no payout scheme. Nothing may be applied afterwards. */
@@ -331,7 +378,9 @@ public final class Accounting implements AutoCloseable {
         }
         rules.begin(itsFormat);
         lastSequence = in.getLong();
-        origin.read(in);
+        bootNumber = in.getLong();
+        poolName = in.getText();
+        genesis = in.getHash();
         accounts.read(in);
         workers.read(in);
         return in;

@@ -42,16 +42,13 @@ public final class BestShareBook {
     }
 
     void write(StateWriter out) {
-        out.putInt(byWorker.size());
-        byWorker.forEach((id, both) -> {
+        out.putAll(byWorker, (id, both) -> {
             out.putInt(id);
             both.forEach(share -> share.write(out));
         });
     }
 
     void read(StateReader in) {
-        for (int i = in.getInt(); i > 0; i--) {
-            byWorker.put(in.getInt(), List.of(Share.read(in), Share.read(in)));
-        }
+        byWorker.putAll(in.getMap(in::getInt, () -> List.of(Share.read(in), Share.read(in))));
     }
 }

@@ -2,7 +2,6 @@ package io.otedama.accounting;
 
 import io.otedama.payout.BlockWeights;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Why a block is shared as it is.
@@ -24,17 +23,4 @@ public record BlockExplanation(
         long lastShare,
         Map<Integer, Long> owed,
         Map<Integer, Long> direct,
-        Map<Integer, Long> carried) {
-    static BlockExplanation of(
-            UnsettledBlock block, BlockWeights weights, long firstShare, Map<Integer, Long> carried) {
-        return new BlockExplanation(
-                block.finder,
-                block.value,
-                weights,
-                firstShare,
-                block.lastShare,
-                block.shares.owed().toMap(),
-                block.shares.direct().toMap(),
-                new TreeMap<>(carried));
-    }
-}
+        Map<Integer, Long> carried) {}

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -309,27 +310,28 @@ final class BlockLife {
                 .min()
                 .orElse(0);
         BlockWeights weights = weigher.weights(block, orphans);
-        return Optional.of(BlockExplanation.of(block, weights, firstShare, carries.amounts(hash)));
+        return Optional.of(new BlockExplanation(
+                block.finder,
+                block.value,
+                weights,
+                firstShare,
+                block.lastShare,
+                block.shares.owed().toMap(),
+                block.shares.direct().toMap(),
+                new TreeMap<>(carries.amounts(hash))));
     }
 
     void write(StateWriter out, int format) {
-        out.putInt(live.size());
-        live.values().forEach(block -> block.write(out, format));
-        out.putInt(matured.size());
-        matured.forEach(out::putHash);
+        out.putAll(live.values(), block -> block.write(out, format));
+        out.putAll(matured, out::putHash);
         if (format >= BookRules.RECALL) {
             late.write(out);
         }
     }
 
     void read(StateReader in, int format) {
-        for (int i = in.getInt(); i > 0; i--) {
-            UnsettledBlock block = UnsettledBlock.read(in, format);
-            live.put(block.hash, block);
-        }
-        for (int i = in.getInt(); i > 0; i--) {
-            matured.add(in.getHash());
-        }
+        in.getList(() -> UnsettledBlock.read(in, format)).forEach(block -> live.put(block.hash, block));
+        matured.addAll(in.getList(in::getHash));
         if (format >= BookRules.RECALL) {
             late.read(in);
         }

@@ -3,7 +3,6 @@ package io.otedama.accounting;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -61,8 +60,7 @@ record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled
             return;
         }
         out.putBoolean(isOlder).putBoolean(isScaled).putInt(shareFee).putBoolean(isAmongNamed);
-        out.putInt(schemes.size());
-        schemes.forEach(part -> part.write(out));
+        out.putAll(schemes, part -> part.write(out));
     }
 
     static BlockWeighing read(StateReader in, int format, boolean isRound) {
@@ -73,10 +71,7 @@ record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled
         boolean isScaled = in.getBoolean();
         int shareFee = in.getInt();
         boolean isAmongNamed = in.getBoolean();
-        List<SchemePart> schemes = new ArrayList<>();
-        for (int i = in.getInt(); i > 0; i--) {
-            schemes.add(SchemePart.read(in));
-        }
+        List<SchemePart> schemes = in.getList(() -> SchemePart.read(in));
         return new BlockWeighing(List.copyOf(schemes), isOlder, isScaled, shareFee, isAmongNamed);
     }
 }

@@ -155,21 +155,23 @@ public final class CarriedDebts {
     }
 
     void write(StateWriter out) {
-        out.putInt(blocks.size());
-        blocks.forEach((hash, carry) -> {
+        out.putAll(blocks, (hash, carry) -> {
             out.putHash(hash).putBoolean(carry.stands);
             CoinbaseSplits.write(out, carry.amounts);
         });
-        out.putInt(debts.size());
-        debts.forEach((account, debt) ->
-                out.putInt(account).putLong(debt.promised).putLong(debt.held).putLong(debt.advance));
+        out.putAll(
+                debts,
+                (account, debt) -> out.putInt(account)
+                        .putLong(debt.promised)
+                        .putLong(debt.held)
+                        .putLong(debt.advance));
     }
 
     void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
             Hash256 hash = in.getHash();
             boolean stands = in.getBoolean();
-            Carry carry = new Carry(CoinbaseSplits.readAmounts(in));
+            Carry carry = new Carry(in.getMap(in::getInt, in::getLong));
             carry.stands = stands;
             blocks.put(hash, carry);
         }

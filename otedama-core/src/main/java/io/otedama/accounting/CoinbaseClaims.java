@@ -7,7 +7,6 @@ import io.otedama.payout.BlockWeights;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -119,13 +118,9 @@ public final class CoinbaseClaims {
         }
         return first.stream()
                 .filter(claim -> carried.containsKey(claim.account))
-                .map(claim -> new Payment(claim.account, claim.address, claim.share, amount(carried, claim.account)))
+                .map(claim ->
+                        new Payment(claim.account, claim.address, claim.share, carried.getOrDefault(claim.account, 0L)))
                 .toList();
-    }
-
-    private static long amount(Map<Integer, Long> amounts, int account) {
-        Long amount = amounts.get(account);
-        return amount == null ? 0 : amount;
     }
 
     /**

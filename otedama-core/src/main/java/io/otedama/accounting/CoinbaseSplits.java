@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** Whom the coinbases of recent jobs pay directly. Bounded: the oldest leave; a found block takes its own along. */
 final class CoinbaseSplits {
@@ -34,18 +35,14 @@ final class CoinbaseSplits {
             add(shares, record.account(i), record.amount(i) - record.carried(i));
             add(carried, record.account(i), record.carried(i));
         }
-        put(record.splitId(), new Split(record.isRestToOwner(), shares, carried));
+        byId.put(record.splitId(), new Split(record.isRestToOwner(), shares, carried));
+        lastId = Math.max(lastId, record.splitId());
     }
 
     private static void add(Map<Integer, Long> amounts, int account, long amount) {
         if (amount > 0) { // who is paid a debt only is no direct payee of the block
             amounts.merge(account, amount, Math::addExact);
         }
-    }
-
-    private void put(long id, Split split) {
-        byId.put(id, split);
-        lastId = Math.max(lastId, id);
     }
 
     private Split find(long splitId) {
@@ -97,8 +94,7 @@ final class CoinbaseSplits {
     }
 
     void write(StateWriter out) {
-        out.putLong(lastId).putInt(byId.size());
-        byId.forEach((id, split) -> {
+        out.putLong(lastId).putAll(byId, (id, split) -> {
             out.putLong(id).putBoolean(split.restToOwner);
             write(out, split.shares);
             write(out, split.carried);
@@ -106,24 +102,13 @@ final class CoinbaseSplits {
     }
 
     static void write(StateWriter out, Map<Integer, Long> amounts) {
-        out.putInt(amounts.size());
-        amounts.forEach((account, amount) -> out.putInt(account).putLong(amount));
+        out.putAll(amounts, (account, amount) -> out.putInt(account).putLong(amount));
     }
 
     void read(StateReader in) {
-        long last = in.getLong();
-        for (int i = in.getInt(); i > 0; i--) {
-            put(in.getLong(), new Split(in.getBoolean(), readAmounts(in), readAmounts(in)));
-        }
-        lastId = last;
-    }
-
-    static Map<Integer, Long> readAmounts(StateReader in) {
-        TreeMap<Integer, Long> amounts = new TreeMap<>();
-        for (int i = in.getInt(); i > 0; i--) {
-            amounts.put(in.getInt(), in.getLong());
-        }
-        return amounts;
+        lastId = in.getLong();
+        Supplier<Map<Integer, Long>> amounts = () -> in.getMap(in::getInt, in::getLong);
+        byId.putAll(in.getMap(in::getLong, () -> new Split(in.getBoolean(), amounts.get(), amounts.get())));
     }
 
     private record Split(boolean restToOwner, Map<Integer, Long> shares, Map<Integer, Long> carried) {}

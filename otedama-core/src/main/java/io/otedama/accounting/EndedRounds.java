@@ -3,7 +3,6 @@ package io.otedama.accounting;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +18,8 @@ record EndedRounds(long moment, int knownBlocks, boolean isOlder, Map<Long, byte
     static void write(StateWriter out, @Nullable EndedRounds rounds) {
         out.putBoolean(rounds != null);
         if (rounds != null) {
-            out.putLong(rounds.moment)
-                    .putInt(rounds.knownBlocks)
-                    .putBoolean(rounds.isOlder)
-                    .putInt(rounds.books.size());
-            rounds.books.forEach((lastShare, book) -> out.putLong(lastShare).putBytes(book));
+            out.putLong(rounds.moment).putInt(rounds.knownBlocks).putBoolean(rounds.isOlder);
+            out.putAll(rounds.books, (lastShare, book) -> out.putLong(lastShare).putBytes(book));
         }
     }
 
@@ -31,10 +27,6 @@ record EndedRounds(long moment, int knownBlocks, boolean isOlder, Map<Long, byte
         if (!in.getBoolean()) {
             return null;
         }
-        EndedRounds rounds = new EndedRounds(in.getLong(), in.getInt(), in.getBoolean(), new TreeMap<>());
-        for (int i = in.getInt(); i > 0; i--) {
-            rounds.books.put(in.getLong(), in.getBytes());
-        }
-        return rounds;
+        return new EndedRounds(in.getLong(), in.getInt(), in.getBoolean(), in.getMap(in::getLong, in::getBytes));
     }
 }

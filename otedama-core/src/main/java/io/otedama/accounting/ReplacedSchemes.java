@@ -130,13 +130,10 @@ final class ReplacedSchemes {
     }
 
     void write(StateWriter out) {
-        out.putInt(all.size());
-        all.forEach(scheme -> scheme.write(out));
+        out.putAll(all, scheme -> scheme.write(out));
     }
 
     void read(StateReader in, SchemeInstance.Opener opener) {
-        for (int i = in.getInt(); i > 0; i--) {
-            all.add(ReplacedScheme.read(in, opener));
-        }
+        all.addAll(in.getList(() -> ReplacedScheme.read(in, opener)));
     }
 }

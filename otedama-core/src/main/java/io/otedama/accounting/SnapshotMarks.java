@@ -3,6 +3,7 @@ package io.otedama.accounting;
 import io.otedama.chain.Hash256;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.SnapshotRecord;
 import java.util.Map;
@@ -55,7 +56,7 @@ public final class SnapshotMarks {
             return;
         }
         Mark mark = bySequence.get(sequence);
-        if (mark != null && !mark.digest.equals(StateDigest.of(books.state()))) {
+        if (mark != null && !mark.digest.equals(LedgerSnapshot.digest(books.state()))) {
             throw new IllegalStateException(
                     "record " + mark.record + " remembers other books than this replay has at record " + sequence);
         }

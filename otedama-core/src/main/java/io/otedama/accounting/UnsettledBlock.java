@@ -151,7 +151,7 @@ final class UnsettledBlock {
         block.known = in.getBoolean();
         block.posted = in.getBoolean();
         block.consumed = in.getBoolean();
-        block.direct = CoinbaseSplits.readAmounts(in);
+        block.direct = in.getMap(in::getInt, in::getLong);
         block.shares = BlockShares.read(in);
         block.leftOut = format >= BookRules.RECALL ? EndedRounds.read(in) : null;
         if (block.leftOut != null) {

@@ -50,8 +50,7 @@ public final class WorkerAccounts implements ShareOwners {
     }
 
     void write(StateWriter out) {
-        out.putInt(names.size());
-        names().forEach((id, name) -> out.putInt(id).putText(name).putInt(account(id)));
+        out.putAll(names(), (id, name) -> out.putInt(id).putText(name).putInt(account(id)));
     }
 
     void read(StateReader in) {

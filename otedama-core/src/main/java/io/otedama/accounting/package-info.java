@@ -11,8 +11,7 @@
  *                                           | LateRounds: blocks that are told late, with the LateWeighing of their own time
  *                                        -> CoinbaseSplits  whom coinbases of recent jobs pay directly
  *                                        -> CarriedDebts    debts that those coinbases pay beside
- *                                        -> PaymentIntents  lets payments in that the books can take
- *                                        -> OperatorRecords terms, corrections, accounts that are one
+ *                                        -> Decisions       terms, corrections, payments and joined accounts; refuses what takes more than is owed
  *                                        -> PaymentBook, Ledger
  *   PayoutOutlook   how the next block would be shared, and what other terms would do
  *   CoinbaseClaims  read from the books for the next coinbase: shares and debts, and which of them it pays

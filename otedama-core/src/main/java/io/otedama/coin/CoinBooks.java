@@ -58,7 +58,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private final MinedCoin coin;
     private final Accounting books;
     private final BooksGate gate;
-    private final BooksOfThen history;
+    private final PastBooks history;
     private final BlockFinders finders;
     private final LateBlocks late;
     private final News news;
@@ -96,7 +96,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
             MinedCoin coin,
             Accounting books,
             BooksGate gate,
-            BooksOfThen history,
+            PastBooks history,
             BlockFinders finders,
             News news,
             PoolClock clock,
@@ -134,7 +134,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         if (terms != null) {
             opening.add(terms);
         }
-        books.intents().refusals().forEach(this::warn);
+        books.refusals().forEach(this::warn);
         unpayable.warning().ifPresent(this::warn);
         unfollowed.warning().ifPresent(this::warn);
         TermsChange.describe(books, coin.terms(), coin.chain())

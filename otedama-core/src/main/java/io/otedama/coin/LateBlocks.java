@@ -47,7 +47,7 @@ final class LateBlocks implements AutoCloseable {
 
     private final MinedCoin coin;
     private final BooksGate gate;
-    private final BooksOfThen history;
+    private final PastBooks history;
     private final BlockFinders finders;
     private final PoolClock clock;
     private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> found;
@@ -62,7 +62,7 @@ final class LateBlocks implements AutoCloseable {
     LateBlocks(
             MinedCoin coin,
             BooksGate gate,
-            BooksOfThen history,
+            PastBooks history,
             BlockFinders finders,
             PoolClock clock,
             BiFunction<TrackedBlock, Long, CompletableFuture<?>> found) {

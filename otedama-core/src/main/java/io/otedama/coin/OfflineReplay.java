@@ -132,7 +132,7 @@ public record OfflineReplay(
             books.close();
             throw e;
         }
-        books.intents().refusals().forEach(notes);
+        books.refusals().forEach(notes);
         books.ledger().checkInvariant();
         books.credits().checkInvariant();
         return books;

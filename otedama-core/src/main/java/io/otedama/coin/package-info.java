@@ -5,7 +5,7 @@
  *   BooksGate -> CoinBooks -> BlockTracker     what the chain says of found blocks -> BlockRecord -> books
  *                          -> PayoutRun        what miners are owed -> wallet
  *                          -> DirectSplits     what a coinbase pays itself
- *                          -> LateBlocks       blocks that the journal missed, weighed by BooksOfThen
+ *                          -> LateBlocks       blocks that the journal missed, weighed by PastBooks
  *   PoolBlocks, MergedBlocks -> CoinBooks       found blocks of the own and of merged chains enter the books
  *   at a start: TermsChange, AddressSpellings, UnpayableAccounts, UnfollowedPayments
  * </pre>

@@ -1,7 +1,6 @@
 package io.otedama.history;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.StateDigest;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
@@ -9,6 +8,7 @@ import io.otedama.ledger.CreditBook;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
@@ -167,7 +167,7 @@ public final class StoreProjection {
         if (cutsHash && share.type() == RecordType.SHARE) {
             share.cutHash();
         }
-        return new StorePosition(sequence, StateDigest.of(record));
+        return new StorePosition(sequence, LedgerSnapshot.digest(record));
     }
 
     /** Whether a store stands behind this very record, and not behind one of another journal. */

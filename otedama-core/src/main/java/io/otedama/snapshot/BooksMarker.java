@@ -1,12 +1,12 @@
 package io.otedama.snapshot;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.StateDigest;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.pipeline.SharePipeline;
+import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.SnapshotRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +47,7 @@ public final class BooksMarker {
 
     private record Mark(long sequence, Hash256 digest) {
         static Mark of(Accounting books) {
-            return new Mark(books.lastSequence(), StateDigest.of(books.state()));
+            return new Mark(books.lastSequence(), LedgerSnapshot.digest(books.state()));
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.error.JournalException;
 import io.otedama.payout.NetworkBits;
 import io.otedama.spi.BootRecord;
+import io.otedama.spi.LedgerSnapshot;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +41,7 @@ class OldJournalTest {
                 course.step();
             }
         }
-        assertThat(StateDigest.of(rig.books.state()).toString()).isEqualTo(digest);
+        assertThat(LedgerSnapshot.digest(rig.books.state()).toString()).isEqualTo(digest);
     }
 
     /** These versions kept the work that no block had paid, and brought windows along with an orphan's round. */
@@ -65,7 +66,7 @@ class OldJournalTest {
                 course.step();
             }
         }
-        assertThat(StateDigest.of(rig.books.state()).toString()).isEqualTo(digest);
+        assertThat(LedgerSnapshot.digest(rig.books.state()).toString()).isEqualTo(digest);
     }
 
     /** Guessed books would pay wrongly. */
@@ -96,6 +97,6 @@ class OldJournalTest {
                 rig.height += 1_000;
             }
         }
-        assertThat(StateDigest.of(rig.books.state()).toString()).isEqualTo(digest);
+        assertThat(LedgerSnapshot.digest(rig.books.state()).toString()).isEqualTo(digest);
     }
 }

@@ -128,11 +128,11 @@ class PaymentsInTheBooksTest {
         Map<String, Long> before = rig.balances();
         payment.run();
         assertThat(rig.balances()).isEqualTo(before);
-        assertThat(rig.books.intents().refusals()).singleElement().asString().contains("payment 1 of record", why);
-        assertThat(rig.books.intents().isRefused(rig.books.lastSequence())).isTrue();
+        assertThat(rig.books.refusals()).singleElement().asString().contains("payment 1 of record", why);
+        assertThat(rig.books.isRefused(rig.books.lastSequence())).isTrue();
         Accounting replayed = rig.replayed();
         assertThat(replayed.state()).isEqualTo(rig.books.state());
-        assertThat(replayed.intents().refusals()).isEqualTo(rig.books.intents().refusals());
+        assertThat(replayed.refusals()).isEqualTo(rig.books.refusals());
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.otedama.payout.PplnsScheme;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.RecordView;
 import java.math.BigInteger;
@@ -95,7 +96,8 @@ class ThirtyDaysTest {
                 job(networkWork); // so shares that are paid at once are in the books
                 coins.forEach(coin -> coin.check(story));
             }
-            assertThat(StateDigest.of(rig.replayed().state())).isEqualTo(StateDigest.of(rig.books.state()));
+            assertThat(LedgerSnapshot.digest(rig.replayed().state()))
+                    .isEqualTo(LedgerSnapshot.digest(rig.books.state()));
         }
 
         private void job(int work) {

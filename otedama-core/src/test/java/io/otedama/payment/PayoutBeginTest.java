@@ -62,7 +62,7 @@ class PayoutBeginTest {
                         new byte[] {1});
         assertThatThrownBy(() -> rig.pipeline.publish(tooMuch, null).get()).hasCauseInstanceOf(JournalException.class);
         rig.reboot();
-        List<String> refusals = rig.ask(books -> books.intents().refusals());
+        List<String> refusals = rig.ask(books -> books.refusals());
         assertThat(refusals)
                 .singleElement()
                 .asString()

@@ -105,7 +105,7 @@ class TidyTest {
                     "encode",
                     "submit"),
             "state that one method gathers and another takes apart",
-            Set.of("BooksState", "CurvePoint"));
+            Set.of("CurvePoint"));
 
     private static final SourceTree TREE = SourceTree.ofRepository();
     private static final List<JavaSource> MAIN = TREE.main();

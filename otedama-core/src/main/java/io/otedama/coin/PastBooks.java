@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param snapshots null: there are none
  * @param durable the journal's last durable record: the moment of a block that is found now
  */
-public record BooksOfThen(JournalSource journal, @Nullable LedgerStore snapshots, LongSupplier durable) {
+public record PastBooks(JournalSource journal, @Nullable LedgerStore snapshots, LongSupplier durable) {
     /** Older claims have their time in whole seconds. */
     private static final long SECOND_MS = 1_000;
 

@@ -1,0 +1,137 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.Ledger;
+import io.otedama.ledger.PaymentBook;
+import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.CorrectionRecord;
+import io.otedama.spi.JoinRecord;
+import io.otedama.spi.PaymentIntentRecord;
+import io.otedama.spi.PaymentIntentRecord.Output;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Applies what an operator or a payout run has decided: terms of payouts, accounts that are one, corrections and payments. What takes more
+ * from a miner than the books owe is refused: it changes nothing, in every replay alike. Nothing of such a payment is ever sent, since
+ * the run waits for the books. One thread.
+ */
+final class Decisions {
+    /** So many refused payments are remembered; the oldest leave. */
+    private static final int MAX_REFUSALS = 100;
+
+    private final AccountTable accounts;
+    private final Ledger ledger;
+    private final ActiveSchemes inForce;
+    private final PaymentBook payments;
+    private final CarriedDebts carries;
+    private final BookRules rules;
+    private final List<String> refusals = new ArrayList<>();
+    private long lastRefused;
+
+    Decisions(
+            BookRules rules,
+            AccountTable accounts,
+            Ledger ledger,
+            ActiveSchemes inForce,
+            PaymentBook payments,
+            CarriedDebts carries) {
+        this.rules = rules;
+        this.accounts = accounts;
+        this.ledger = ledger;
+        this.inForce = inForce;
+        this.payments = payments;
+        this.carries = carries;
+    }
+
+    void apply(ConfigRecord terms) {
+        if (isGarbled(terms)) {
+            return;
+        }
+        if (!terms.keepsUnpaidWork()) {
+            inForce.onConfig(terms);
+            return;
+        }
+        rules.begin(BookRules.KEEP_WORK);
+        inForce.onTerms(terms);
+        if (!terms.scheme().isEmpty()) {
+            payments.begin(terms.epochMillis());
+        }
+    }
+
+    /**
+     * Older versions wrote terms with characters that no journal keeps: each became a question mark, and the start failed. The terms
+     * before them hold.
+     */
+    private static boolean isGarbled(ConfigRecord terms) {
+        return terms.parameters().contains("?")
+                && !ActiveSchemes.termsOf(terms).problems().isEmpty();
+    }
+
+    /** One that comes behind a payment of the same money is refused. */
+    void apply(CorrectionRecord correction) {
+        int from = ledger.owner(accounts.acquire(correction.from()));
+        if (from >= AccountTable.FIRST_MINER && correction.amount() > owed(from)) {
+            lastRefused = correction.sequence();
+            return;
+        }
+        ledger.post(from, Bucket.PAYABLE, -correction.amount());
+        ledger.post(accounts.acquire(correction.to()), Bucket.PAYABLE, correction.amount());
+        inForce.tell();
+    }
+
+    void apply(PaymentIntentRecord payment) {
+        try {
+            if (payments.find(payment.paymentId()) == null) {
+                checkOwed(payment);
+            }
+            payments.onIntent(payment); // refuses before its first posting
+        } catch (IllegalStateException e) {
+            lastRefused = payment.sequence();
+            refusals.add("payment " + payment.paymentId() + " of record " + lastRefused
+                    + " was never sent and is passed over: " + e.getMessage());
+            if (refusals.size() > MAX_REFUSALS) {
+                refusals.remove(0);
+            }
+        }
+    }
+
+    private void checkOwed(PaymentIntentRecord payment) {
+        TreeMap<Integer, Long> debits = new TreeMap<>();
+        for (int i = 0; i < payment.outputs(); i++) {
+            Output output = payment.output(i);
+            debits.merge(ledger.owner(output.account()), output.debited(), Math::addExact);
+        }
+        debits.forEach((account, debited) -> {
+            if (account >= AccountTable.FIRST_MINER && debited > owed(account)) {
+                throw new IllegalStateException(
+                        accounts.name(account) + " is owed " + owed(account) + ", not " + debited);
+            }
+        });
+    }
+
+    /** What a coinbase has promised to pay of a debt can still be paid by a wallet, or moved. */
+    private long owed(int account) {
+        return Math.addExact(ledger.balance(account, Bucket.PAYABLE), carries.held(account));
+    }
+
+    /** Whether that record is the last payment or correction that was refused. */
+    boolean isRefused(long sequence) {
+        return sequence == lastRefused;
+    }
+
+    List<String> refusals() {
+        return List.copyOf(refusals);
+    }
+
+    void apply(JoinRecord names) {
+        rules.begin(BookRules.KEEP_WORK);
+        int from = accounts.acquire(names.from());
+        int to = accounts.acquire(names.to());
+        if (ledger.join(from, to)) {
+            carries.join(from, ledger.owner(to));
+        }
+    }
+}
