@@ -31,6 +31,7 @@
     <module>examples/custom-payout</module>
     <module>examples/wasm-algorithm</module>
     <module>benchmarks</module>
+    <module>release</module>
   </modules>
 
   <properties>

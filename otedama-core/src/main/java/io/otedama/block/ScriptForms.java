@@ -3,6 +3,7 @@ package io.otedama.block;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hex;
 import io.otedama.internal.NamedThreadFactory;
+import io.otedama.internal.Timeouts;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.CoinbaseSplitSource.Output;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,9 +70,7 @@ public final class ScriptForms {
     public boolean isPayable(byte[] script) {
         int form = script.length << Short.SIZE | (script[0] & 0xff) << Byte.SIZE | (script[1] & 0xff);
         CompletableFuture<Verdict> asked = verdicts.computeIfAbsent(form, f -> ask(script));
-        Verdict verdict = asked.copy()
-                .completeOnTimeout(Verdict.UNKNOWN, waitMs, TimeUnit.MILLISECONDS)
-                .join();
+        Verdict verdict = Timeouts.orElse(asked, waitMs, Verdict.UNKNOWN).join();
         if (verdict == Verdict.UNKNOWN && asked.isDone()) {
             verdicts.remove(form);
         }

@@ -1,8 +1,8 @@
 package io.otedama.security;
 
+import io.otedama.internal.Timeouts;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ public final class RepeatLog {
     }
 
     public RepeatLog(Logger log) {
-        this(log, CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
+        this(log, Timeouts.after(TimeUnit.MINUTES.toMillis(1)));
     }
 
     /**

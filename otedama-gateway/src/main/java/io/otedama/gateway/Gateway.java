@@ -12,6 +12,7 @@ import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.ReplyWriter;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.internal.Libraries;
 import io.otedama.security.TlsKeeper;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolComponent;
@@ -80,6 +81,7 @@ public final class Gateway implements PoolComponent {
     }
 
     public static GatewayBuilder builder() {
+        Libraries.requireNetty(Gateway.class);
         return new GatewayBuilder();
     }
 

@@ -3,6 +3,7 @@ package io.otedama.p2p;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.internal.Libraries;
 import io.otedama.p2p.link.Greeting;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.LinkListener;
@@ -95,6 +96,7 @@ public final class Federation implements BlockRelay {
     }
 
     public static FederationBuilder builder() {
+        Libraries.requireNetty(Federation.class);
         return new FederationBuilder();
     }
 
@@ -118,6 +120,7 @@ public final class Federation implements BlockRelay {
      */
     public static Map<String, String> call(Path keyFile, List<String> members, Network network, String name)
             throws IOException {
+        Libraries.requireNetty(Federation.class);
         TlsIdentity own = Files.exists(keyFile) ? TlsIdentity.of(keyFile) : TlsIdentity.create();
         Greeting greeting = new Greeting(network, name, software());
         Map<String, String> answers = new ConcurrentSkipListMap<>();

@@ -167,6 +167,16 @@ class ModuleArchitectureTest {
                 .isEqualTo(new TreeSet<>(UNBOUNDED_ALLOWED.keySet()));
     }
 
+    /** Its thread would keep an application's class loader for good: {@code Timeouts} is there for that. */
+    @Test
+    void nothingUsesTheTimerOfTheJdk() {
+        Set<String> calls = Set.of("completeOnTimeout", "orTimeout", "delayedExecutor");
+        assertThat(HouseRules.offenders(
+                        CLASSES,
+                        DescribedPredicate.describe("use that timer", access -> calls.contains(access.getName()))))
+                .isEmpty();
+    }
+
     @Test
     void nothingButThePoolSleepsOrPrints() {
         JavaClasses modules = CLASSES.that(DescribedPredicate.describe("of a module", type -> !isOf(POOL, type)));

@@ -6,12 +6,12 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.Prospects;
+import io.otedama.internal.Timeouts;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutRun;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ public record BalanceRoutes(PoolSource pool) {
                 .map(coin -> coin.payouts()
                         .map(PayoutRun::spendable)
                         .orElseGet(() -> CompletableFuture.completedFuture(null)))
-                .map(units -> units.orTimeout(WAIT_MS, TimeUnit.MILLISECONDS).exceptionally(toldByHealth -> null))
+                .map(units -> Timeouts.orElse(units, WAIT_MS, null).exceptionally(toldByHealth -> null))
                 .toList();
         return IntStream.range(0, outlooks.size())
                 .mapToObj(i -> of(

@@ -6,6 +6,8 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.remote.PoolReporter;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.internal.Threads;
+import io.otedama.internal.Timeouts;
 import io.otedama.p2p.Federation;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
@@ -90,8 +92,8 @@ public final class PoolRun implements AutoCloseable {
                     assembly.http().open(PoolSource.of(pool()), output);
                     startNews();
                 },
-                CompletableFuture.delayedExecutor(
-                        HTTP_SECONDS, TimeUnit.SECONDS, task -> new Thread(task, "otedama-http").start()));
+                task -> Timeouts.after(TimeUnit.SECONDS.toMillis(HTTP_SECONDS))
+                        .execute(Threads.of("otedama-http", task)::start));
         return open.whenComplete((none, failure) -> {
             if (failure != null) {
                 failed.run();

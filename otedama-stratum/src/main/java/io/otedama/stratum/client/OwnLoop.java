@@ -5,6 +5,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.otedama.internal.Libraries;
 import io.otedama.internal.Threads;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class OwnLoop {
 
     /** @param threadName of its one thread */
     public OwnLoop(String threadName) {
+        Libraries.requireNetty(OwnLoop.class);
         factory = new Factory(threadName);
         group = new MultiThreadIoEventLoopGroup(1, factory, NioIoHandler.newFactory());
     }

@@ -3,6 +3,7 @@ package io.otedama.stratum.client;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.otedama.chain.Difficulty;
+import io.otedama.internal.Libraries;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
     }
 
     public static StratumClientBuilder builder() {
+        Libraries.requireNetty(StratumClient.class);
         return new StratumClientBuilder();
     }
 

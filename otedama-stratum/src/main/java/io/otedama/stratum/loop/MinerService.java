@@ -2,6 +2,7 @@ package io.otedama.stratum.loop;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.otedama.internal.Timeouts;
 import io.otedama.spi.JobListener;
 import io.otedama.spi.MetricsSink.Gauge;
 import io.otedama.spi.MiningJob;
@@ -125,8 +126,7 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
                     return end;
                 })
                 .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.allOf(ends)
-                .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
+        Timeouts.orElse(CompletableFuture.allOf(ends), TimeUnit.SECONDS.toMillis(CLOSE_SECONDS), null)
                 .join();
     }
 }

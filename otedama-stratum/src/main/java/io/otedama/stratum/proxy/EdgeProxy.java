@@ -15,6 +15,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Libraries;
 import io.otedama.security.AddressVerdict;
 import io.otedama.security.RepeatLog;
 import io.otedama.stratum.transport.ConnectionGate;
@@ -73,6 +74,7 @@ public final class EdgeProxy implements AutoCloseable {
      * @param lookBack about how often pools are tried that come before the one that has a machine
      */
     EdgeProxy(ProxyConfig config, StratumLimits limits, Duration silence, Duration lookBack) {
+        Libraries.requireNetty(EdgeProxy.class);
         this.config = config;
         this.limits = limits;
         this.gate = new ConnectionGate(limits, List.of());

@@ -3,6 +3,7 @@ package io.otedama.stratum.template;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Libraries;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.CoinNode;
@@ -53,6 +54,10 @@ public final class TemplateProviderNode implements CoinNode {
      * @param errors hears of each trouble with the provider once
      */
     public TemplateProviderNode(CoinNode node, TemplateProviderConfig config, PoolClock clock, ErrorHandler errors) {
+        Libraries.requireNetty(TemplateProviderNode.class);
+        if (config.encrypted()) {
+            Libraries.requireNoise(TemplateProviderNode.class);
+        }
         this.node = node;
         this.config = config;
         this.relay = new TemplateRelay(config, clock, errors, this::refresh);

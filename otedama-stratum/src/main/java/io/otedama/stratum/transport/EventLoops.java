@@ -16,6 +16,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
+import io.otedama.internal.Libraries;
 import io.otedama.internal.Threads;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,10 @@ public final class EventLoops implements AutoCloseable {
      * @param preferNative false to use NIO even where epoll works
      */
     public EventLoops(String name, int acceptThreads, int loops, boolean preferNative) {
-        this.epoll = preferNative && Epoll.isAvailable();
+        // a host may have the epoll of Netty 4.1 beside the rest of 4.2
+        this.epoll = preferNative
+                && Libraries.has(EventLoops.class, "io.netty.channel.epoll.EpollIoHandler")
+                && Epoll.isAvailable();
         // without SO_REUSEPORT there is one listening socket, which one thread serves
         int listeners = epoll ? acceptThreads : 1;
         this.acceptors = new MultiThreadIoEventLoopGroup(listeners, threads(name + "-accept"), io());

@@ -3,6 +3,7 @@ package io.otedama.stratum.client.sv2;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.otedama.chain.Target;
+import io.otedama.internal.Libraries;
 import io.otedama.job.CustomWork;
 import io.otedama.stratum.client.ClientState;
 import io.otedama.stratum.client.DisconnectReason;
@@ -30,6 +31,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     }
 
     public static Sv2ClientBuilder builder() {
+        Libraries.requireNetty(Sv2Client.class);
         return new Sv2ClientBuilder();
     }
 

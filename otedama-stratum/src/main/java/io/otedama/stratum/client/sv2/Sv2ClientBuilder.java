@@ -3,6 +3,7 @@ package io.otedama.stratum.client.sv2;
 import io.netty.channel.EventLoopGroup;
 import io.otedama.chain.Target;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Libraries;
 import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.ExtranonceSpace;
 import io.otedama.stratum.client.ListenerFan;
@@ -200,6 +201,9 @@ public final class Sv2ClientBuilder {
      * @throws ConfigurationException with every mistake found; nothing has been started then
      */
     public Sv2Client build() {
+        if (encrypted) {
+            Libraries.requireNoise(Sv2ClientBuilder.class);
+        }
         Sv2Client client = new Sv2Client(check(), group);
         listeners.forEach(client::addListener);
         return client;

@@ -2,6 +2,7 @@ package io.otedama.stratum.v2.noise;
 
 import io.otedama.chain.Base58;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Libraries;
 import java.util.Arrays;
 
 /**
@@ -29,6 +30,7 @@ public final class AuthorityKey {
      * @throws IllegalArgumentException when no key has it
      */
     public static AuthorityKey of(byte[] x) {
+        Libraries.requireNoise(AuthorityKey.class);
         if (!Curve.isX(x)) {
             throw new IllegalArgumentException(
                     "these " + x.length + " bytes are not the x of a public key of secp256k1 (32 bytes)");
@@ -42,6 +44,7 @@ public final class AuthorityKey {
      * @throws IllegalArgumentException saying what is wrong with the text
      */
     public static AuthorityKey parse(String text) {
+        Libraries.requireNoise(AuthorityKey.class);
         byte[] payload = Base58Text.decode("authority key", text);
         if (payload.length == Curve.KEY_BYTES) {
             throw new IllegalArgumentException("authority key: these are 32 bytes without the version 01 00; "

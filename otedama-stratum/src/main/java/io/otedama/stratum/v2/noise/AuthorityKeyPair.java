@@ -1,6 +1,7 @@
 package io.otedama.stratum.v2.noise;
 
 import io.otedama.chain.Base58;
+import io.otedama.internal.Libraries;
 import java.security.SecureRandom;
 import java.util.Arrays;
 
@@ -20,6 +21,7 @@ public final class AuthorityKeyPair {
     }
 
     public static AuthorityKeyPair generate(SecureRandom random) {
+        Libraries.requireNoise(AuthorityKeyPair.class);
         return new AuthorityKeyPair(Curve.newSecret(random));
     }
 
@@ -30,6 +32,7 @@ public final class AuthorityKeyPair {
      * @throws IllegalArgumentException when it is none
      */
     public static AuthorityKeyPair of(byte[] secret) {
+        Libraries.requireNoise(AuthorityKeyPair.class);
         if (!Curve.isSecret(secret)) {
             throw new IllegalArgumentException(
                     "these bytes are no private key of secp256k1: it has 32 bytes, is not zero "

@@ -1,0 +1,109 @@
+package io.otedama.internal;
+
+import io.otedama.error.PoolException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What our modules need of the host's class path. Each part asks before it touches a library, so that the host reads a remedy and
+ * no {@link LinkageError}. The class that asks stands for its class loader. Any thread.
+ */
+public final class Libraries {
+    private static final String NETTY_REMEDY =
+            "Import io.otedama:otedama-parent in dependencyManagement, before any BOM of"
+                    + " Spring Boot or Netty; with Gradle add it as a platform";
+
+    /** A class of each jar. Netty's own list of versions is no help: libraries with a renamed copy of Netty write into it, too. */
+    private static final Map<String, String> NETTY_JARS = Map.of(
+            "netty-common", "io.netty.util.Version",
+            "netty-buffer", "io.netty.buffer.ByteBuf",
+            "netty-transport", "io.netty.channel.Channel",
+            "netty-transport-classes-epoll", "io.netty.channel.epoll.Epoll",
+            "netty-codec", "io.netty.handler.codec.DecoderException",
+            "netty-handler", "io.netty.handler.ssl.SslProvider",
+            "netty-codec-http", "io.netty.handler.codec.http.HttpMethod");
+
+    /** With one of these of 4.1 nothing works. The others do work, though Netty does not promise it. */
+    private static final List<String> NETTY_BASE = List.of("netty-common", "netty-buffer", "netty-transport");
+
+    /** New in 4.2. They tell also in a jar of the host that has swallowed Netty's, without their manifests. */
+    private static final List<String> NETTY_CLASSES =
+            List.of("io.netty.util.concurrent.ThreadAwareExecutor", "io.netty.channel.MultiThreadIoEventLoopGroup");
+
+    private static final Map<String, String> NOISE_JARS = Map.of(
+            "secp256k1-kmp", "fr.acinq.secp256k1.Secp256k1",
+            "kotlin-stdlib", "kotlin.Unit",
+            "bcprov-jdk18on", "org.bouncycastle.crypto.macs.Poly1305");
+
+    /** So that a host with thousands of clients is checked, and warned, once. */
+    private static final ClassValue<Boolean> NETTY_CHECKED = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> user) {
+            checkNetty(user);
+            return true;
+        }
+    };
+
+    private Libraries() {}
+
+    /** @throws PoolException when Netty is older than 4.2 */
+    public static void requireNetty(Class<?> user) {
+        NETTY_CHECKED.get(user);
+    }
+
+    private static void checkNetty(Class<?> user) {
+        Map<String, String> versions = new TreeMap<>();
+        NETTY_JARS.forEach((jar, name) -> {
+            Class<?> type = find(user, name);
+            Package of = type == null ? null : type.getPackage();
+            if (of != null
+                    && of.getImplementationVersion() != null
+                    && String.valueOf(of.getImplementationTitle()).startsWith("Netty/")) {
+                versions.put(jar, of.getImplementationVersion());
+            }
+        });
+        String found = versions.entrySet().stream()
+                .map(jar -> jar.getKey() + " " + jar.getValue())
+                .collect(Collectors.joining(", "));
+        if (NETTY_BASE.stream().anyMatch(jar -> versions.getOrDefault(jar, "").matches("4\\.[01]\\..*"))
+                || !NETTY_CLASSES.stream().allMatch(name -> has(user, name))) {
+            throw new PoolException("Otedama needs Netty 4.2, and the class path has "
+                    + (found.isEmpty() ? "an older one or none" : found) + ". " + NETTY_REMEDY);
+        }
+        if (Set.copyOf(versions.values()).size() > 1) {
+            LoggerFactory.getLogger(user)
+                    .warn("Netty's jars should have one version, and are {}. {}", found, NETTY_REMEDY);
+        }
+    }
+
+    /** @throws PoolException when the host has left out what keys and encryption of Stratum V2 are made with */
+    public static void requireNoise(Class<?> user) {
+        String missing = NOISE_JARS.entrySet().stream()
+                .filter(jar -> !has(user, jar.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (!missing.isEmpty()) {
+            throw new PoolException("Stratum V2 needs libraries that are not on the class path: " + missing
+                    + ". Depend on io.otedama:otedama-stratum, without exclusions, in place of otedama-stratum-v1");
+        }
+    }
+
+    /** Whether {@code user} can load a class of this name. */
+    public static boolean has(Class<?> user, String name) {
+        return find(user, name) != null;
+    }
+
+    private static @Nullable Class<?> find(Class<?> user, String name) {
+        try {
+            return Class.forName(name, false, user.getClassLoader());
+        } catch (ClassNotFoundException | LinkageError e) {
+            return null;
+        }
+    }
+}

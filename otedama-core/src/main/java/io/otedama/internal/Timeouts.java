@@ -1,0 +1,44 @@
+package io.otedama.internal;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * In place of the timer behind {@link CompletableFuture#completeOnTimeout} and its kin. That thread never ends, and keeps the class
+ * loader of the application that used it first. This one is shared by all pools, too, but ends when nothing is due. Any thread.
+ */
+public final class Timeouts {
+    private static final long IDLE_MS = 1_000;
+    private static final ScheduledThreadPoolExecutor TIMER =
+            new ScheduledThreadPoolExecutor(1, new NamedThreadFactory("shared-otedama-timer"));
+
+    static {
+        TIMER.setKeepAliveTime(IDLE_MS, TimeUnit.MILLISECONDS);
+        TIMER.allowCoreThreadTimeOut(true);
+        TIMER.setRemoveOnCancelPolicy(true);
+    }
+
+    private Timeouts() {}
+
+    /** The answer, or {@code otherwise} when there is none in time. {@code answer} itself stays as it is. */
+    public static <T extends @Nullable Object> CompletableFuture<T> orElse(
+            CompletableFuture<T> answer, long millis, @Nullable T otherwise) {
+        CompletableFuture<T> first = answer.copy();
+        if (!first.isDone()) {
+            Future<?> due = TIMER.schedule(() -> first.complete(otherwise), millis, TimeUnit.MILLISECONDS);
+            var unused = first.whenComplete((value, failure) -> due.cancel(false));
+        }
+        return first;
+    }
+
+    /** Runs each task so much later, on the shared thread: tasks must be short. */
+    public static Executor after(long millis) {
+        return task -> {
+            var unused = TIMER.schedule(task, millis, TimeUnit.MILLISECONDS);
+        };
+    }
+}

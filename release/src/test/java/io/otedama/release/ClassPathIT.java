@@ -1,0 +1,144 @@
+package io.otedama.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.error.PoolException;
+import io.otedama.testkit.TestCertificate;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each application is a JVM of its own, which verifies classes: that alone may ask for a class that is missing. */
+class ClassPathIT {
+    private static final List<String> CLASS_PATH =
+            List.of(System.getProperty("java.class.path").split(":", -1));
+    private static final String REFUSED = PoolException.class.getName();
+    private static final String OLD_NETTY = "4.1.";
+    private static final String V2_JARS = ".*(secp256k1-|kotlin-stdlib|-jdk18on-).*";
+    private static final List<String> V2_USES =
+            List.of("key", "key-bytes", "secret", "key-file", "v2-client", "provider");
+
+    @TempDir
+    static Path directory;
+
+    @BeforeAll
+    static void certificate() throws Exception {
+        TestCertificate certificate = TestCertificate.of("EC", "localhost", Duration.ofDays(30));
+        certificate.write(directory);
+        KeyStore trusted = KeyStore.getInstance("JKS");
+        trusted.load(null, null);
+        trusted.setCertificateEntry("pool", certificate.certificate());
+        try (OutputStream out = Files.newOutputStream(directory.resolve("trusted.jks"))) {
+            trusted.store(out, new char[0]);
+        }
+    }
+
+    @Test
+    void everyPartNamesTheRemedyForAnOldNetty() throws Exception {
+        List<String> uses =
+                List.of("server", "gateway", "federation", "call", "client", "loop", "v2-client", "provider", "proxy");
+        List<String> jars = oldNetty(
+                without("netty-.*"),
+                "common",
+                "buffer",
+                "transport",
+                "transport-classes-epoll",
+                "codec",
+                "handler",
+                "codec-http");
+
+        String output = run(Application.class, jars, uses);
+
+        assertThat(uses)
+                .allSatisfy(use ->
+                        assertThat(line(output, use)).contains(REFUSED, "Netty 4.2", OLD_NETTY, "otedama-parent"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"common", "buffer", "transport"})
+    void oneOldJarThatCannotWorkIsNamed(String jar) throws Exception {
+        String output = run(Application.class, oldNetty(CLASS_PATH, jar), List.of("loop"));
+
+        assertThat(line(output, "loop")).contains(REFUSED, "netty-" + jar + " " + OLD_NETTY, "otedama-parent");
+    }
+
+    /** Both in one JVM, since a pool that mines is the costly part. */
+    @Test
+    void aV1PoolNeedsNoLibraryOfV2AndOnlyWarnsOfOldJarsThatWork() throws Exception {
+        List<String> uses = Stream.concat(Stream.of("mine", "plain-v2-client"), V2_USES.stream())
+                .toList();
+        List<String> jars =
+                oldNetty(without(V2_JARS + "|netty-transport-classes-epoll.*"), "handler", "transport-classes-epoll");
+
+        String output = run(Application.class, jars, uses);
+
+        assertThat(line(output, "mine")).isEqualTo("mine: ok");
+        assertThat(line(output, "plain-v2-client")).endsWith(": ok");
+        assertThat(output).containsPattern("WARN.*netty-handler 4\\.1\\..*otedama-parent");
+        assertThat(V2_USES)
+                .allSatisfy(use -> assertThat(line(output, use))
+                        .contains(REFUSED, "Stratum V2 needs", "io.otedama:otedama-stratum"));
+        assertThat(directory.resolve("v2.key")).doesNotExist();
+    }
+
+    @Test
+    void theOneLibraryOfV2ThatIsMissingIsNamed() throws Exception {
+        String output = run(Application.class, without("bcprov-.*"), List.of("key"));
+
+        assertThat(line(output, "key")).contains(REFUSED, "bcprov").doesNotContain("secp256k1");
+    }
+
+    @Test
+    void aClosedPoolFreesItsClassLoader() throws Exception {
+        String output = run(Container.class, CLASS_PATH, List.of("server"));
+
+        assertThat(output).contains("server: ok", "freed: true").doesNotContain("Netty");
+    }
+
+    private static List<String> without(String names) {
+        List<String> rest = CLASS_PATH.stream()
+                .filter(jar -> !Path.of(jar).getFileName().toString().matches(names))
+                .toList();
+        assertThat(rest).as("jars without " + names).hasSizeLessThan(CLASS_PATH.size());
+        return rest;
+    }
+
+    /** The build has copied them. */
+    private static List<String> oldNetty(List<String> behind, String... jars) {
+        Stream<String> old = Stream.of(jars)
+                .map(jar -> Path.of("target", "old-netty", "netty-" + jar + ".jar")
+                        .toAbsolutePath()
+                        .toString());
+        return Stream.concat(old, behind.stream()).toList();
+    }
+
+    private static String run(Class<?> main, List<String> jars, List<String> uses) throws Exception {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:SoftRefLRUPolicyMSPerMB=0", // caches of the JDK give way at once
+                "-Djavax.net.ssl.trustStore=" + directory.resolve("trusted.jks"),
+                "-cp",
+                String.join(":", jars),
+                main.getName(),
+                directory.toString()));
+        words.addAll(uses);
+        return Command.run(directory, words);
+    }
+
+    private static String line(String output, String use) {
+        return output.lines().filter(line -> line.startsWith(use + ": ")).collect(Collectors.joining());
+    }
+}
