@@ -28,6 +28,7 @@
     <module>otedama-testkit</module>
     <module>otedama-pool</module>
     <module>examples</module>
+    <module>examples/plain-java</module>
     <module>examples/custom-payout</module>
     <module>examples/wasm-algorithm</module>
     <module>benchmarks</module>

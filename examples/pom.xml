@@ -8,7 +8,7 @@
   </parent>
   <artifactId>otedama-examples</artifactId>
   <name>Otedama Examples</name>
-  <description>The smallest embedded pool, and the runnable jar with its packages.</description>
+  <description>The runnable jar and its packages.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -24,6 +24,18 @@
     <dependency>
       <groupId>io.otedama</groupId>
       <artifactId>otedama-pool</artifactId>
+    </dependency>
+    <dependency>
+      <!-- the twenty lines run from the jar, too -->
+      <groupId>io.otedama.examples</groupId>
+      <artifactId>plain-java</artifactId>
+      <version>1.0</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -1,4 +1,4 @@
-/** The smallest pool, to copy from: {@link io.otedama.examples.EmbeddedPool}. */
+/** Main classes of the runnable jar under the names that scripts know. */
 @NullMarked
 package io.otedama.examples;
 

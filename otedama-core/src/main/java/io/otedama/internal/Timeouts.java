@@ -3,7 +3,7 @@ package io.otedama.internal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -12,15 +12,7 @@ import org.jspecify.annotations.Nullable;
  * loader of the application that used it first. This one is shared by all pools, too, but ends when nothing is due. Any thread.
  */
 public final class Timeouts {
-    private static final long IDLE_MS = 1_000;
-    private static final ScheduledThreadPoolExecutor TIMER =
-            new ScheduledThreadPoolExecutor(1, new NamedThreadFactory("shared-otedama-timer"));
-
-    static {
-        TIMER.setKeepAliveTime(IDLE_MS, TimeUnit.MILLISECONDS);
-        TIMER.allowCoreThreadTimeOut(true);
-        TIMER.setRemoveOnCancelPolicy(true);
-    }
+    private static final ScheduledExecutorService TIMER = Threads.timer("shared-otedama-timer");
 
     private Timeouts() {}
 

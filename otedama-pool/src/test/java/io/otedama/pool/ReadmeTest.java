@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** Code that pages show in full is code that is tested. */
 class ReadmeTest {
-    private static final Path SOURCE = Path.of("../examples/src/main/java/io/otedama/examples/EmbeddedPool.java");
+    private static final Path SOURCE =
+            Path.of("../examples/plain-java/src/main/java/io/otedama/examples/EmbeddedPool.java");
 
     @Test
     void thePageOnEmbeddingShowsTheCodeThatIsTested() throws IOException {

@@ -1,5 +1,6 @@
 package io.otedama.stratum;
 
+import io.otedama.internal.Libraries;
 import io.otedama.internal.SafeClose;
 import io.otedama.security.AddressRange;
 import io.otedama.security.TlsKeeper;
@@ -42,6 +43,7 @@ public final class StratumServer implements FrontEnd {
     private volatile boolean suspended;
 
     public StratumServer(StratumConfig config) {
+        Libraries.requireNetty(StratumServer.class);
         this.config = config;
     }
 
