@@ -3,7 +3,6 @@ package io.otedama.merged;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
-import io.otedama.error.NodeException;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MergedWork;
@@ -87,11 +86,9 @@ final class ChildWatch implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("removal")
     private void take(MergedWork next) {
-        if (next.chainId() != chain.chainId()) {
-            throw new NodeException(chain.node().name() + " mines a chain with id " + next.chainId() + ", not "
-                    + chain.chainId() + ": it is no daemon of " + chain.name());
-        }
+        MergedChains.requireId(chain.node().name(), next, chain.name(), chain.chainId());
         Target.ofCompact(next.bits()); // throws: a job must not
         MergedWork before = work;
         answeredMs = clock.epochMillis();

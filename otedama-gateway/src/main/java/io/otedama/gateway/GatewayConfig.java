@@ -1,19 +1,17 @@
 package io.otedama.gateway;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.http.Addresses;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.PublicAccess;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.security.AddressRange;
 import io.otedama.security.TlsFiles;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,31 +44,32 @@ public record GatewayConfig(
     public GatewayConfig {
         origins = List.copyOf(origins);
         proxies = List.copyOf(proxies);
-        List<ConfigProblem> problems = new ArrayList<>(limits.problems());
-        if (listen.isUnresolved()) {
-            problems.add(new ConfigProblem(
-                    "http.listen", "the host of " + listen + " is not known", "Give an address of this machine"));
+        ConfigChecks checks = new ConfigChecks("http.");
+        checks.problems().addAll(limits.problems());
+        checks.require(
+                !listen.isUnresolved(),
+                "listen",
+                "the host of " + listen + " is not known",
+                "Give an address of this machine");
+        boolean hasPlace = dataDirectory == null || Files.isDirectory(dataDirectory);
+        checks.require(hasPlace, "data", dataDirectory + " is no directory", "Make it, for its owner only");
+        checks.require(
+                origins.size() <= MAX_ORIGINS, "origins", "there are " + origins.size(), "Use at most " + MAX_ORIGINS);
+        for (String origin : origins) {
+            checks.require(
+                    isOrigin(origin),
+                    "origins",
+                    "'" + origin + "' is no origin",
+                    "Write https://host or https://host:port");
         }
-        if (dataDirectory != null && !Files.isDirectory(dataDirectory)) {
-            problems.add(
-                    new ConfigProblem("http.data", dataDirectory + " is no directory", "Make it, for its owner only"));
-        }
-        if (origins.size() > MAX_ORIGINS) {
-            problems.add(
-                    new ConfigProblem("http.origins", "there are " + origins.size(), "Use at most " + MAX_ORIGINS));
-        }
-        origins.forEach(origin -> problemOf(origin).ifPresent(problems::add));
         for (String network : proxies) {
             try {
                 AddressRange.parse(network);
             } catch (IllegalArgumentException e) {
-                problems.add(new ConfigProblem(
-                        "http.proxies", String.valueOf(e.getMessage()), "Write 10.0.0.0/8 or ::1/128"));
+                checks.require(false, "proxies", String.valueOf(e.getMessage()), "Write 10.0.0.0/8 or ::1/128");
             }
         }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        checks.throwIfAny();
     }
 
     /** Behind no reverse proxy. */
@@ -88,21 +87,17 @@ public record GatewayConfig(
         return new Addresses(proxies.stream().map(AddressRange::parse).toList());
     }
 
-    private static Optional<ConfigProblem> problemOf(String origin) {
+    private static boolean isOrigin(String origin) {
         try {
             URI uri = URI.create(origin);
-            boolean plain = uri.getHost() != null
+            return uri.getHost() != null
                     && (uri.getPath() == null || uri.getPath().isEmpty())
                     && uri.getRawQuery() == null
                     && uri.getUserInfo() == null
                     && ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme()));
-            if (plain) {
-                return Optional.empty();
-            }
+
         } catch (IllegalArgumentException e) {
-            // no URL at all
+            return false; // no URL at all
         }
-        return Optional.of(new ConfigProblem(
-                "http.origins", "'" + origin + "' is no origin", "Write https://host or https://host:port"));
     }
 }

@@ -1,15 +1,16 @@
 package io.otedama.pool;
 
 import com.sun.tools.attach.VirtualMachine;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.WholeFile;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
-import io.otedama.pool.input.Problems;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,15 +50,10 @@ final class ProfileCommand extends PoolCommand {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        Problems problems = new Problems(key -> "--" + key);
-        if (seconds < 1 || seconds > MAX_SECONDS) {
-            problems.add("seconds", "is " + seconds, "Use 1 to " + MAX_SECONDS);
-        }
-        problems.throwIfAny();
+        new ConfigChecks("--").range("seconds", seconds, 1, MAX_SECONDS).throwIfAny();
         long process = pid == null ? theOnlyPool() : pid;
         Path target = (file == null ? Path.of("otedama-" + process + ".jfr") : file).toAbsolutePath();
-        create(target, problems);
-        problems.throwIfAny();
+        create(target);
         output().note("recording process " + process + " for " + seconds + " s");
         try {
             FlightRecorder.record(process, seconds, target, stop());
@@ -75,13 +71,14 @@ final class ProfileCommand extends PoolCommand {
     }
 
     /** Before anything is recorded, and for its owner only. */
-    private static void create(Path file, Problems problems) {
+    private static void create(Path file) {
         try {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(file, WholeFile.ownerOnly(file));
         } catch (FileAlreadyExistsException e) {
-            problems.add("file", file + " exists", "Name another one, or move it away");
+            throw new ConfigurationException("--file", file + " exists", "Name another one, or move it away");
         } catch (IOException e) {
-            problems.add("file", file + " cannot be written: " + e, "Name a file in a directory that you may write to");
+            throw new ConfigurationException(
+                    "--file", file + " cannot be written: " + e, "Name a file in a directory that you may write to");
         }
     }
 

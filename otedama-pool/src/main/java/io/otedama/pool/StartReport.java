@@ -4,8 +4,8 @@ import io.otedama.PoolSnapshot;
 import io.otedama.chain.Amount;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigProblem;
 import io.otedama.payment.PaymentPolicy;
-import io.otedama.pool.check.AmountUnitsCheck;
 import io.otedama.pool.check.PoolCheck;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,11 +65,7 @@ public final class StartReport {
                 String.join(", ", ports(run)),
                 run.httpUrl().map(url -> "; dashboard at " + url).orElse(""));
         LOG.info("{}", difficulty(settings.difficulty(), pool));
-        Network network = Network.known().stream()
-                .filter(known -> known.name().equals(pool.network()))
-                .findFirst()
-                .orElse(null);
-        findTroubles(network);
+        findTroubles(Network.named(pool.network()).orElse(null));
         LOG.info("payouts: {}", payouts());
         settings.merged().forEach(StartReport::tell);
         problems.list().forEach(problem -> LOG.warn("{}", problem));
@@ -76,10 +73,9 @@ public final class StartReport {
     }
 
     /** The pool runs already, whatever comes of looking ahead. */
-    private void findTroubles(@Nullable Network network) {
+    void findTroubles(@Nullable Network network) {
         try {
-            new PoolCheck(settings, problems, hints).find(network);
-            AmountUnitsCheck.find(settings, hints);
+            new PoolCheck(settings, problems, hints).find(network, List.of());
         } catch (RuntimeException e) {
             LOG.warn("what may go wrong later could not be looked for", e);
         }
@@ -143,18 +139,17 @@ public final class StartReport {
     }
 
     /** What is missing for them. */
-    private String payouts() {
+    String payouts() {
         if (settings.payout() == null) {
             return "none, as no payout is set";
         }
         if (settings.wallet() == null) {
             return "what the coinbase does not pay is owed until a wallet is named";
         }
-        List<String> missing = problems.list().stream()
-                .filter(problem ->
-                        problem.key().contains("allet") && !problem.key().startsWith("merged"))
-                .map(problem -> problem.key())
-                .distinct()
+        List<String> told = problems.list().stream().map(ConfigProblem::key).toList();
+        List<String> missing = Stream.of("wallet", "walletPassphrase")
+                .map(problems::written)
+                .filter(told::contains)
                 .toList();
         return missing.isEmpty()
                 ? paying(settings.wallet())

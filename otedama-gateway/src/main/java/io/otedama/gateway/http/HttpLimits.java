@@ -2,9 +2,9 @@ package io.otedama.gateway.http;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.gateway.auth.FailureThrottle;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.RecordCopy;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -84,22 +84,16 @@ public record HttpLimits(
 
     /** What is out of range. */
     public List<ConfigProblem> problems() {
-        List<ConfigProblem> problems = new ArrayList<>();
-        check(problems, "http.limits.connections", maxConnections, 1_000_000);
-        check(problems, "http.limits.connectionsPerAddress", maxConnectionsPerAddress, 1_000_000);
-        check(problems, "http.limits.requestsPerSecond", requestsPerSecond, 1_000_000);
-        check(problems, "http.limits.requestBurst", requestBurst, 1_000_000);
-        check(problems, "http.limits.refusedCredentials", refusedCredentials, 1_000_000);
-        check(problems, "http.limits.waitingRequests", maxWaitingRequests, 100_000);
-        check(problems, "http.limits.liveClients", maxLiveClients, 100_000);
-        check(problems, "http.limits.headerTimeout (ms)", headerTimeout.toMillis(), 600_000);
-        check(problems, "http.limits.requestTimeout (ms)", requestTimeout.toMillis(), 600_000);
-        return problems;
-    }
-
-    private static void check(List<ConfigProblem> problems, String key, long value, long most) {
-        if (value < 1 || value > most) {
-            problems.add(new ConfigProblem(key, value + " is out of range", "Use 1 to " + most));
-        }
+        return new ConfigChecks("http.limits.")
+                .range("connections", maxConnections, 1, 1_000_000)
+                .range("connectionsPerAddress", maxConnectionsPerAddress, 1, 1_000_000)
+                .range("requestsPerSecond", requestsPerSecond, 1, 1_000_000)
+                .range("requestBurst", requestBurst, 1, 1_000_000)
+                .range("refusedCredentials", refusedCredentials, 1, 1_000_000)
+                .range("waitingRequests", maxWaitingRequests, 1, 100_000)
+                .range("liveClients", maxLiveClients, 1, 100_000)
+                .range("headerTimeout (ms)", headerTimeout.toMillis(), 1, 600_000)
+                .range("requestTimeout (ms)", requestTimeout.toMillis(), 1, 600_000)
+                .problems();
     }
 }

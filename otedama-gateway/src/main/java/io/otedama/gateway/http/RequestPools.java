@@ -3,7 +3,6 @@ package io.otedama.gateway.http;
 import io.otedama.internal.Threads;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Threads for each kind of client, so that none of them keeps another waiting: those who ask whether the pool lives, those who
@@ -37,7 +36,7 @@ public final class RequestPools implements AutoCloseable {
         ExecutorService room = route.need() == Permission.OPEN
                 ? probes
                 : hasCredential ? known : route.path().equals(METRICS) ? metrics : guests;
-        return offer(room, task);
+        return Threads.offer(room, task);
     }
 
     /**
@@ -47,16 +46,7 @@ public final class RequestPools implements AutoCloseable {
      * @return false when there is no room for it, or this is closed
      */
     public boolean offer(boolean isKnown, Runnable task) {
-        return offer(isKnown ? known : guests, task);
-    }
-
-    private static boolean offer(ExecutorService room, Runnable task) {
-        try {
-            room.execute(task);
-            return true;
-        } catch (RejectedExecutionException e) {
-            return false;
-        }
+        return Threads.offer(isKnown ? known : guests, task);
     }
 
     /** Finishes what is under way. */

@@ -1,11 +1,10 @@
 package io.otedama.gateway.notify;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -53,40 +52,36 @@ public record NotifyTarget(
      */
     public NotifyTarget {
         only = List.copyOf(only);
-        List<ConfigProblem> problems = new ArrayList<>();
+        ConfigChecks checks = new ConfigChecks("notify.");
         switch (form) {
             case EMAIL -> {
-                require(problems, MAIL.matcher(to).matches(), "to", "is no e-mail address", "Write NAME@HOST");
-                require(problems, MAIL.matcher(from).matches(), "from", "is no e-mail address", "Write NAME@HOST");
-                require(
-                        problems,
+                checks.require(MAIL.matcher(to).matches(), "to", "is no e-mail address", "Write NAME@HOST");
+                checks.require(MAIL.matcher(from).matches(), "from", "is no e-mail address", "Write NAME@HOST");
+                checks.require(
                         isUrl(server, "smtps?"),
                         "server",
                         "is no mail server",
                         "Write smtps://HOST or smtp://HOST:PORT");
             }
             case TELEGRAM -> {
-                require(
-                        problems,
+                checks.require(
                         CHAT.matcher(to).matches(),
                         "to",
                         "is no chat of Telegram",
                         "Write its number, or @ and the name of a channel");
                 String remedy = "Give the token that @BotFather has told";
-                require(problems, BOT_TOKEN.matcher(secret).matches(), "secret", "is no token of a bot", remedy);
-                require(problems, server.isEmpty() || isUrl(server, "https?"), "server", "is no URL", WRITE_URL);
+                checks.require(BOT_TOKEN.matcher(secret).matches(), "secret", "is no token of a bot", remedy);
+                checks.require(server.isEmpty() || isUrl(server, "https?"), "server", "is no URL", WRITE_URL);
             }
-            default -> require(problems, isUrl(to, "https?"), "to", "is no URL", WRITE_URL);
+            default -> checks.require(isUrl(to, "https?"), "to", "is no URL", WRITE_URL);
         }
         boolean fits = form != Form.NTFY || HEADER.matcher(secret).matches();
-        require(problems, fits, "secret", "has a blank or an odd sign", "Copy the token again");
+        checks.require(fits, "secret", "has a blank or an odd sign", "Copy the token again");
         for (String topic : only) {
             String words = String.join(", ", TOPICS);
-            require(problems, TOPICS.contains(topic), "only", "'" + topic + "' is no topic", "Use " + words);
+            checks.require(TOPICS.contains(topic), "only", "'" + topic + "' is no topic", "Use " + words);
         }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        checks.throwIfAny();
     }
 
     /** With {@code from} as the user of the mail server. */
@@ -104,12 +99,6 @@ public record NotifyTarget(
     /** A web hook that hears of everything but silent workers. */
     public static NotifyTarget webhook(String url, String secret) {
         return new NotifyTarget(Form.WEBHOOK, url, secret, "", "", List.of(), Duration.ZERO);
-    }
-
-    private static void require(List<ConfigProblem> problems, boolean good, String key, String problem, String remedy) {
-        if (!good) {
-            problems.add(new ConfigProblem("notify." + key, problem, remedy));
-        }
     }
 
     private static boolean isUrl(String text, String schemes) {

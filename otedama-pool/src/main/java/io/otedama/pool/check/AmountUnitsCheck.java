@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * Finds numbers that were probably written in the unit of other pools: thresholds in coins, where base units count, and fees in per cent,
  * where basis points do.
  */
-public final class AmountUnitsCheck {
+final class AmountUnitsCheck {
     /** A tenth of a per cent; no pool is known to take less, and many take that many per cent. */
     private static final int SMALL_FEE = 10;
 
     private AmountUnitsCheck() {}
 
-    public static void find(PoolSettings settings, Problems hints) {
+    static void find(PoolSettings settings, Problems hints) {
         PayoutTerms terms = settings.payout();
         if (terms != null) {
             findFee("fee", terms.feeBasisPoints(), hints);

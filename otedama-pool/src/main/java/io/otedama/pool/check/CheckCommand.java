@@ -62,7 +62,7 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
             start.ofMachine(taken);
             new StoreCheck(settings, problems).check();
             List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
-            ChainCheck.addFailures(reports, problems, hints);
+            NodeReport.addFailures(reports, problems, hints);
             Network network = start.ofChain(reports);
             callMembers(settings.federation(), network);
             start.ofBooks(network).ifPresent(change -> output().contract("check: payout: " + change));
@@ -97,7 +97,7 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
             if (e.problems().stream().allMatch(problem -> problem.key().equals(address))) {
                 Problems all = new Problems(options::written);
                 all.addAll(e, key -> key);
-                ChainCheck.addFailures(ask(options.nodes(environment), null), all, new Problems(options::written));
+                NodeReport.addFailures(ask(options.nodes(environment), null), all, new Problems(options::written));
                 all.throwIfAny();
             }
             throw e;

@@ -11,7 +11,7 @@ import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.Sv2Port;
 import io.otedama.spi.FirmwareTable;
 import io.otedama.spi.PoolClock;
-import io.otedama.storage.journal.NioDisk;
+import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.v2.noise.AuthorityKeyFile;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
 import java.io.IOException;
@@ -72,10 +72,9 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
 
     /** Whether a pool runs on that directory. */
     static boolean isInUse(Path data) {
-        Path journal = DataDirectory.journal(data);
         try {
-            return Files.isDirectory(journal) && new NioDisk(journal).isLocked();
-        } catch (IOException e) {
+            return FileJournal.isInUse(DataDirectory.journal(data));
+        } catch (JournalException e) {
             return false; // said of the directory
         }
     }

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -24,6 +25,11 @@ import java.util.stream.Stream;
 
 /** Looks whether a pool could listen where it shall, and whether anybody else could connect there. */
 final class ListenCheck {
+    private static final int CONNECT_MS = 2_000;
+
+    /** Ports up to here may need a right that this user lacks. */
+    private static final int LAST_PRIVILEGED_PORT = 1_023;
+
     private final PoolSettings settings;
 
     /** By their keys. */
@@ -60,16 +66,35 @@ final class ListenCheck {
             probe.setReuseAddress(true);
             probe.bind(address);
         } catch (IOException e) {
-            String reason = String.valueOf(e.getMessage());
-            String problem = ListenAddress.show(address, address.getPort()) + " cannot be taken: " + reason;
-            if (!reason.contains("in use")) {
-                problems.add(key, problem, "Use an address of this machine, and a port above 1023");
+
+            String problem = ListenAddress.show(address, address.getPort()) + " cannot be taken: " + e.getMessage();
+            if (!isTaken(address)) {
+                problems.add(key, problem, "Use an address of this machine, and a port above " + LAST_PRIVILEGED_PORT);
             } else if (!own.contains(address.getPort())) {
                 taken.add(
                         key,
                         problem,
                         "Stop the program that has it, or name another port: else the pool does not start");
             }
+        }
+    }
+
+    /** Of a port that cannot be had. Java has one exception for every reason, with the system's words in the user's language. */
+    private static boolean isTaken(InetSocketAddress address) {
+        try (ServerSocket other = new ServerSocket()) {
+            other.bind(new InetSocketAddress(address.getAddress(), 0));
+        } catch (IOException e) {
+            return false; // no address of this machine
+        }
+        return address.getPort() > LAST_PRIVILEGED_PORT || answers(address);
+    }
+
+    static boolean answers(InetSocketAddress address) {
+        try (Socket probe = new Socket()) {
+            probe.connect(address, CONNECT_MS);
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 

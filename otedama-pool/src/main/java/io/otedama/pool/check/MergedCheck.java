@@ -2,6 +2,7 @@ package io.otedama.pool.check;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
+import io.otedama.merged.MergedChains;
 import io.otedama.node.CoreMergedNode;
 import io.otedama.node.CoreNode;
 import io.otedama.node.CoreNodeBuilder;
@@ -42,7 +43,7 @@ record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
     private void checkWallet(PayingWallet wallet) {
         Problems itsProblems = new Problems(part -> coin.key() + "." + part);
         Problems itsHints = new Problems(part -> coin.key() + "." + part);
-        new WalletCheck(wallet, itsProblems, itsHints).check(coin.chain(), coin.address());
+        new WalletCheck(wallet, itsProblems, itsHints).check(coin.chain(), coin.address(), List.of());
         itsProblems.list().forEach(p -> problems.add(p.key(), p.problem(), p.remedy()));
         itsHints.list().forEach(p -> hints.add(p.key(), p.problem(), p.remedy()));
     }
@@ -62,13 +63,11 @@ record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
         CoreNodeBuilder builder = CoreNode.builder().endpoint(endpoint).network(coin.chain());
         try (CoreMergedNode node = builder.buildMerged()) {
             MergedWork work = node.work(coin.address());
-            int expected = coin.chain().rules().chainId().orElseThrow();
-            if (work.chainId() != expected) {
-                problems.add(
-                        coin.key(),
-                        endpoint.name() + " mines a chain with id " + work.chainId() + ", not " + expected,
-                        "Name a daemon of " + coin.chain().name());
-            }
+            MergedChains.requireId(
+                    endpoint.name(),
+                    work,
+                    coin.chain().name(),
+                    coin.chain().rules().chainId().orElseThrow());
         } catch (ForbiddenException e) {
             LOG.debug("{}", e.getMessage()); // whoever looks at the rights names all that are missing
         }
@@ -76,7 +75,7 @@ record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
 
     private void checkRights(NodeEndpoint endpoint) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
-            ChainCheck.addAge(
+            NodeReport.addAge(
                     DaemonAge.doubt(new CoinRpc(client), coin.chain()), coin.key(), endpoint.name(), problems, hints);
             List<String> forbidden = new RpcRights(client).forbiddenMergedMethods();
             if (!forbidden.isEmpty()) {

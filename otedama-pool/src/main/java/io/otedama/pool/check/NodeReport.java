@@ -17,10 +17,13 @@ import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.node.rpc.RpcRights;
 import io.otedama.node.rpc.UnauthorizedException;
+import io.otedama.pool.input.Problems;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What one daemon says of itself.
@@ -43,6 +46,7 @@ record NodeReport(
         @Nullable Failure failure,
         DaemonAge.@Nullable Doubt age) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(NodeReport.class);
     private static final String CUT_OFF =
             ". If it never is, it has no good peers, enforces a rule that others do not, or its"
                     + " whole chain stands still (docs/chains.md)";
@@ -76,27 +80,25 @@ record NodeReport(
      */
     static NodeReport ask(NodeEndpoint endpoint, @Nullable String algorithm) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
-            CoinRpc rpc = new CoinRpc(client);
+
             List<String> forbidden = new RpcRights(client).forbiddenMethods();
             return forbidden.isEmpty()
-                    ? ask(endpoint.name(), client, rpc, algorithm)
+                    ? ask(endpoint.name(), client, algorithm)
                     : unusable(endpoint.name(), Failure.ofRights(forbidden, RpcRights.neededMethods()));
         } catch (UnauthorizedException e) {
-            return failed(endpoint, "the node refuses the user and password or cookie", e.remedy());
+            return unusable(
+                    endpoint.name(), new Failure("the node refuses the user and password or cookie", e.remedy()));
         } catch (NodeException e) {
-            return failed(endpoint, e.problem(), e.remedy());
+            return unusable(endpoint.name(), new Failure(e.problem(), e.remedy()));
         }
-    }
-
-    private static NodeReport failed(NodeEndpoint endpoint, String problem, String remedy) {
-        return unusable(endpoint.name(), new Failure(problem, remedy));
     }
 
     private static NodeReport unusable(String name, Failure failure) {
         return new NodeReport(name, null, 0, false, 0, Work.UNKNOWN, failure, null);
     }
 
-    private static NodeReport ask(String name, JsonRpcClient client, CoinRpc rpc, @Nullable String algorithm) {
+    private static NodeReport ask(String name, JsonRpcClient client, @Nullable String algorithm) {
+        CoinRpc rpc = new CoinRpc(client);
         Hash256 genesis = rpc.genesis();
         Network network = new ChainSearch(rpc)
                 .find(genesis, null)
@@ -169,5 +171,33 @@ record NodeReport(
                 + (network == null ? "?" : network.algorithm()) + " rules=" + String.join(",", work.rules()) + " work="
                 + (givesWork() ? "yes" : "no") + " block="
                 + (work.block() == null ? "?" : work.block().name().toLowerCase(Locale.ROOT));
+    }
+
+    /** Says which daemons cannot be used, and why. */
+    static void addFailures(List<NodeReport> reports, Problems problems, Problems hints) {
+        for (int i = 0; i < reports.size(); i++) {
+            NodeReport report = reports.get(i);
+            Failure failure = report.failure();
+            if (failure != null) {
+                String problem = failure.problem();
+                problems.add(
+                        "nodes[" + i + "]",
+                        problem.startsWith(report.name()) ? problem : report.name() + ": " + problem,
+                        failure.remedy());
+            } else if (report.work().none() != null) {
+                LOG.warn("no work yet: {}", report.work().none());
+            } else if (!report.work().note().isEmpty()) {
+                LOG.warn("{}: {}", report.name(), report.work().note());
+            }
+            addAge(report.age(), "nodes[" + i + "]", report.name(), problems, hints);
+        }
+    }
+
+    /** A daemon that is too old is a problem; what is still to come, or not known, is a hint. */
+    static void addAge(DaemonAge.@Nullable Doubt doubt, String key, String daemon, Problems problems, Problems hints) {
+        if (doubt != null) {
+            Problems list = doubt.kind() == DaemonAge.Kind.TOO_OLD ? problems : hints;
+            list.add(key, daemon + " " + doubt.problem(), doubt.kind().remedy());
+        }
     }
 }

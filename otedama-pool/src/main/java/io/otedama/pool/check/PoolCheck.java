@@ -3,6 +3,7 @@ package io.otedama.pool.check;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.error.StoreException;
+import io.otedama.node.DaemonAge;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
@@ -11,9 +12,7 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.stratum.template.TemplateProviderConfig;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +24,14 @@ import org.jspecify.annotations.Nullable;
  * @param problems with what will fail
  * @param hints at what works, but perhaps not as it was meant
  */
+@SuppressWarnings("removal")
 public record PoolCheck(PoolSettings settings, Problems problems, Problems hints) {
-    private static final int CONNECT_MS = 2_000;
 
     /**
      * @param network that the daemons are on; null when none has told
+     * @param told what was said already against the versions of those daemons
      */
-    public void find(@Nullable Network network) {
+    public void find(@Nullable Network network, List<DaemonAge.Doubt> told) {
         new ListenCheck(settings).findLoopbackNames(hints);
         new CertificateCheck(settings, problems, hints).check(Instant.now());
         if (settings.data() != null) {
@@ -45,7 +45,7 @@ public record PoolCheck(PoolSettings settings, Problems problems, Problems hints
             new ReserveCheck(hints).check(settings.payout(), network, settings.nodes());
         }
         if (settings.wallet() != null) {
-            new WalletCheck(settings.wallet(), problems, hints).check(network, settings.address());
+            new WalletCheck(settings.wallet(), problems, hints).check(network, settings.address(), told);
         }
         settings.merged().forEach(coin -> new MergedCheck(coin, problems, hints).check());
         for (String zmq : settings.zmq()) {
@@ -64,6 +64,7 @@ public record PoolCheck(PoolSettings settings, Problems problems, Problems hints
                     provider.port(),
                     "Until it is there the daemons give the work");
         }
+        AmountUnitsCheck.find(settings, hints);
     }
 
     /** Some test chains are built for another algorithm than their name says. */
@@ -107,9 +108,7 @@ public record PoolCheck(PoolSettings settings, Problems problems, Problems hints
     }
 
     private void checkReach(String key, String host, int port, String remedy) {
-        try (Socket probe = new Socket()) {
-            probe.connect(new InetSocketAddress(host, port), CONNECT_MS);
-        } catch (IOException e) {
+        if (!ListenCheck.answers(new InetSocketAddress(host, port))) {
             hints.add(key, "nobody answers at " + host + ":" + port, remedy);
         }
     }

@@ -6,6 +6,7 @@ import io.otedama.pool.replica.GroupKey;
 import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pow.ProofOfWorks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +40,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
                 .map(node -> NodeReport.ask(node, settings.algorithmName()))
                 .toList();
         if (reports.stream().noneMatch(NodeReport::givesWork)) {
-            ChainCheck.addFailures(reports, problems, new Problems(keyNames));
+            NodeReport.addFailures(reports, problems, new Problems(keyNames));
             reports.stream()
                     .map(report -> report.work().none())
                     .filter(Objects::nonNull)
@@ -63,14 +64,40 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
     /** Addresses, wallets and merged coins. Returns the chain that the daemons are on; null when none has told, or they differ. */
     @Nullable
     Network ofChain(List<NodeReport> reports) {
-        Network network = new ChainCheck(settings, problems).check(reports);
-        new PoolCheck(settings, problems, hints).find(network);
-        AmountUnitsCheck.find(settings, hints);
+        Network network = commonChain(reports);
+        problems.addFurther(settings.problems(network));
+        if (network != null && settings.algorithmName() == null) {
+            problems.attempt(key -> "chains", () -> ProofOfWorks.of(network));
+        }
+        new PoolCheck(settings, problems, hints)
+                .find(
+                        network,
+                        reports.stream()
+                                .map(NodeReport::age)
+                                .filter(Objects::nonNull)
+                                .toList());
         return network;
     }
 
     /** Returns what the start would do to work that is not paid for; empty when nothing. */
     Optional<String> ofBooks(@Nullable Network network) {
         return new JournalCheck(settings, problems, hints).check(network);
+    }
+
+    private @Nullable Network commonChain(List<NodeReport> reports) {
+        List<Network> networks = reports.stream()
+                .map(NodeReport::network)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        if (networks.size() > 1) {
+            problems.add(
+                    "nodes",
+                    "are of different chains: "
+                            + networks.stream().map(Network::name).toList(),
+                    "Name nodes of one chain");
+            return null;
+        }
+        return networks.isEmpty() ? null : networks.get(0);
     }
 }

@@ -18,7 +18,6 @@ import io.otedama.pool.settings.PayingWallet;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +42,9 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
     /**
      * @param mined the pool's chain, null when no node has told
      * @param address that rewards go to
+     * @param told of the pool's daemons, one of which mostly has the wallet: that is not said again
      */
-    void check(@Nullable Network mined, String address) {
+    void check(@Nullable Network mined, String address, List<DaemonAge.Doubt> told) {
         String name = wallet.endpoint().name();
         try (JsonRpcClient client = new JsonRpcClient(wallet.endpoint(), RpcLimits.DEFAULT)) {
             Hash256 genesis = new CoinRpc(client).genesis();
@@ -57,10 +57,8 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
                 return;
             }
             DaemonAge.Doubt age = mined == null ? null : DaemonAge.doubt(new CoinRpc(client), mined);
-            if (age != null
-                    && Stream.concat(problems.list().stream(), hints.list().stream())
-                            .noneMatch(known -> known.problem().endsWith(age.problem()))) {
-                ChainCheck.addAge(age, WALLET, "its daemon " + name, hints, hints);
+            if (age != null && !told.contains(age)) {
+                NodeReport.addAge(age, WALLET, "its daemon " + name, hints, hints);
             }
             ask(client, mined, address);
         } catch (NodeException e) {
@@ -190,8 +188,6 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
     }
 
     private static String list(List<String> names) {
-        return names.isEmpty()
-                ? "none"
-                : String.join(", ", names.stream().map(n -> "'" + n + "'").toList());
+        return names.isEmpty() ? "none" : "'" + String.join("', '", names) + "'";
     }
 }

@@ -6,10 +6,8 @@ import io.otedama.pool.console.Json;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.LedgerStore;
-import io.otedama.storage.journal.NioDisk;
+import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.snapshot.FileLedgerStore;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -46,12 +44,7 @@ public abstract class DirectoryCommand extends PoolCommand {
 
     /** True while a pool runs in this data directory. */
     protected final boolean isInUse() {
-        Path journal = DataDirectory.journal(data);
-        try {
-            return new NioDisk(journal).isLocked();
-        } catch (IOException e) {
-            throw new UncheckedIOException(journal + " cannot be read", e);
-        }
+        return FileJournal.isInUse(DataDirectory.journal(data));
     }
 
     /**

@@ -90,7 +90,7 @@ class PoolCheckTest {
             Problems problems = new Problems(key -> key);
             Problems hints = new Problems(key -> key);
             PayingWallet wallet = new PayingWallet(NodeEndpoint.parse(node.url()), PaymentPolicy.defaults());
-            new WalletCheck(wallet, problems, hints).check(Network.BITCOIN, ADDRESS);
+            new WalletCheck(wallet, problems, hints).check(Network.BITCOIN, ADDRESS, List.of());
             assertThat(problems.list()).isEmpty();
             assertThat(hints.list()).singleElement().asString().contains("wallet: ", "still downloads the block chain");
         }

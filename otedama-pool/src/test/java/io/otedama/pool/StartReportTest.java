@@ -1,0 +1,37 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PoolSettings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StartReportTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"wallet", "--wallet", "OTEDAMA_WALLET"})
+    void aWalletThatIsAwayIsNamedHoweverItWasGiven(String written, @TempDir Path directory) throws IOException {
+        try (Socket deaf = new Socket()) {
+            deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String node = "http://u:p@127.0.0.1:" + deaf.getLocalPort();
+            Path file = Files.writeString(
+                    directory.resolve("pool.yaml"),
+                    "nodes: " + node + "\nwallet: " + node + "/wallet/pool\npayout: pplns\n"
+                            + "address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080\n");
+            PoolSettings settings = PoolOptions.ofFile(file).load(new EnvironmentText(name -> null));
+            StartReport report = new StartReport(settings, key -> key.equals("wallet") ? written : key);
+
+            report.findTroubles(null);
+
+            assertThat(report.payouts()).isEqualTo("cannot be made before this is mended: " + written);
+        }
+    }
+}
