@@ -1,10 +1,9 @@
 package io.otedama.merged;
 
 import io.otedama.error.ConfigProblem;
-import io.otedama.internal.ConfigChecks;
 import io.otedama.error.NodeException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.spi.MergedWork;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

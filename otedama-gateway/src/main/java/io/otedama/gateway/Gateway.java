@@ -120,7 +120,10 @@ public final class Gateway implements PoolComponent {
                         RequestTurns.keepOn(connection, () -> blame(connection, door, addresses));
                         connections.onConnection(connection);
                     })
-                    .invalidRequestHandler(request -> refuse(request, door, addresses))
+                    .invalidRequestHandler(request -> {
+                        blame(request.connection(), door, addresses);
+                        HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
+                    })
                     .requestHandler(request -> {
                         connections.onRequest(request.connection());
                         router.handle(request);
@@ -145,11 +148,6 @@ public final class Gateway implements PoolComponent {
                 .errorHandler(
                         ProblemType.NOT_FOUND.status(),
                         context -> ReplyWriter.refuse(context, ApiRequest.notFound("There is nothing at this path")));
-    }
-
-    private static void refuse(HttpServerRequest request, GuardedRequests door, Addresses addresses) {
-        blame(request.connection(), door, addresses);
-        HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
     }
 
     private static void blame(HttpConnection connection, GuardedRequests door, Addresses addresses) {
@@ -312,9 +310,8 @@ public final class Gateway implements PoolComponent {
         bound = null;
         mounted.forEach(Route::remove);
         mounted = List.of();
-        GatewayAssembly open = assembly;
-        if (open != null) {
-            open.close();
+        if (assembly != null) {
+            assembly.close();
         }
         TlsKeeper keeper = certificate;
         if (keeper != null) {

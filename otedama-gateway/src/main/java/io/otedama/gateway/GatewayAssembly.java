@@ -31,7 +31,6 @@ import io.otedama.gateway.route.MinerRoutes;
 import io.otedama.gateway.route.OtherPoolsRoutes;
 import io.otedama.gateway.route.PayoutRoutes;
 import io.otedama.gateway.route.PoolRoutes;
-import io.otedama.gateway.view.AccountNames;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventTimes;
@@ -116,7 +115,7 @@ final class GatewayAssembly implements AutoCloseable {
         RequestLimit limit =
                 parts.requestLimit() == null ? new AddressRequestLimit(config.limits(), clock) : parts.requestLimit();
         return new ApiTerms(
-                new AccessRule(config.access(), new AccountNames(coins)::known),
+                new AccessRule(config.access(), coins::known),
                 authenticator,
                 new CredentialCheck(
                         authenticator,

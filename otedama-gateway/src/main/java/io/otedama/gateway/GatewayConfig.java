@@ -45,7 +45,7 @@ public record GatewayConfig(
         origins = List.copyOf(origins);
         proxies = List.copyOf(proxies);
         ConfigChecks checks = new ConfigChecks("http.");
-        checks.problems().addAll(limits.problems());
+        checks.addAll(limits.problems());
         checks.require(
                 !listen.isUnresolved(),
                 "listen",
@@ -66,7 +66,7 @@ public record GatewayConfig(
             try {
                 AddressRange.parse(network);
             } catch (IllegalArgumentException e) {
-                checks.require(false, "proxies", String.valueOf(e.getMessage()), "Write 10.0.0.0/8 or ::1/128");
+                checks.add("proxies", String.valueOf(e.getMessage()), "Write 10.0.0.0/8 or ::1/128");
             }
         }
         checks.throwIfAny();

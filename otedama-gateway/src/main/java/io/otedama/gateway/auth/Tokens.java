@@ -120,10 +120,10 @@ public final class Tokens {
     /**
      * A new token.
      *
-     * @param text the whole of it
+     * @param token the whole of it, shown this once
      * @param expiresAt milliseconds since 1970
      */
-    public record Made(String id, String text, long expiresAt) {
+    public record Made(String id, String token, long expiresAt) {
         @Override
         public String toString() {
             return "a new token " + id;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.spi.PoolQuery;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,6 +141,15 @@ public record ApiRequest(
             throw bad("'" + name + "' is a whole number");
         }
         return Optional.of(node.longValue());
+    }
+
+    /** What the body says in {@code seconds}. */
+    public Duration bodySeconds(Duration most) {
+        long seconds = bodyNumber("seconds").orElse(0L);
+        if (seconds < 1 || seconds > most.toSeconds()) {
+            throw bad("'seconds' is 1 to " + most.toSeconds());
+        }
+        return Duration.ofSeconds(seconds);
     }
 
     /** True or false; false when the body does not say. */

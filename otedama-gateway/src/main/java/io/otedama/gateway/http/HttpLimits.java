@@ -3,10 +3,8 @@ package io.otedama.gateway.http;
 import io.otedama.error.ConfigProblem;
 import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.internal.ConfigChecks;
-import io.otedama.internal.RecordCopy;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What one client, and all of them, may cost. Begin with {@link #DEFAULT}; {@link #problems} says what is wrong with others.
@@ -62,24 +60,58 @@ public record HttpLimits(
 
     /** The same with other rates per address. */
     public HttpLimits withRate(int perSecond, int burst) {
-        return RecordCopy.with(this, Map.of("requestsPerSecond", perSecond, "requestBurst", burst));
+        return new HttpLimits(
+                maxConnections,
+                maxConnectionsPerAddress,
+                perSecond,
+                burst,
+                refusedCredentials,
+                maxWaitingRequests,
+                maxLiveClients,
+                headerTimeout,
+                requestTimeout);
     }
 
     /** The same with another number of refused credentials. */
     public HttpLimits withRefusedCredentials(int refused) {
-        return RecordCopy.with(this, Map.of("refusedCredentials", refused));
+        return new HttpLimits(
+                maxConnections,
+                maxConnectionsPerAddress,
+                requestsPerSecond,
+                requestBurst,
+                refused,
+                maxWaitingRequests,
+                maxLiveClients,
+                headerTimeout,
+                requestTimeout);
     }
 
     /** The same with other numbers of connections. */
     public HttpLimits withConnections(int all, int perAddress, int liveClients) {
-        return RecordCopy.with(
-                this,
-                Map.of("maxConnections", all, "maxConnectionsPerAddress", perAddress, "maxLiveClients", liveClients));
+        return new HttpLimits(
+                all,
+                perAddress,
+                requestsPerSecond,
+                requestBurst,
+                refusedCredentials,
+                maxWaitingRequests,
+                liveClients,
+                headerTimeout,
+                requestTimeout);
     }
 
     /** The same with other times. */
     public HttpLimits withTimeouts(Duration header, Duration request) {
-        return RecordCopy.with(this, Map.of("headerTimeout", header, "requestTimeout", request));
+        return new HttpLimits(
+                maxConnections,
+                maxConnectionsPerAddress,
+                requestsPerSecond,
+                requestBurst,
+                refusedCredentials,
+                maxWaitingRequests,
+                maxLiveClients,
+                header,
+                request);
     }
 
     /** What is out of range. */

@@ -64,10 +64,6 @@ final class HttpDelivery implements Delivery {
     private final PoolClock clock;
     private String chat;
 
-    HttpDelivery(NotifyTarget target) {
-        this(target, PoolClock.system());
-    }
-
     HttpDelivery(NotifyTarget target, PoolClock clock) {
         this.target = target;
         this.clock = clock;

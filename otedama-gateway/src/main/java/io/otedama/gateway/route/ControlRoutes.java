@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The operator's hand on the pool: bans, difficulties, draining. */
 public record ControlRoutes(PoolSource pool) {
-    private static final long MAX_BAN_SECONDS = 365 * 86_400L;
+    private static final Duration MAX_BAN = Duration.ofDays(365);
     private static final int MAX_REASON_CHARS = 200;
 
     public List<ApiRoute> routes() {
@@ -39,13 +39,9 @@ public record ControlRoutes(PoolSource pool) {
 
     private Reply ban(ApiRequest request) {
         String network = request.bodyText("network", 64);
-        long seconds = request.bodyNumber("seconds").orElse(0L);
         String reason = request.optionalBodyText("reason", MAX_REASON_CHARS).orElse("by the operator");
-        if (seconds < 1 || seconds > MAX_BAN_SECONDS) {
-            throw ApiRequest.bad("'seconds' is 1 to " + MAX_BAN_SECONDS);
-        }
-        PoolControl.Ban ban = ApiRequest.valid(() -> control().ban(network, Duration.ofSeconds(seconds), reason));
-        return Reply.created(ban);
+        Duration time = request.bodySeconds(MAX_BAN);
+        return Reply.created(ApiRequest.valid(() -> control().ban(network, time, reason)));
     }
 
     private Reply unban(ApiRequest request) {

@@ -50,14 +50,6 @@ public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock c
         }
     }
 
-    /** Shown this once. */
-    record NewToken(String id, String token, long expiresAt) {
-        @Override
-        public String toString() {
-            return "a new token " + id;
-        }
-    }
-
     private Reply makeKey(ApiRequest request) {
         String name = request.bodyText("name", ApiKeys.MAX_NAME_CHARS);
         Set<Scope> scopes = scopes(request);
@@ -97,14 +89,14 @@ public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock c
     }
 
     private @Nullable String subject(ApiRequest request, Set<Scope> scopes) {
-        Optional<String> subject = request.optionalBodyText("subject", MAX_SUBJECT_CHARS);
-        if (scopes.contains(Scope.MINER) && subject.isEmpty()) {
-            throw ApiRequest.bad("the scope miner needs a 'subject': the account it is about");
-        }
+        String subject = request.optionalBodyText("subject", MAX_SUBJECT_CHARS).orElse(null);
         if (scopes.contains(Scope.MINER)) {
-            requireAccount(request.access().known(subject.orElseThrow()));
+            if (subject == null) {
+                throw ApiRequest.bad("the scope miner needs a 'subject': the account it is about");
+            }
+            requireAccount(request.access().known(subject));
         }
-        return subject.orElse(null);
+        return subject;
     }
 
     /** One that is known, or that a login would open: a credential for anything else opens nothing. */
@@ -146,23 +138,12 @@ public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock c
     private Reply makeToken(ApiRequest request) {
         Set<Scope> scopes = scopes(request);
         String subject = subject(request, scopes);
-        long seconds = request.bodyNumber("seconds").orElse(0L);
-        if (seconds < 1 || seconds > Tokens.MAX_LIFE.toSeconds()) {
-            throw ApiRequest.bad("'seconds' is 1 to " + Tokens.MAX_LIFE.toSeconds());
-        }
-        requireToHave(
-                request,
-                scopes,
-                clock.epochMillis() + Duration.ofSeconds(seconds).toMillis());
+        Duration life = request.bodySeconds(Tokens.MAX_LIFE);
+        requireToHave(request, scopes, clock.epochMillis() + life.toMillis());
         Tokens.Made made = authenticator
                 .tokens()
-                .make(
-                        scopes,
-                        subject,
-                        Duration.ofSeconds(seconds),
-                        request.caller().id());
-        return Reply.created(new NewToken(made.id(), made.text(), made.expiresAt()))
-                .about("made token " + made.id());
+                .make(scopes, subject, life, request.caller().id());
+        return Reply.created(made).about("made token " + made.id());
     }
 
     private Reply revokeToken(ApiRequest request) {

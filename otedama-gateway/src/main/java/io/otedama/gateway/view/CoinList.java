@@ -5,6 +5,7 @@ import io.otedama.LedgerCorrections;
 import io.otedama.OfflineCoin;
 import io.otedama.chain.Network;
 import io.otedama.payment.PayoutRun;
+import io.otedama.security.WorkerNames;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
 import java.util.List;
@@ -85,5 +86,41 @@ public final class CoinList {
         return pool.mergedCoins().stream()
                 .map(coin -> merged.computeIfAbsent(coin, this::views))
                 .toList();
+    }
+
+    /**
+     * An account or worker as the pool knows it, from any spelling that a login takes; a name that is no address, and any before the pool
+     * has started, as it is.
+     */
+    public String known(String typed) {
+        try {
+            PoolPicture picture = own.picture();
+            if (picture.miners().containsKey(typed)) {
+                return typed;
+            }
+            String canonical = Network.named(picture.snapshot().network())
+                    .map(chain -> WorkerNames.ofSubject(typed, chain))
+                    .orElse(typed);
+            if (!picture.miners().containsKey(canonical)
+                    && picture.worker(typed).isPresent()) {
+                return typed;
+            }
+            return canonical.equals(typed) ? knownElsewhere(typed) : canonical;
+        } catch (PictureCache.NotStartedException e) {
+            return typed;
+        }
+    }
+
+    /** An address of another coin, when a worker has named it. */
+    private String knownElsewhere(String typed) {
+        for (CoinViews coin : merged()) {
+            String address = Network.named(coin.name().chain())
+                    .map(chain -> WorkerNames.canonical(typed, chain))
+                    .orElse(typed);
+            if (!address.equals(typed) && coin.picture().miners().containsKey(address)) {
+                return address;
+            }
+        }
+        return typed;
     }
 }

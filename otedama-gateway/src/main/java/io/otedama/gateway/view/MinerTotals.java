@@ -21,11 +21,10 @@ public record MinerTotals(String account, List<WorkerSnapshot> workers, Hashrate
     }
 
     private static double sum(List<WorkerSnapshot> workers, ToDoubleFunction<HashrateSnapshot> window) {
-        double sum = 0;
-        for (WorkerSnapshot worker : workers) {
-            sum += window.applyAsDouble(worker.hashrate());
-        }
-        return sum;
+        return workers.stream()
+                .map(WorkerSnapshot::hashrate)
+                .mapToDouble(window)
+                .sum();
     }
 
     public BestShares bestShares() {

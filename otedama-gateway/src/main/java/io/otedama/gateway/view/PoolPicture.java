@@ -8,7 +8,6 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MiningJob;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -16,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,53 +99,40 @@ public final class PoolPicture {
 
     /** All workers in ascending order. */
     public synchronized List<WorkerSnapshot> workers(WorkerOrder order) {
-        return sorted.computeIfAbsent(order, o -> {
-            List<WorkerSnapshot> all = new ArrayList<>(workers);
-            all.sort(o);
-            return Collections.unmodifiableList(all);
-        });
+        return sorted.computeIfAbsent(
+                order, first -> workers.stream().sorted(order).toList());
     }
 
     public synchronized Optional<WorkerSnapshot> worker(String name) {
-        Map<String, WorkerSnapshot> index = byName;
-        if (index == null) {
-            index = new HashMap<>();
-            for (WorkerSnapshot worker : workers) {
-                index.put(worker.name(), worker);
-            }
-            byName = index;
+        if (byName == null) {
+            byName = index(WorkerSnapshot::name);
         }
-        return Optional.ofNullable(index.get(name));
+        return Optional.ofNullable(byName.get(name));
+    }
+
+    private <K> Map<K, WorkerSnapshot> index(Function<WorkerSnapshot, K> key) {
+        return workers.stream().collect(Collectors.toMap(key, worker -> worker, (earlier, later) -> later));
     }
 
     /** The account that a worker's work is credited to; empty when the number is not known. */
     public synchronized String accountOf(int workerId) {
-        Map<Integer, WorkerSnapshot> index = byId;
-        if (index == null) {
-            index = new HashMap<>();
-            for (WorkerSnapshot worker : workers) {
-                index.put(worker.id(), worker);
-            }
-            byId = index;
+        if (byId == null) {
+            byId = index(WorkerSnapshot::id);
         }
-        WorkerSnapshot worker = index.get(workerId);
+        WorkerSnapshot worker = byId.get(workerId);
         return worker == null ? "" : worker.account();
     }
 
     /** Accounts with a worker, by name; the workers of each in the order of their names. */
     public synchronized Map<String, MinerTotals> miners() {
-        Map<String, MinerTotals> index = miners;
-        if (index == null) {
-            Map<String, List<WorkerSnapshot>> groups = new HashMap<>();
-            for (WorkerSnapshot worker : workers(WorkerOrder.NAME)) {
-                groups.computeIfAbsent(worker.account(), a -> new ArrayList<>()).add(worker);
-            }
+        if (miners == null) {
+            Map<String, List<WorkerSnapshot>> groups =
+                    workers(WorkerOrder.NAME).stream().collect(Collectors.groupingBy(WorkerSnapshot::account));
             Map<String, MinerTotals> totals = new HashMap<>();
             groups.forEach((account, its) -> totals.put(account, MinerTotals.of(account, its)));
-            index = Collections.unmodifiableMap(totals);
-            miners = index;
+            miners = Collections.unmodifiableMap(totals);
         }
-        return index;
+        return miners;
     }
 
     /** All workers as those of one account without a name, with the pool's hash rate. */
@@ -165,15 +153,13 @@ public final class PoolPicture {
 
     /** Place of a block in {@link #blocks}, or -1. */
     public synchronized int placeOf(Hash256 block) {
-        Map<Hash256, Integer> index = blockPlaces;
-        if (index == null) {
-            index = new HashMap<>();
+        if (blockPlaces == null) {
+            blockPlaces = new HashMap<>();
             for (int i = 0; i < blocks.size(); i++) {
-                index.put(blocks.get(i).hash(), i);
+                blockPlaces.put(blocks.get(i).hash(), i);
             }
-            blockPlaces = index;
         }
-        return index.getOrDefault(block, -1);
+        return blockPlaces.getOrDefault(block, -1);
     }
 
     /** The rate that tables sort by and show. */

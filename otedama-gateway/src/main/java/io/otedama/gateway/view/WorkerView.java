@@ -1,8 +1,8 @@
 package io.otedama.gateway.view;
 
 import io.otedama.WorkerSnapshot;
-import io.otedama.chain.Difficulty;
 import io.otedama.metrics.HashrateSnapshot;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One worker. Difficulties are decimal texts, times milliseconds since 1970. */
@@ -22,16 +22,12 @@ public record WorkerView(
                 worker.name(),
                 worker.account(),
                 worker.connected(),
-                text(worker.difficulty()),
-                text(worker.fixedDifficulty()),
+                Objects.toString(worker.difficulty(), null),
+                Objects.toString(worker.fixedDifficulty(), null),
                 worker.acceptedShares(),
                 worker.rejectedShares(),
                 EpochMillis.orNull(worker.lastShareMillis()),
                 worker.hashrate(),
                 Prospects.Best.orNull(worker.bestShares().ever()));
-    }
-
-    private static @Nullable String text(@Nullable Difficulty difficulty) {
-        return difficulty == null ? null : difficulty.toString();
     }
 }

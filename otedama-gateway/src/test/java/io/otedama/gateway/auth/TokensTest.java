@@ -78,7 +78,7 @@ class TokensTest {
     @Test
     void aTokenIsGoodHereAndAfterARestart() {
         String text = tokens.make(Set.of(Scope.MINER), "alice", Duration.ofMinutes(5), "")
-                .text();
+                .token();
         for (Tokens each : new Tokens[] {tokens, new Tokens(directory, clock, ISSUER, AUDIENCE)}) {
             Caller caller = each.check(text);
             assertThat(caller.owns("alice")).isTrue();
@@ -96,7 +96,7 @@ class TokensTest {
     void withoutASignatureItIsNone() {
         refused(new PlainJWT(claims().build()).serialize(), "cannot be read");
         String signed =
-                tokens.make(Set.of(Scope.READ), null, Duration.ofMinutes(1), "").text();
+                tokens.make(Set.of(Scope.READ), null, Duration.ofMinutes(1), "").token();
         String none = Base64.getUrlEncoder()
                 .withoutPadding()
                 .encodeToString("{\"alg\":\"none\"}".getBytes(StandardCharsets.UTF_8));
@@ -133,7 +133,7 @@ class TokensTest {
     @Test
     void aChangedTokenIsRefused() {
         String text =
-                tokens.make(Set.of(Scope.READ), null, Duration.ofMinutes(1), "").text();
+                tokens.make(Set.of(Scope.READ), null, Duration.ofMinutes(1), "").token();
         String[] parts = text.split("\\.", -1);
         String payload = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8);
         String richer = Base64.getUrlEncoder()
@@ -168,9 +168,9 @@ class TokensTest {
     void aRevokedTokenStaysRevokedUntilItWouldHaveExpired() throws Exception {
         Tokens.Made made = tokens.make(Set.of(Scope.READ), null, Duration.ofDays(1), "");
         tokens.revoke(made.id());
-        refused(made.text(), "revoked");
+        refused(made.token(), "revoked");
         Tokens again = new Tokens(directory, clock, ISSUER, AUDIENCE);
-        assertThatThrownBy(() -> again.check(made.text())).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> again.check(made.token())).isInstanceOf(RefusedException.class);
         refused(sign(claims().jwtID(null).build()), "revoked");
         clock.advance(Tokens.MAX_LIFE.plus(Duration.ofMinutes(2)));
         again.revoke("another");
@@ -234,7 +234,7 @@ class TokensTest {
                 .isEqualTo("rw-------");
         String secret = key.getD().toString();
         Tokens.Made made = tokens.make(Set.of(Scope.READ), null, Duration.ofMinutes(1), "");
-        assertThat(tokens.toString() + made).doesNotContain(secret).doesNotContain(made.text());
+        assertThat(tokens.toString() + made).doesNotContain(secret).doesNotContain(made.token());
         Files.writeString(directory.resolve("gateway-token-key.json"), "{\"kty\":\"EC\",\"d\":\"" + secret + "\"}");
         assertThatThrownBy(() -> new Tokens(directory, clock, ISSUER, AUDIENCE))
                 .isInstanceOf(PoolException.class)

@@ -11,6 +11,7 @@ import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.HttpServer;
 import io.otedama.gateway.notify.News.Kind;
 import io.otedama.gateway.notify.NotifyTarget.Form;
+import io.otedama.spi.PoolClock;
 import io.otedama.testkit.HttpReceiver;
 import io.otedama.testkit.HttpReceiver.Answer;
 import io.otedama.testkit.HttpReceiver.Post;
@@ -62,7 +63,7 @@ class DeliveryTest {
     }
 
     private Post sent(Form form, String to, String secret) throws Exception {
-        new HttpDelivery(target(form, to, secret, receiver.url())).send(FOUND);
+        new HttpDelivery(target(form, to, secret, receiver.url()), PoolClock.system()).send(FOUND);
         return receiver.posts().get(0);
     }
 
@@ -289,7 +290,7 @@ class DeliveryTest {
         talker.start();
         try {
             String url = "http://127.0.0.1:" + talker.getAddress().getPort();
-            new HttpDelivery(target(Form.WEBHOOK, url, "", "")).send(FOUND);
+            new HttpDelivery(target(Form.WEBHOOK, url, "", ""), PoolClock.system()).send(FOUND);
         } finally {
             end.countDown();
             talker.stop(0);
@@ -312,8 +313,8 @@ class DeliveryTest {
                     }
                 }
             });
-            Delivery delivery =
-                    new HttpDelivery(target(Form.WEBHOOK, "http://127.0.0.1:" + server.getLocalPort(), "", ""));
+            Delivery delivery = new HttpDelivery(
+                    target(Form.WEBHOOK, "http://127.0.0.1:" + server.getLocalPort(), "", ""), PoolClock.system());
             for (int i = 0; i < times; i++) {
                 delivery.send(FOUND);
             }
@@ -324,7 +325,7 @@ class DeliveryTest {
     @Test
     void aTextIsNotCutWithinASign() throws Exception {
         String emoji = "x" + "\ud83d\ude00".repeat(3_000);
-        new HttpDelivery(target(Form.NTFY, receiver.url(), "", ""))
+        new HttpDelivery(target(Form.NTFY, receiver.url(), "", ""), PoolClock.system())
                 .send(Digest.of(new News(Kind.ALARM, 1, emoji, Map.of())));
 
         assertThat(receiver.posts().get(0).body()).endsWith("\ud83d\ude00\u2026");

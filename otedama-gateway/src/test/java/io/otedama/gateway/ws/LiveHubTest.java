@@ -139,7 +139,7 @@ class LiveHubTest {
         PipeEnd withOther = new PipeEnd();
         PipeEnd withNothing = new PipeEnd();
         join(withKey, token(key.text()));
-        join(withToken, token(made.text()));
+        join(withToken, token(made.token()));
         join(withOther, token(key(Scope.READ)));
         join(withNothing, "{\"subscribe\":[\"pool\"]}");
         hub.tick();
@@ -159,7 +159,7 @@ class LiveHubTest {
         String token = authenticator
                 .tokens()
                 .make(Set.of(Scope.READ), null, Duration.ofSeconds(1), "")
-                .text();
+                .token();
         String key = authenticator
                 .keys()
                 .make("x", Set.of(Scope.READ), null, clock.epochMillis() + 1_000, null)
