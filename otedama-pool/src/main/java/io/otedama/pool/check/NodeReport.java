@@ -86,11 +86,14 @@ record NodeReport(
                     ? ask(endpoint.name(), client, algorithm)
                     : unusable(endpoint.name(), Failure.ofRights(forbidden, RpcRights.neededMethods()));
         } catch (UnauthorizedException e) {
-            return unusable(
-                    endpoint.name(), new Failure("the node refuses the user and password or cookie", e.remedy()));
+            return unusable(endpoint.name(), "the node refuses the user and password or cookie", e.remedy());
         } catch (NodeException e) {
-            return unusable(endpoint.name(), new Failure(e.problem(), e.remedy()));
+            return unusable(endpoint.name(), e.problem(), e.remedy());
         }
+    }
+
+    private static NodeReport unusable(String name, String problem, String remedy) {
+        return unusable(name, new Failure(problem, remedy));
     }
 
     private static NodeReport unusable(String name, Failure failure) {
@@ -105,12 +108,8 @@ record NodeReport(
                 .map(found -> ChainSearch.minedWith(found, algorithm))
                 .orElse(null);
         if (network == null) {
-            return unusable(
-                    name,
-                    new Failure(
-                            "its chain is not known here (block 0 is " + genesis + UnknownChain.difference(genesis)
-                                    + ")",
-                            UnknownChain.remedy(rpc, genesis)));
+            String blockZero = "block 0 is " + genesis + UnknownChain.difference(genesis);
+            return unusable(name, "its chain is not known here (" + blockZero + ")", UnknownChain.remedy(rpc, genesis));
         }
         ChainState state = rpc.chainState();
         Work work = Work.UNKNOWN;
