@@ -31,10 +31,6 @@ record ClientConfig(
         ReconnectPolicy reconnect,
         ClientTimeouts timeouts) {
 
-    boolean asksToConfigure() {
-        return versionMask != 0 || minimumDifficulty != null;
-    }
-
     /** Never shows the password. */
     @Override
     public String toString() {

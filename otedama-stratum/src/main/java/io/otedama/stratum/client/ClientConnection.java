@@ -14,6 +14,10 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LineBasedFrameDecoder;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.ssl.SslHandler;
+import io.otedama.chain.Difficulty;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.Target;
+import io.otedama.chain.Work;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -25,31 +29,54 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection of a {@link StratumClient}: lines in and out, submits without answer. Made on the event loop; only
- * {@link #submit} and {@link #sendRaw} may be called from elsewhere.
+ * One connection of a {@link StratumClient}: the handshake, the state that the server's messages build up, and submits without answer.
+ * Event loop only, except {@link #submit}, {@link #sendRaw}, {@link #outstanding} and {@link #currentJob}.
+ *
+ * <pre>
+ *   start: configure, subscribe ---------------- pipelined: authorize at once
+ *   subscribe answered: (extranonce.subscribe) (suggest_difficulty) authorize
+ *   subscribe and authorize answered: ready; the difficulty and job that came early are delivered now
+ *
+ *   set_difficulty, set_extranonce   count from the next notify on
+ *   set_version_mask                 counts at once: the current job is replaced by one with the new mask
+ * </pre>
+ *
+ * The answer to configure is taken whenever it comes, and its absence delays nothing: some old servers never answer it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // failed writes show as the end of the connection
-final class ClientConnection extends ClientLink implements ClientProtocol.Wire {
+final class ClientConnection extends ClientLink {
     private final ClientConfig config;
-    private final ConnectionEvents events;
-    private final ClientProtocol protocol;
+    private final StratumClient client;
     private final PendingSubmits pending;
     private final SubmitEncoder encoder;
     private final AcceptScanner scanner = new AcceptScanner();
     private @Nullable Redirect redirect;
+    private @Nullable ExtranonceSpace extranonce;
+    private @Nullable Difficulty difficulty;
+    private @Nullable JobNotice earlyNotice;
+    private ShareTarget shareTarget;
+    private boolean subscribed;
+    private boolean authorized;
+    private boolean ready;
 
-    ClientConnection(
-            ClientConfig config, long number, InetSocketAddress server, EventLoop loop, ConnectionEvents events) {
+    /** True once version rolling was agreed: every submit then has a sixth parameter. */
+    private volatile boolean rolling;
+
+    private int versionMask;
+    private volatile @Nullable StratumJob currentJob;
+
+    ClientConnection(ClientConfig config, long number, InetSocketAddress server, EventLoop loop, StratumClient client) {
         super(number, server, config.localAddress(), loop, config.timeouts());
         this.config = config;
-        this.events = events;
-        this.protocol = new ClientProtocol(config, number, this, events);
+        this.client = client;
+        this.shareTarget = ShareTarget.of(Difficulty.ONE, config.shareMultiplier());
         this.pending = new PendingSubmits(config.maxOutstanding(), RequestEncoder.FIRST_SUBMIT);
         this.encoder = new SubmitEncoder(config.user());
     }
 
-    ClientProtocol protocol() {
-        return protocol;
+    @Nullable
+    StratumJob currentJob() {
+        return currentJob;
     }
 
     int outstanding() {
@@ -75,13 +102,19 @@ final class ClientConnection extends ClientLink implements ClientProtocol.Wire {
 
     @Override
     protected void active() {
-        events.active();
-        protocol.start();
+        client.life().active();
+        if (config.versionMask() != 0 || config.minimumDifficulty() != null) {
+            send(RequestEncoder.configure(config.versionMask(), config.minimumDifficulty()));
+        }
+        send(RequestEncoder.subscribe(config.userAgent()));
+        if (config.pipelinedHandshake()) {
+            sendAuthorize();
+        }
     }
 
     @Override
     protected boolean isUsable() {
-        return protocol.isReady();
+        return ready;
     }
 
     @Override
@@ -110,7 +143,7 @@ final class ClientConnection extends ClientLink implements ClientProtocol.Wire {
             return;
         }
         ByteBuf line = open.alloc().buffer(encoder.maxBytes(job, extranonce2));
-        encoder.encode(line, id, job, extranonce2, time, nonce, versionBits, protocol.rolling());
+        encoder.encode(line, id, job, extranonce2, time, nonce, versionBits, rolling);
         open.writeAndFlush(line, open.voidPromise());
     }
 
@@ -124,21 +157,14 @@ final class ClientConnection extends ClientLink implements ClientProtocol.Wire {
         return true;
     }
 
-    @Override
-    public void send(String line) {
+    private void send(String line) {
         Channel open = channel();
         if (open != null) {
             open.writeAndFlush(ByteBufUtil.writeUtf8(open.alloc(), line), open.voidPromise());
         }
     }
 
-    @Override
-    public void refused(String words) {
-        end(DisconnectReason.REFUSED, words);
-    }
-
-    @Override
-    public void reconnect(JsonNode params) {
+    private void reconnect(JsonNode params) {
         redirect = Redirect.read(params, server());
         end(DisconnectReason.RECONNECT_REQUESTED, "the server asked to reconnect to " + redirect.address());
     }
@@ -148,11 +174,17 @@ final class ClientConnection extends ClientLink implements ClientProtocol.Wire {
             throw new ProtocolException("a message must be a JSON object");
         }
         long id = Fields.requestId(message.path("id"));
-        if (message.path("method").isTextual() || id < RequestEncoder.FIRST_SUBMIT) {
-            protocol.onMessage(message, id);
-            return;
+        JsonNode method = message.path("method");
+        if (method.isTextual()) {
+            onCall(method.textValue(), message);
+        } else if (id < RequestEncoder.FIRST_SUBMIT) {
+            onReply((int) id, message);
+        } else {
+            onVerdict(id, Refusal.read(message));
         }
-        Refusal refusal = Refusal.read(message);
+    }
+
+    private void onVerdict(long id, @Nullable Refusal refusal) {
         if (refusal == null) {
             pending.complete(id, SubmitOutcome.ACCEPTED, 0, "");
         } else {
@@ -172,7 +204,7 @@ final class ClientConnection extends ClientLink implements ClientProtocol.Wire {
 
     private void fail(ProtocolException error) {
         if (!isEnded()) {
-            events.error(error);
+            client.tell(listener -> listener.onError(error));
             end(DisconnectReason.PROTOCOL_ERROR, String.valueOf(error.getMessage()));
         }
     }
@@ -199,7 +231,171 @@ final class ClientConnection extends ClientLink implements ClientProtocol.Wire {
     @Override
     protected void closed(DisconnectReason why, String words) {
         pending.close(words);
-        events.closed(why, words, redirect);
+        client.onClosed(why, words, redirect);
+    }
+
+    // ---- what the server says
+
+    private void onCall(String method, JsonNode message) {
+        JsonNode params = message.path("params");
+        JsonNode id = message.path("id");
+        boolean wantsAnswer = !id.isMissingNode() && !id.isNull();
+        switch (method) {
+            case "mining.notify" -> onNotify(JobNotice.read(params));
+            case "mining.set_difficulty" -> onDifficulty(Fields.difficulty(params.path(0)));
+            case "mining.set_target" -> onTarget(params.path(0));
+            case "mining.set_extranonce" -> extranonce = readExtranonce(params.path(0), params.path(1));
+            case "mining.set_version_mask" -> onVersionMask(Fields.hexInt(params.path(0), "mining.set_version_mask"));
+            case "client.reconnect" -> reconnect(params);
+            case "client.show_message" ->
+                client.tell(listener -> listener.onMessage(params.path(0).asText("")));
+            case "client.get_version" -> send(RequestEncoder.answer(id, config.userAgent()));
+            case "mining.ping" -> send(RequestEncoder.answer(id, "pong"));
+            case "pong", "mining.pong" -> {}
+            default -> {
+                if (wantsAnswer) {
+                    send(RequestEncoder.unknownMethod(id));
+                }
+            }
+        }
+    }
+
+    private void onReply(int id, JsonNode message) {
+        switch (id) {
+            case RequestEncoder.CONFIGURE -> onConfigured(message.path("result"));
+            case RequestEncoder.SUBSCRIBE -> onSubscribed(message);
+            case RequestEncoder.AUTHORIZE -> onAuthorized(message);
+            default -> {} // whether suggest_difficulty or extranonce.subscribe was liked changes nothing
+        }
+    }
+
+    private void onConfigured(JsonNode result) {
+        if (config.versionMask() == 0 || !result.path("version-rolling").asBoolean(false)) {
+            return;
+        }
+        JsonNode mask = result.path("version-rolling.mask");
+        rolling = true;
+        onVersionMask(mask.isMissingNode() ? config.versionMask() : Fields.hexInt(mask, "version-rolling.mask"));
+    }
+
+    private void onSubscribed(JsonNode reply) {
+        Refusal refusal = Refusal.read(reply);
+        if (refusal != null) {
+            end(DisconnectReason.REFUSED, "mining.subscribe: " + refusal.code() + " " + refusal.message());
+            return;
+        }
+        JsonNode result = reply.path("result");
+        extranonce = readExtranonce(result.path(1), result.path(2));
+        subscribed = true;
+        if (!config.pipelinedHandshake()) {
+            sendAuthorize();
+        }
+        becomeReady();
+    }
+
+    private void onAuthorized(JsonNode reply) {
+        Refusal refusal = Refusal.read(reply);
+        if (refusal != null) {
+            end(DisconnectReason.REFUSED, "mining.authorize: " + refusal.code() + " " + refusal.message());
+            return;
+        }
+        authorized = true;
+        becomeReady();
+    }
+
+    private void sendAuthorize() {
+        if (config.extranonceSubscription()) {
+            send(RequestEncoder.extranonceSubscribe());
+        }
+        Difficulty suggested = config.suggestedDifficulty();
+        if (suggested != null) {
+            send(RequestEncoder.suggestDifficulty(suggested));
+        }
+        send(RequestEncoder.authorize(config.user(), config.password()));
+    }
+
+    private void becomeReady() {
+        ExtranonceSpace space = extranonce;
+        if (ready || !subscribed || !authorized || space == null) {
+            return;
+        }
+        ready = true;
+        if (currentJob == null && earlyNotice != null) {
+            currentJob = new StratumJob(number(), earlyNotice, space, shareTarget, versionMask);
+        }
+        earlyNotice = null;
+        client.onReady(new ClientSession(number(), space, versionMask));
+        if (difficulty != null) {
+            tellDifficulty(difficulty);
+        }
+        StratumJob job = currentJob;
+        if (job != null) {
+            client.onJob(job);
+        }
+    }
+
+    private void onNotify(JobNotice notice) {
+        ExtranonceSpace space = extranonce;
+        if (space == null) {
+            earlyNotice = notice;
+            return;
+        }
+        StratumJob job = new StratumJob(number(), notice, space, shareTarget, versionMask);
+        currentJob = job;
+        if (ready) {
+            client.onJob(job);
+        }
+    }
+
+    private void onDifficulty(Difficulty next) {
+        announce(ShareTarget.of(next, config.shareMultiplier()));
+    }
+
+    private void onTarget(JsonNode hex) {
+        try {
+            Target target = Target.ofHex(hex.asText());
+            Difficulty rounded = Difficulty.ofTarget(target, config.shareMultiplier());
+            announce(new ShareTarget(rounded, target, Work.of(target)));
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw new ProtocolException("mining.set_target needs 64 hex digits", e);
+        }
+    }
+
+    private void announce(ShareTarget next) {
+        shareTarget = next;
+        difficulty = next.difficulty();
+        if (ready) {
+            tellDifficulty(next.difficulty());
+        }
+    }
+
+    private void tellDifficulty(Difficulty told) {
+        client.tell(listener -> listener.onDifficulty(told));
+    }
+
+    private void onVersionMask(int offered) {
+        if (config.versionMask() == 0) {
+            return;
+        }
+        rolling = true;
+        versionMask = offered & config.versionMask();
+        StratumJob job = currentJob;
+        currentJob = job == null ? null : job.withVersionMask(versionMask);
+        if (ready) {
+            client.onVersionMask(versionMask);
+        }
+    }
+
+    private static ExtranonceSpace readExtranonce(JsonNode first, JsonNode size) {
+        try {
+            int bytes = Math.toIntExact(Fields.integer(size, "extranonce2 size"));
+            if (!first.isTextual()) {
+                throw new ProtocolException("extranonce1 must be a hex string");
+            }
+            return new ExtranonceSpace(first.textValue(), bytes);
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw new ProtocolException("extranonce: " + e.getMessage(), e);
+        }
     }
 
     /** Takes the lines that the server sends. */

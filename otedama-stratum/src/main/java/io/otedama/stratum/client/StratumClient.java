@@ -2,10 +2,10 @@ package io.otedama.stratum.client;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.otedama.chain.Difficulty;
 import io.otedama.internal.Libraries;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A Stratum V1 miner: connects, subscribes and authorizes. */
@@ -93,7 +93,7 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
     @Override
     public @Nullable StratumJob currentJob() {
         ClientConnection current = life().link();
-        return current == null || session == null ? null : current.protocol().currentJob();
+        return current == null || session == null ? null : current.currentJob();
     }
 
     /** Submits of the current connection that are not answered yet. */
@@ -109,7 +109,7 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
 
     @Override
     protected ClientConnection connect(long number, InetSocketAddress server, EventLoop loop) {
-        return new ClientConnection(config, number, server, loop, new Watch());
+        return new ClientConnection(config, number, server, loop, this);
     }
 
     @Override
@@ -117,51 +117,31 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
         listeners.forEach(ClientListener::onStopped);
     }
 
-    /** Passes a connection's events to the client first and to the listeners then. */
-    private final class Watch implements ConnectionEvents {
-        @Override
-        public void active() {
-            life().active();
-        }
+    // ---- reports of the connection, on the event loop: the client is up to date before its listeners hear
 
-        @Override
-        public void ready(ClientSession ready) {
-            session = ready;
-            becomeReady(ready, () -> listeners.forEach(listener -> listener.onConnected(ready)));
-        }
+    void tell(Consumer<ClientListener> event) {
+        listeners.forEach(event);
+    }
 
-        @Override
-        public void job(StratumJob job) {
-            life().worked();
-            announceWork(job);
-            listeners.forEach(listener -> listener.onJob(job));
-        }
+    void onReady(ClientSession ready) {
+        session = ready;
+        becomeReady(ready, () -> tell(listener -> listener.onConnected(ready)));
+    }
 
-        @Override
-        public void difficulty(Difficulty difficulty) {
-            listeners.forEach(listener -> listener.onDifficulty(difficulty));
-        }
+    void onJob(StratumJob job) {
+        life().worked();
+        announceWork(job);
+        tell(listener -> listener.onJob(job));
+    }
 
-        @Override
-        public void versionMask(int mask) {
-            announceWork(currentJob());
-            listeners.forEach(listener -> listener.onVersionMask(mask));
-        }
+    void onVersionMask(int mask) {
+        announceWork(currentJob());
+        tell(listener -> listener.onVersionMask(mask));
+    }
 
-        @Override
-        public void message(String text) {
-            listeners.forEach(listener -> listener.onMessage(text));
-        }
-
-        @Override
-        public void error(ProtocolException error) {
-            listeners.forEach(listener -> listener.onError(error));
-        }
-
-        @Override
-        public void closed(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
-            session = null;
-            becomeDisconnected(redirect, () -> listeners.forEach(listener -> listener.onDisconnected(reason, detail)));
-        }
+    /** @param redirect where the server wants the client to go, if it said so */
+    void onClosed(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
+        session = null;
+        becomeDisconnected(redirect, () -> tell(listener -> listener.onDisconnected(reason, detail)));
     }
 }

@@ -9,7 +9,7 @@
  *      ^                      |                            |  bytes out: RequestEncoder, SubmitEncoder
  *      |                      |                            |  lines in:  AcceptScanner | Jackson
  *      |                      |                            v
- *      |                      |                        ClientProtocol (handshake, difficulty, extranonce, mask, jobs)
+ *      |                      |                        handshake, difficulty, extranonce, mask, jobs
  *      |                      |                        PendingSubmits (bounded, answers by id in any order)
  *      |                   Backoff, Redirect
  *      +---- ClientListener, SubmitListener ---+

@@ -7,6 +7,7 @@ import io.otedama.stratum.v2.message.MessageReader;
 import io.otedama.stratum.v2.message.MiningMessages.CloseChannel;
 import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
+import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobError;
 import io.otedama.stratum.v2.message.MiningMessages.SetCustomMiningJobSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.SetExtranoncePrefix;
@@ -16,6 +17,10 @@ import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannel;
 import io.otedama.stratum.v2.message.MiningMessages.UpdateChannelError;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -25,17 +30,25 @@ import org.jspecify.annotations.Nullable;
  * {@link #currentJob} may be read anywhere.
  */
 final class ChannelDialog {
-    private final Sv2Dialog.Wire wire;
-    private final Sv2Events events;
+    /** Custom jobs without answer at any moment. */
+    static final int MAX_PROPOSED = 16;
+
+    /** Ids below are those of other requests. */
+    private static final long FIRST_REQUEST = 16;
+
+    private final Sv2Connection connection;
+    private final Sv2Client client;
     private final ChannelSubmits shares;
     private final JobBook book;
-    private final CustomRequests custom = new CustomRequests();
+    private final Map<Long, Request> proposed = new HashMap<>();
+    private long nextRequest = FIRST_REQUEST;
     private volatile Sv2Channel current;
     private volatile @Nullable Sv2Job currentJob;
 
-    ChannelDialog(Sv2Channel granted, int versionMask, Sv2Dialog.Wire wire, Sv2Events events, ChannelSubmits shares) {
-        this.wire = wire;
-        this.events = events;
+    ChannelDialog(
+            Sv2Channel granted, int versionMask, Sv2Connection connection, Sv2Client client, ChannelSubmits shares) {
+        this.connection = connection;
+        this.client = client;
         this.shares = shares;
         this.book = new JobBook(granted, versionMask);
         this.current = granted;
@@ -50,7 +63,7 @@ final class ChannelDialog {
         return currentJob;
     }
 
-    /** As {@link Sv2Dialog#onMessage}. */
+    /** As {@link Sv2Connection#onMessage}. */
     void onMessage(MessageReader message) throws FrameException {
         switch (message.type()) {
             case SUBMIT_SHARES_SUCCESS -> {
@@ -83,13 +96,13 @@ final class ChannelDialog {
 
     private void onUpdate(UpdateChannelError error) {
         if (error.channelId() == current.id()) {
-            events.updateRefused(error.errorCode());
+            client.tell(listener -> listener.onUpdateRefused(error.errorCode()));
         }
     }
 
     private void onClose(CloseChannel message) {
         if (current.isAddressedBy(message.channelId())) {
-            wire.channelClosed(message.reasonCode());
+            connection.channelClosed(message.reasonCode());
         }
     }
 
@@ -130,7 +143,7 @@ final class ChannelDialog {
         if (!keeps) {
             currentJob = job;
         }
-        events.job(job, !keeps);
+        client.onJob(job, !keeps);
     }
 
     // ---- the channel
@@ -144,7 +157,7 @@ final class ChannelDialog {
     private void onPrefix(SetExtranoncePrefix message) {
         if (message.channelId() == current.id()) {
             int size = current.extranonce().extranonce2Size();
-            change(current.withExtranonce(Sv2Dialog.space(message.extranoncePrefix(), size)));
+            change(current.withExtranonce(Sv2Connection.space(message.extranoncePrefix(), size)));
         }
     }
 
@@ -157,25 +170,45 @@ final class ChannelDialog {
     private void change(Sv2Channel changed) {
         current = changed;
         book.change(changed);
-        events.channel(changed);
+        client.tell(listener -> listener.onChannel(changed));
     }
 
     // ---- what the miner asks
 
     void update(ChannelRequest demand) {
-        wire.send(new UpdateChannel(current.id(), demand.nominalHashRate(), demand.maxTarget()));
+        connection.send(new UpdateChannel(current.id(), demand.nominalHashRate(), demand.maxTarget()));
     }
 
     void leave(String reasonCode) {
-        wire.send(new CloseChannel(current.id(), reasonCode));
+        connection.send(new CloseChannel(current.id(), reasonCode));
     }
 
+    /** Sends the request; fails it when too many are proposed. */
     void propose(byte[] token, CustomWork work, CompletableFuture<Sv2Job> result) {
-        custom.begin(wire::send, current.id(), token, new CustomRequests.Request(work, result));
+        Request request = new Request(work, result);
+        if (proposed.size() >= MAX_PROPOSED) {
+            request.fail(CustomJobException.NOT_ANSWERED, MAX_PROPOSED + " custom jobs are not answered yet");
+            return;
+        }
+        connection.send(new SetCustomMiningJob(
+                current.id(),
+                nextRequest,
+                token,
+                work.version(),
+                work.previousBlock(),
+                work.minTime(),
+                work.bits(),
+                work.coinbaseVersion(),
+                work.scriptPrefix(),
+                work.sequence(),
+                work.outputs(),
+                work.lockTime(),
+                work.merkleBranch()));
+        proposed.put(nextRequest++, request);
     }
 
     private void onCustom(SetCustomMiningJobSuccess answer) {
-        CustomRequests.Request request = answer.channelId() == current.id() ? custom.take(answer.requestId()) : null;
+        Request request = answer.channelId() == current.id() ? proposed.remove(answer.requestId()) : null;
         if (request == null) {
             return;
         }
@@ -189,13 +222,22 @@ final class ChannelDialog {
     }
 
     private void onCustom(SetCustomMiningJobError answer) {
-        CustomRequests.Request request = answer.channelId() == current.id() ? custom.take(answer.requestId()) : null;
+        Request request = answer.channelId() == current.id() ? proposed.remove(answer.requestId()) : null;
         if (request != null) {
             request.fail(answer.errorCode(), "the server refused the custom job: " + answer.errorCode());
         }
     }
 
     void close(String words) {
-        custom.close(words);
+        List<Request> unanswered = new ArrayList<>(proposed.values());
+        proposed.clear();
+        unanswered.forEach(request -> request.fail(CustomJobException.NOT_ANSWERED, words));
+    }
+
+    /** Work of the miner's own that the server has not answered yet. */
+    private record Request(CustomWork work, CompletableFuture<Sv2Job> result) {
+        void fail(String errorCode, String message) {
+            result.completeExceptionally(new CustomJobException(errorCode, message));
+        }
     }
 }

@@ -41,11 +41,6 @@ final class JobBook {
         this.channel = channel;
     }
 
-    /** The channel as it stands now. */
-    Sv2Channel channel() {
-        return channel;
-    }
-
     /** Other target, extranonce or group: for what comes, not for what was. */
     void change(Sv2Channel changed) {
         channel = changed;

@@ -9,13 +9,13 @@ import io.otedama.stratum.client.ClientState;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.ListenerFan;
 import io.otedama.stratum.client.MinerJob;
-import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.client.ReconnectingClient;
 import io.otedama.stratum.client.Redirect;
 import io.otedama.stratum.client.SubmitListener;
 import io.otedama.stratum.client.SubmitReply;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A Stratum V2 miner with one channel: connects, checks who the server is, and is ready when the channel is open. */
@@ -177,7 +177,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
 
     @Override
     protected Sv2Connection connect(long number, InetSocketAddress server, EventLoop loop) {
-        return new Sv2Connection(config, () -> demand, number, server, loop, new Watch());
+        return new Sv2Connection(config, number, server, loop, this);
     }
 
     @Override
@@ -185,46 +185,37 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         listeners.forEach(Sv2Listener::onStopped);
     }
 
-    /** Passes a connection's events to the client first and to the listeners then. */
-    private final class Watch implements Sv2Events {
-        @Override
-        public void active() {
-            life().active();
-        }
+    // ---- for the connection, on the event loop: the client is up to date before its listeners hear
 
-        @Override
-        public void opened(Sv2Channel channel) {
-            becomeReady(channel, () -> listeners.forEach(listener -> listener.onOpened(channel)));
-        }
+    /** What the client wants of its channel at this moment. */
+    ChannelRequest demand() {
+        return demand;
+    }
 
-        @Override
-        public void job(Sv2Job job, boolean current) {
-            life().worked();
-            if (current) {
-                announceWork(job);
-            }
-            listeners.forEach(listener -> listener.onJob(job));
-        }
+    void tell(Consumer<Sv2Listener> event) {
+        listeners.forEach(event);
+    }
 
-        @Override
-        public void channel(Sv2Channel channel) {
-            listeners.forEach(listener -> listener.onChannel(channel));
-        }
+    /** The TCP connection stands. */
+    void onActive() {
+        life().active();
+    }
 
-        @Override
-        public void updateRefused(String errorCode) {
-            listeners.forEach(listener -> listener.onUpdateRefused(errorCode));
-        }
+    void onOpened(Sv2Channel channel) {
+        becomeReady(channel, () -> tell(listener -> listener.onOpened(channel)));
+    }
 
-        @Override
-        public void error(ProtocolException error) {
-            listeners.forEach(listener -> listener.onError(error));
+    /** @param current true when it is what should be worked on */
+    void onJob(Sv2Job job, boolean current) {
+        life().worked();
+        if (current) {
+            announceWork(job);
         }
+        tell(listener -> listener.onJob(job));
+    }
 
-        @Override
-        public void closed(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
-            becomeDisconnected(
-                    redirect, () -> listeners.forEach(listener -> listener.onDisconnected(reason, detail, redirect)));
-        }
+    /** @param redirect where the server wants the client to go, if it said so */
+    void onClosed(DisconnectReason reason, String detail, @Nullable Redirect redirect) {
+        becomeDisconnected(redirect, () -> tell(listener -> listener.onDisconnected(reason, detail, redirect)));
     }
 }

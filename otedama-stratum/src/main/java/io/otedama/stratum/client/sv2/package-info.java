@@ -5,13 +5,11 @@
  *              caller's threads                         one event loop per client (may be shared by thousands)
  *
  *   CpuMiner --submit--&gt; Sv2Client --&gt; Sv2Connection (one TCP connection, replaced on reconnect: ClientLife, MessageLink)
- *      ^                     |              |  bytes out: ChannelSubmits, Sv2Dialog
+ *      ^                     |              |  setup, opening of the channel
  *      |                     |              v
- *      |                     |          Sv2Dialog      setup, opening of the channel
- *      |                     |          ChannelDialog  everything about the channel
+ *      |                     |          ChannelDialog  everything about the channel, and work of the miner's own
  *      |                     |            JobBook        future and active jobs, a target and an extranonce for each
  *      |                     |            ChannelSubmits numbers of shares, answers to many at once
- *      |                     |            CustomRequests work of the miner's own
  *      +---- Sv2Listener, WorkListener, SubmitListener ---+
  *
  *   Sv2Job (value) --load--&gt; WorkUnit (per thread: 80 header bytes) --&gt; PowHasher

@@ -3,15 +3,14 @@ package io.otedama.stratum.client.sv2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
 import io.otedama.chain.Hash256;
-import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.ProtocolException;
-import io.otedama.stratum.client.Redirect;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
-import io.otedama.stratum.v2.message.Message;
 import io.otedama.stratum.v2.message.MessageReader;
 import io.otedama.stratum.v2.message.MessageType;
 import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
@@ -22,15 +21,19 @@ import io.otedama.stratum.v2.message.MiningMessages.SetNewPrevHash;
 import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Whatever a server says after the opening is taken or refused; nothing else is thrown, and what is kept is bounded. */
 class Sv2DialogFuzzTest {
     private static final long CHANNEL = Sv2FakePool.CHANNEL;
+    private static final InetSocketAddress NOWHERE = InetSocketAddress.createUnresolved("localhost", 1);
+    private static final EventLoop NEVER_RUNS = new DefaultEventLoop();
 
+    private final List<Sv2Job> heard = new ArrayList<>();
     private int jobs;
 
     @FuzzTest
@@ -44,7 +47,7 @@ class Sv2DialogFuzzTest {
         System.err.println("Sv2DialogFuzzTest: -Dotedama.seed=" + seed);
         SplittableRandom random = new SplittableRandom(seed);
         byte[] good = usual();
-        Sv2Dialog dialog = opened();
+        Sv2Connection dialog = opened();
         for (int round = 0; round < 20_000; round++) {
             byte[] input = good.clone();
             int damages = random.nextInt(4);
@@ -72,7 +75,7 @@ class Sv2DialogFuzzTest {
     }
 
     /** False when a message was refused. */
-    private static boolean play(Sv2Dialog dialog, byte[] frames) {
+    private boolean play(Sv2Connection dialog, byte[] frames) {
         int at = 0;
         while (frames.length - at >= FrameHeader.BYTES) {
             int body = at + FrameHeader.BYTES;
@@ -87,68 +90,36 @@ class Sv2DialogFuzzTest {
                 assertThat(e.getMessage()).isNotEmpty();
                 return false;
             }
+            // here, because what a listener throws is only logged
+            heard.forEach(job -> assertThat(job.coinbaseFrame().length).isLessThan(1_000));
+            jobs += heard.size();
+            heard.clear();
             at = body + length;
         }
         return true;
     }
 
-    private Sv2Dialog opened() {
-        Sv2ClientConfig config = Sv2Client.builder()
-                .server("localhost", 1)
+    private Sv2Connection opened() {
+        Sv2Client client = Sv2Client.builder()
+                .server(NOWHERE)
+                .group(NEVER_RUNS)
                 .plaintext()
                 .user("u")
                 .extended(4)
-                .check();
-        Sv2Dialog dialog =
-                new Sv2Dialog(config, config::demand, 1, new Nowhere(), new Counter(), new ChannelSubmits(4));
+                .maxOutstanding(4)
+                .build();
+        client.addListener(new Sv2Listener() {
+            @Override
+            public void onJob(Sv2Job job) {
+                heard.add(job);
+            }
+        });
+        Sv2Connection dialog = client.connect(1, NOWHERE, NEVER_RUNS); // never opened
         FrameWriter out = new FrameWriter();
         new SetupConnectionSuccess(2, 0).encode(out);
         new OpenExtendedMiningChannelSuccess(1, CHANNEL, Sv2FakePool.TARGET, 4, Sv2FakePool.PREFIX, Sv2FakePool.GROUP)
                 .encode(out);
         assertThat(play(dialog, out.toBytes())).isTrue();
         return dialog;
-    }
-
-    /** A connection that leads nowhere. */
-    private static final class Nowhere implements Sv2Dialog.Wire {
-        @Override
-        public void send(Message message) {
-            message.encode(new FrameWriter());
-        }
-
-        @Override
-        public void refused(String words) {}
-
-        @Override
-        public void channelClosed(String reasonCode) {}
-
-        @Override
-        public void reconnect(String host, int port) {}
-    }
-
-    private final class Counter implements Sv2Events {
-        @Override
-        public void active() {}
-
-        @Override
-        public void opened(Sv2Channel channel) {}
-
-        @Override
-        public void job(Sv2Job job, boolean current) {
-            assertThat(job.coinbaseFrame().length).isLessThan(1_000);
-            jobs++;
-        }
-
-        @Override
-        public void channel(Sv2Channel channel) {}
-
-        @Override
-        public void updateRefused(String errorCode) {}
-
-        @Override
-        public void error(ProtocolException error) {}
-
-        @Override
-        public void closed(DisconnectReason reason, String detail, @Nullable Redirect redirect) {}
     }
 }
