@@ -1,39 +1,47 @@
 package io.otedama.stratum.client;
 
 import io.otedama.chain.Difficulty;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checked settings of one client, made by {@link StratumClientBuilder}.
- *
- * @param tls encrypts the connection; null: it is not encrypted
- * @param versionMask bits of the version the client would like to roll; 0: does not ask
- * @param maxOutstanding submits without answer at any moment; a power of two
- */
-record ClientConfig(
-        InetSocketAddress server,
-        @Nullable SSLContext tls,
-        @Nullable SocketAddress localAddress,
-        String user,
-        String password,
-        String userAgent,
-        int versionMask,
-        boolean extranonceSubscription,
-        @Nullable Difficulty suggestedDifficulty,
-        @Nullable Difficulty minimumDifficulty,
-        boolean pipelinedHandshake,
-        long shareMultiplier,
-        int maxLineBytes,
-        int maxOutstanding,
-        ReconnectPolicy reconnect,
-        ClientTimeouts timeouts) {
+/** Settings of one client, with their defaults. {@link StratumClientBuilder} fills them in; each client has a copy that never changes. */
+final class ClientConfig implements Cloneable {
 
-    /** Never shows the password. */
-    @Override
-    public String toString() {
-        return "client of " + server + " as " + user;
+    /** Encrypts the connection; null: it is not encrypted. */
+    @Nullable
+    SSLContext tls;
+
+    @Nullable
+    SocketAddress localAddress;
+
+    String user = "";
+    String password = "x";
+    String userAgent = "otedama/0.1";
+
+    /** Bits of the version the client would like to roll; 0: does not ask. */
+    int versionMask;
+
+    boolean extranonceSubscription;
+
+    @Nullable
+    Difficulty suggestedDifficulty;
+
+    @Nullable
+    Difficulty minimumDifficulty;
+
+    boolean pipelinedHandshake;
+    long shareMultiplier = 1;
+    int maxLineBytes = 64 * 1024;
+    int maxOutstanding = 256;
+    ReconnectPolicy reconnect = ReconnectPolicy.DEFAULT;
+    ClientTimeouts timeouts = ClientTimeouts.DEFAULT;
+
+    ClientConfig copy() {
+        try {
+            return (ClientConfig) clone();
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("it is Cloneable", e);
+        }
     }
 }

@@ -66,12 +66,12 @@ final class ClientConnection extends ClientLink {
     private volatile @Nullable StratumJob currentJob;
 
     ClientConnection(ClientConfig config, long number, InetSocketAddress server, EventLoop loop, StratumClient client) {
-        super(number, server, config.localAddress(), loop, config.timeouts());
+        super(number, server, config.localAddress, loop, config.timeouts);
         this.config = config;
         this.client = client;
-        this.shareTarget = ShareTarget.of(Difficulty.ONE, config.shareMultiplier());
-        this.pending = new PendingSubmits(config.maxOutstanding(), RequestEncoder.FIRST_SUBMIT);
-        this.encoder = new SubmitEncoder(config.user());
+        this.shareTarget = ShareTarget.of(Difficulty.ONE, config.shareMultiplier);
+        this.pending = new PendingSubmits(config.maxOutstanding, RequestEncoder.FIRST_SUBMIT);
+        this.encoder = new SubmitEncoder(config.user);
     }
 
     @Nullable
@@ -85,10 +85,10 @@ final class ClientConnection extends ClientLink {
 
     @Override
     protected void prepare(ChannelPipeline pipeline) {
-        if (config.tls() != null) {
-            pipeline.addLast(encryption(config.tls()));
+        if (config.tls != null) {
+            pipeline.addLast(encryption(config.tls));
         }
-        pipeline.addLast(new LineBasedFrameDecoder(config.maxLineBytes(), true, true), new Lines());
+        pipeline.addLast(new LineBasedFrameDecoder(config.maxLineBytes, true, true), new Lines());
     }
 
     private SslHandler encryption(SSLContext tls) {
@@ -103,11 +103,11 @@ final class ClientConnection extends ClientLink {
     @Override
     protected void active() {
         client.life().active();
-        if (config.versionMask() != 0 || config.minimumDifficulty() != null) {
-            send(RequestEncoder.configure(config.versionMask(), config.minimumDifficulty()));
+        if (config.versionMask != 0 || config.minimumDifficulty != null) {
+            send(RequestEncoder.configure(config.versionMask, config.minimumDifficulty));
         }
-        send(RequestEncoder.subscribe(config.userAgent()));
-        if (config.pipelinedHandshake()) {
+        send(RequestEncoder.subscribe(config.userAgent));
+        if (config.pipelinedHandshake) {
             sendAuthorize();
         }
     }
@@ -212,7 +212,7 @@ final class ClientConnection extends ClientLink {
     @Override
     protected void failed(Throwable cause) {
         if (cause instanceof TooLongFrameException) {
-            fail(new ProtocolException("a line exceeds " + config.maxLineBytes() + " bytes", cause));
+            fail(new ProtocolException("a line exceeds " + config.maxLineBytes + " bytes", cause));
         } else if (cause.getCause() instanceof SSLHandshakeException handshake
                 && handshake.getCause() instanceof CertificateException refusal) {
             end(
@@ -249,7 +249,7 @@ final class ClientConnection extends ClientLink {
             case "client.reconnect" -> reconnect(params);
             case "client.show_message" ->
                 client.tell(listener -> listener.onMessage(params.path(0).asText("")));
-            case "client.get_version" -> send(RequestEncoder.answer(id, config.userAgent()));
+            case "client.get_version" -> send(RequestEncoder.answer(id, config.userAgent));
             case "mining.ping" -> send(RequestEncoder.answer(id, "pong"));
             case "pong", "mining.pong" -> {}
             default -> {
@@ -270,12 +270,12 @@ final class ClientConnection extends ClientLink {
     }
 
     private void onConfigured(JsonNode result) {
-        if (config.versionMask() == 0 || !result.path("version-rolling").asBoolean(false)) {
+        if (config.versionMask == 0 || !result.path("version-rolling").asBoolean(false)) {
             return;
         }
         JsonNode mask = result.path("version-rolling.mask");
         rolling = true;
-        onVersionMask(mask.isMissingNode() ? config.versionMask() : Fields.hexInt(mask, "version-rolling.mask"));
+        onVersionMask(mask.isMissingNode() ? config.versionMask : Fields.hexInt(mask, "version-rolling.mask"));
     }
 
     private void onSubscribed(JsonNode reply) {
@@ -287,7 +287,7 @@ final class ClientConnection extends ClientLink {
         JsonNode result = reply.path("result");
         extranonce = readExtranonce(result.path(1), result.path(2));
         subscribed = true;
-        if (!config.pipelinedHandshake()) {
+        if (!config.pipelinedHandshake) {
             sendAuthorize();
         }
         becomeReady();
@@ -304,14 +304,13 @@ final class ClientConnection extends ClientLink {
     }
 
     private void sendAuthorize() {
-        if (config.extranonceSubscription()) {
+        if (config.extranonceSubscription) {
             send(RequestEncoder.extranonceSubscribe());
         }
-        Difficulty suggested = config.suggestedDifficulty();
-        if (suggested != null) {
-            send(RequestEncoder.suggestDifficulty(suggested));
+        if (config.suggestedDifficulty != null) {
+            send(RequestEncoder.suggestDifficulty(config.suggestedDifficulty));
         }
-        send(RequestEncoder.authorize(config.user(), config.password()));
+        send(RequestEncoder.authorize(config.user, config.password));
     }
 
     private void becomeReady() {
@@ -348,13 +347,13 @@ final class ClientConnection extends ClientLink {
     }
 
     private void onDifficulty(Difficulty next) {
-        announce(ShareTarget.of(next, config.shareMultiplier()));
+        announce(ShareTarget.of(next, config.shareMultiplier));
     }
 
     private void onTarget(JsonNode hex) {
         try {
             Target target = Target.ofHex(hex.asText());
-            Difficulty rounded = Difficulty.ofTarget(target, config.shareMultiplier());
+            Difficulty rounded = Difficulty.ofTarget(target, config.shareMultiplier);
             announce(new ShareTarget(rounded, target, Work.of(target)));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new ProtocolException("mining.set_target needs 64 hex digits", e);
@@ -374,11 +373,11 @@ final class ClientConnection extends ClientLink {
     }
 
     private void onVersionMask(int offered) {
-        if (config.versionMask() == 0) {
+        if (config.versionMask == 0) {
             return;
         }
         rolling = true;
-        versionMask = offered & config.versionMask();
+        versionMask = offered & config.versionMask;
         StratumJob job = currentJob;
         currentJob = job == null ? null : job.withVersionMask(versionMask);
         if (ready) {

@@ -14,8 +14,8 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
     private final ListenerFan<ClientListener> listeners = new ListenerFan<>();
     private volatile @Nullable ClientSession session;
 
-    StratumClient(ClientConfig config, @Nullable EventLoopGroup group) {
-        super(group, config.reconnect(), config.server());
+    StratumClient(ClientConfig config, InetSocketAddress server, @Nullable EventLoopGroup group) {
+        super(group, config.reconnect, server);
         this.config = config;
     }
 
@@ -104,7 +104,7 @@ public final class StratumClient extends ReconnectingClient<ClientConnection, Cl
 
     @Override
     public int maxOutstanding() {
-        return config.maxOutstanding();
+        return config.maxOutstanding;
     }
 
     @Override

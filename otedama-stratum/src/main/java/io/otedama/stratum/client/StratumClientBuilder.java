@@ -6,7 +6,6 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.stratum.transport.ClientChecks;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.net.URI;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -24,24 +23,10 @@ public final class StratumClientBuilder {
     private static final int MIN_LINE_BYTES = 256;
     private static final int MAX_LINE_BYTES = 1 << 24;
 
+    private final ClientConfig config = new ClientConfig();
     private @Nullable InetSocketAddress server;
-    private @Nullable SSLContext tls;
-    private @Nullable SocketAddress localAddress;
     private @Nullable EventLoopGroup group;
     private final List<ClientListener> listeners = new ArrayList<>();
-    private String user = "";
-    private String password = "x";
-    private String userAgent = "otedama/0.1";
-    private int versionMask;
-    private boolean extranonceSubscription;
-    private @Nullable Difficulty suggestedDifficulty;
-    private @Nullable Difficulty minimumDifficulty;
-    private boolean pipelinedHandshake;
-    private long shareMultiplier = 1;
-    private int maxLineBytes = 64 * 1024;
-    private int maxOutstanding = 256;
-    private ReconnectPolicy reconnect = ReconnectPolicy.DEFAULT;
-    private ClientTimeouts timeouts = ClientTimeouts.DEFAULT;
 
     StratumClientBuilder() {}
 
@@ -81,13 +66,13 @@ public final class StratumClientBuilder {
 
     /** Encrypts with TLS; the context says who is believed. The certificate must be for the server's host in any case. */
     public StratumClientBuilder tls(SSLContext context) {
-        tls = context;
+        config.tls = context;
         return this;
     }
 
     /** Source address of the connection; port 0 lets the system choose. Default: the system chooses both. */
     public StratumClientBuilder localAddress(InetSocketAddress address) {
-        localAddress = address;
+        config.localAddress = address;
         return this;
     }
 
@@ -104,53 +89,53 @@ public final class StratumClientBuilder {
     }
 
     public StratumClientBuilder user(String name) {
-        user = name;
+        config.user = name;
         return this;
     }
 
     /** Default {@code x}, which says nothing. */
     public StratumClientBuilder password(String text) {
-        password = text;
+        config.password = text;
         return this;
     }
 
     public StratumClientBuilder userAgent(String text) {
-        userAgent = text;
+        config.userAgent = text;
         return this;
     }
 
     /** Asks to roll these bits of the version. 0, the default: does not ask. */
     public StratumClientBuilder versionRolling(int mask) {
-        versionMask = mask;
+        config.versionMask = mask;
         return this;
     }
 
     /** Tells the server that {@code mining.set_extranonce} is understood (it always is). */
     public StratumClientBuilder extranonceSubscription(boolean subscribe) {
-        extranonceSubscription = subscribe;
+        config.extranonceSubscription = subscribe;
         return this;
     }
 
     public StratumClientBuilder suggestedDifficulty(Difficulty difficulty) {
-        suggestedDifficulty = difficulty;
+        config.suggestedDifficulty = difficulty;
         return this;
     }
 
     /** Asks for {@code minimum-difficulty} by {@code mining.configure}. */
     public StratumClientBuilder minimumDifficulty(Difficulty difficulty) {
-        minimumDifficulty = difficulty;
+        config.minimumDifficulty = difficulty;
         return this;
     }
 
     /** Sends the whole handshake at once, as many devices do, instead of waiting for subscribe's answer. */
     public StratumClientBuilder pipelinedHandshake(boolean pipelined) {
-        pipelinedHandshake = pipelined;
+        config.pipelinedHandshake = pipelined;
         return this;
     }
 
     /** M in target = D1 * M / difficulty. Default 1. */
     public StratumClientBuilder shareMultiplier(long multiplier) {
-        shareMultiplier = multiplier;
+        config.shareMultiplier = multiplier;
         return this;
     }
 
@@ -161,23 +146,23 @@ public final class StratumClientBuilder {
 
     /** Longest line accepted from the server, in bytes. Default 64 KiB. */
     public StratumClientBuilder maxLineBytes(int bytes) {
-        maxLineBytes = bytes;
+        config.maxLineBytes = bytes;
         return this;
     }
 
     /** Submits without answer at any moment: a power of two. Default 256. */
     public StratumClientBuilder maxOutstanding(int submits) {
-        maxOutstanding = submits;
+        config.maxOutstanding = submits;
         return this;
     }
 
     public StratumClientBuilder reconnect(ReconnectPolicy policy) {
-        reconnect = policy;
+        config.reconnect = policy;
         return this;
     }
 
     public StratumClientBuilder timeouts(ClientTimeouts limits) {
-        timeouts = limits;
+        config.timeouts = limits;
         return this;
     }
 
@@ -185,38 +170,21 @@ public final class StratumClientBuilder {
      * @throws ConfigurationException with every mistake found; nothing has been started then
      */
     public StratumClient build() {
-        ClientConfig config = check();
-        StratumClient client = new StratumClient(config, group);
+        check();
+        StratumClient client = new StratumClient(config.copy(), Objects.requireNonNull(server), group);
         listeners.forEach(client::addListener);
         return client;
     }
 
-    ClientConfig check() {
+    private void check() {
         ClientChecks.of(server, group)
                 .range("listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS)
-                .range("user length", user.length(), 1, MAX_TEXT_CHARS)
-                .range("password length", password.length(), 0, MAX_TEXT_CHARS)
-                .range("userAgent length", userAgent.length(), 1, MAX_TEXT_CHARS)
-                .range("shareMultiplier", shareMultiplier, 1, 1L << 32)
-                .range("maxLineBytes", maxLineBytes, MIN_LINE_BYTES, MAX_LINE_BYTES)
-                .powerOfTwo("maxOutstanding", maxOutstanding, 1, ClientChecks.MAX_OUTSTANDING)
+                .range("user length", config.user.length(), 1, MAX_TEXT_CHARS)
+                .range("password length", config.password.length(), 0, MAX_TEXT_CHARS)
+                .range("userAgent length", config.userAgent.length(), 1, MAX_TEXT_CHARS)
+                .range("shareMultiplier", config.shareMultiplier, 1, 1L << 32)
+                .range("maxLineBytes", config.maxLineBytes, MIN_LINE_BYTES, MAX_LINE_BYTES)
+                .powerOfTwo("maxOutstanding", config.maxOutstanding, 1, ClientChecks.MAX_OUTSTANDING)
                 .throwIfAny();
-        return new ClientConfig(
-                Objects.requireNonNull(server),
-                tls,
-                localAddress,
-                user,
-                password,
-                userAgent,
-                versionMask,
-                extranonceSubscription,
-                suggestedDifficulty,
-                minimumDifficulty,
-                pipelinedHandshake,
-                shareMultiplier,
-                maxLineBytes,
-                maxOutstanding,
-                reconnect,
-                timeouts);
     }
 }

@@ -24,10 +24,10 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
     private final ListenerFan<Sv2Listener> listeners = new ListenerFan<>();
     private volatile ChannelRequest demand;
 
-    Sv2Client(Sv2ClientConfig config, @Nullable EventLoopGroup group) {
-        super(group, config.reconnect(), config.server());
+    Sv2Client(Sv2ClientConfig config, InetSocketAddress server, @Nullable EventLoopGroup group) {
+        super(group, config.reconnect, server);
         this.config = config;
-        this.demand = config.demand();
+        this.demand = new ChannelRequest(config.nominalHashRate, config.maxTarget);
     }
 
     public static Sv2ClientBuilder builder() {
@@ -172,7 +172,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
 
     @Override
     public int maxOutstanding() {
-        return config.maxOutstanding();
+        return config.maxOutstanding;
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.message.SetupFlags;
 import io.otedama.stratum.v2.noise.AuthorityKey;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,25 +38,11 @@ public final class Sv2ClientBuilder {
 
     private static final int MIN_FRAME_BYTES = 1_024;
 
+    private final Sv2ClientConfig config = new Sv2ClientConfig();
     private @Nullable InetSocketAddress server;
-    private @Nullable SocketAddress localAddress;
     private @Nullable EventLoopGroup group;
-    private @Nullable AuthorityKey authority;
-    private boolean encrypted = true;
     private boolean trustDecided;
     private final List<Sv2Listener> listeners = new ArrayList<>();
-    private String user = "";
-    private ChannelKind kind = ChannelKind.STANDARD;
-    private int minExtranonceSize;
-    private float nominalHashRate = 1_000_000;
-    private Target maxTarget = Target.MAX;
-    private long setupFlags = SetupFlags.REQUIRES_STANDARD_JOBS;
-    private int versionMask = BIP320_MASK;
-    private Device device = Device.OTEDAMA;
-    private int maxFrameBytes = DEFAULT_FRAME_BYTES;
-    private int maxOutstanding = 256;
-    private ReconnectPolicy reconnect = ReconnectPolicy.DEFAULT;
-    private ClientTimeouts timeouts = TIMEOUTS;
 
     Sv2ClientBuilder() {}
 
@@ -73,7 +58,7 @@ public final class Sv2ClientBuilder {
 
     /** Source address of the connection; port 0 lets the system choose. Default: the system chooses both. */
     public Sv2ClientBuilder localAddress(InetSocketAddress address) {
-        localAddress = address;
+        config.localAddress = address;
         return this;
     }
 
@@ -85,8 +70,8 @@ public final class Sv2ClientBuilder {
 
     /** Encrypts, and demands a certificate by this authority: at every connection, wherever a server sends the client. */
     public Sv2ClientBuilder authority(AuthorityKey key) {
-        authority = key;
-        encrypted = true;
+        config.authority = key;
+        config.encrypted = true;
         trustDecided = true;
         return this;
     }
@@ -96,16 +81,16 @@ public final class Sv2ClientBuilder {
      * known.
      */
     public Sv2ClientBuilder anyAuthority() {
-        authority = null;
-        encrypted = true;
+        config.authority = null;
+        config.encrypted = true;
         trustDecided = true;
         return this;
     }
 
     /** Does not encrypt. Servers take that from their own machine or network only. */
     public Sv2ClientBuilder plaintext() {
-        authority = null;
-        encrypted = false;
+        config.authority = null;
+        config.encrypted = false;
         trustDecided = true;
         return this;
     }
@@ -118,82 +103,82 @@ public final class Sv2ClientBuilder {
 
     /** Who is paid: an account, or an address and a worker's name. */
     public Sv2ClientBuilder user(String identity) {
-        user = identity;
+        config.user = identity;
         return this;
     }
 
     /** A standard channel with jobs of its own, the default. */
     public Sv2ClientBuilder standard() {
-        kind = ChannelKind.STANDARD;
-        minExtranonceSize = 0;
-        setupFlags = SetupFlags.REQUIRES_STANDARD_JOBS;
+        config.kind = ChannelKind.STANDARD;
+        config.minExtranonceSize = 0;
+        config.setupFlags = SetupFlags.REQUIRES_STANDARD_JOBS;
         return this;
     }
 
     /** An extended channel that leaves at least so many bytes of the extranonce to the miner. */
     public Sv2ClientBuilder extended(int minBytes) {
-        kind = ChannelKind.EXTENDED;
-        minExtranonceSize = minBytes;
-        setupFlags = 0;
+        config.kind = ChannelKind.EXTENDED;
+        config.minExtranonceSize = minBytes;
+        config.setupFlags = 0;
         return this;
     }
 
     /** An extended channel on which the miner selects the work himself: see {@link Sv2Client#setCustomJob}. */
     public Sv2ClientBuilder workSelection(int minBytes) {
         extended(minBytes);
-        setupFlags = SetupFlags.REQUIRES_WORK_SELECTION;
+        config.setupFlags = SetupFlags.REQUIRES_WORK_SELECTION;
         return this;
     }
 
     /** Other flags of SetupConnection than those that follow from the kind of channel; call it behind that. */
     public Sv2ClientBuilder setupFlags(long flags) {
-        setupFlags = flags;
+        config.setupFlags = flags;
         return this;
     }
 
     /** Hashes per second that the server may expect; decides on the first target. Default a million. */
     public Sv2ClientBuilder nominalHashRate(float hashesPerSecond) {
-        nominalHashRate = hashesPerSecond;
+        config.nominalHashRate = hashesPerSecond;
         return this;
     }
 
     /** Easiest target that the client can work with. Default: any. */
     public Sv2ClientBuilder maxTarget(Target target) {
-        maxTarget = target;
+        config.maxTarget = target;
         return this;
     }
 
     /** Bits of the version to roll where the job allows it, within {@link #BIP323_MASK}. Default {@link #BIP320_MASK}. */
     public Sv2ClientBuilder versionMask(int mask) {
-        versionMask = mask;
+        config.versionMask = mask;
         return this;
     }
 
     public Sv2ClientBuilder device(Device value) {
-        device = value;
+        config.device = value;
         return this;
     }
 
     /** Longest payload accepted from the server, in bytes. Default {@link #DEFAULT_FRAME_BYTES}. */
     public Sv2ClientBuilder maxFrameBytes(int bytes) {
-        maxFrameBytes = bytes;
+        config.maxFrameBytes = bytes;
         return this;
     }
 
     /** Submits without answer at any moment: a power of two, more than a server acknowledges at once. Default 256. */
     public Sv2ClientBuilder maxOutstanding(int submits) {
-        maxOutstanding = submits;
+        config.maxOutstanding = submits;
         return this;
     }
 
     public Sv2ClientBuilder reconnect(ReconnectPolicy policy) {
-        reconnect = policy;
+        config.reconnect = policy;
         return this;
     }
 
     /** Default {@link #TIMEOUTS}. */
     public Sv2ClientBuilder timeouts(ClientTimeouts limits) {
-        timeouts = limits;
+        config.timeouts = limits;
         return this;
     }
 
@@ -201,57 +186,38 @@ public final class Sv2ClientBuilder {
      * @throws ConfigurationException with every mistake found; nothing has been started then
      */
     public Sv2Client build() {
-        if (encrypted) {
+        if (config.encrypted) {
             Libraries.requireNoise(Sv2ClientBuilder.class);
         }
-        Sv2Client client = new Sv2Client(check(), group);
+        check();
+        Sv2Client client = new Sv2Client(config.copy(), Objects.requireNonNull(server), group);
         listeners.forEach(client::addListener);
         return client;
     }
 
-    Sv2ClientConfig check() {
+    private void check() {
         ClientChecks.of(server, group)
                 .range("listeners", listeners.size(), 0, ListenerFan.MAX_LISTENERS)
                 .require(trustDecided, "authority", "is missing", "Name the pool's key, or say plaintext.")
                 .require(
-                        !user.isEmpty() && Device.isSendable(user),
+                        !config.user.isEmpty() && Device.isSendable(config.user),
                         "user",
                         "is empty, too long or has control characters",
                         "Use 1 to 255 bytes.")
                 .require(
-                        ChannelRequest.isHashRate(nominalHashRate),
+                        ChannelRequest.isHashRate(config.nominalHashRate),
                         "nominalHashRate",
-                        "is " + nominalHashRate,
+                        "is " + config.nominalHashRate,
                         "Use > 0.")
-                .range("minExtranonceSize", minExtranonceSize, 0, ExtranonceSpace.MAX_BYTES)
-                .range("setupFlags", setupFlags, 0, 0xffff_ffffL)
-                .range("maxFrameBytes", maxFrameBytes, MIN_FRAME_BYTES, FrameHeader.MAX_PAYLOAD_BYTES)
-                .powerOfTwo("maxOutstanding", maxOutstanding, 1, ClientChecks.MAX_OUTSTANDING)
+                .range("minExtranonceSize", config.minExtranonceSize, 0, ExtranonceSpace.MAX_BYTES)
+                .range("setupFlags", config.setupFlags, 0, 0xffff_ffffL)
+                .range("maxFrameBytes", config.maxFrameBytes, MIN_FRAME_BYTES, FrameHeader.MAX_PAYLOAD_BYTES)
+                .powerOfTwo("maxOutstanding", config.maxOutstanding, 1, ClientChecks.MAX_OUTSTANDING)
                 .require(
-                        (versionMask & ~BIP323_MASK) == 0,
+                        (config.versionMask & ~BIP323_MASK) == 0,
                         "versionMask",
                         "has bits beyond 1fffffe0",
                         "Use a part of it.")
                 .throwIfAny();
-        return config(Objects.requireNonNull(server));
-    }
-
-    private Sv2ClientConfig config(InetSocketAddress target) {
-        return new Sv2ClientConfig(
-                target,
-                localAddress,
-                encrypted,
-                authority,
-                user,
-                kind,
-                new ChannelRequest(nominalHashRate, maxTarget),
-                setupFlags,
-                minExtranonceSize,
-                versionMask,
-                device,
-                maxFrameBytes,
-                maxOutstanding,
-                reconnect,
-                timeouts);
     }
 }

@@ -1,40 +1,47 @@
 package io.otedama.stratum.client.sv2;
 
+import io.otedama.chain.Target;
 import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.ReconnectPolicy;
+import io.otedama.stratum.v2.message.SetupFlags;
 import io.otedama.stratum.v2.noise.AuthorityKey;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checked settings of one client, made by {@link Sv2ClientBuilder}.
- *
- * @param authority who must have signed the server's certificate; null: every server is believed
- * @param setupFlags see SetupFlags
- * @param minExtranonceSize bytes that the miner wants to choose, for an extended channel
- * @param versionMask bits of the version that the client rolls where it may
- * @param maxOutstanding submits without answer at any moment; a power of two
- */
-record Sv2ClientConfig(
-        InetSocketAddress server,
-        @Nullable SocketAddress localAddress,
-        boolean encrypted,
-        @Nullable AuthorityKey authority,
-        String user,
-        ChannelKind kind,
-        ChannelRequest demand,
-        long setupFlags,
-        int minExtranonceSize,
-        int versionMask,
-        Device device,
-        int maxFrameBytes,
-        int maxOutstanding,
-        ReconnectPolicy reconnect,
-        ClientTimeouts timeouts) {
+/** Settings of one client, with their defaults. {@link Sv2ClientBuilder} fills them in; each client has a copy that never changes. */
+final class Sv2ClientConfig implements Cloneable {
+    @Nullable
+    SocketAddress localAddress;
 
-    @Override
-    public String toString() {
-        return "client of " + server + " as " + user;
+    /** Who must have signed the server's certificate; null: every server is believed. */
+    @Nullable
+    AuthorityKey authority;
+
+    boolean encrypted = true;
+    String user = "";
+    ChannelKind kind = ChannelKind.STANDARD;
+
+    /** Bytes that the miner wants to choose, for an extended channel. */
+    int minExtranonceSize;
+
+    float nominalHashRate = 1_000_000;
+    Target maxTarget = Target.MAX;
+    long setupFlags = SetupFlags.REQUIRES_STANDARD_JOBS;
+
+    /** Bits of the version that the client rolls where it may. */
+    int versionMask = Sv2ClientBuilder.BIP320_MASK;
+
+    Device device = Device.OTEDAMA;
+    int maxFrameBytes = Sv2ClientBuilder.DEFAULT_FRAME_BYTES;
+    int maxOutstanding = 256;
+    ReconnectPolicy reconnect = ReconnectPolicy.DEFAULT;
+    ClientTimeouts timeouts = Sv2ClientBuilder.TIMEOUTS;
+
+    Sv2ClientConfig copy() {
+        try {
+            return (Sv2ClientConfig) clone();
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("it is Cloneable", e);
+        }
     }
 }

@@ -53,14 +53,14 @@ final class Sv2Connection extends MessageLink {
         super(
                 number,
                 server,
-                config.localAddress(),
+                config.localAddress,
                 loop,
-                config.timeouts(),
-                new Trust(config.encrypted(), config.authority()),
-                config.maxFrameBytes());
+                config.timeouts,
+                new Trust(config.encrypted, config.authority),
+                config.maxFrameBytes);
         this.config = config;
         this.client = client;
-        this.shares = new ChannelSubmits(config.maxOutstanding());
+        this.shares = new ChannelSubmits(config.maxOutstanding);
         this.demand = client.demand();
     }
 
@@ -96,12 +96,12 @@ final class Sv2Connection extends MessageLink {
 
     @Override
     protected void begin() {
-        Device device = config.device();
+        Device device = config.device;
         send(new SetupConnection(
                 Protocol.MINING,
                 Protocol.VERSION,
                 Protocol.VERSION,
-                config.setupFlags(),
+                config.setupFlags,
                 server().getHostString(),
                 server().getPort(),
                 device.vendor(),
@@ -184,7 +184,7 @@ final class Sv2Connection extends MessageLink {
         setUp = true;
         setupFlags = success.flags();
         demand = client.demand();
-        boolean standard = config.kind() == ChannelKind.STANDARD;
+        boolean standard = config.kind == ChannelKind.STANDARD;
         if (standard && (setupFlags & SetupFlags.REQUIRES_EXTENDED_CHANNELS) != 0) {
             end(DisconnectReason.REFUSED, "setup: the server has extended channels only");
             return;
@@ -192,13 +192,13 @@ final class Sv2Connection extends MessageLink {
         send(
                 standard
                         ? new OpenStandardMiningChannel(
-                                REQUEST_ID, config.user(), demand.nominalHashRate(), demand.maxTarget())
+                                REQUEST_ID, config.user, demand.nominalHashRate(), demand.maxTarget())
                         : new OpenExtendedMiningChannel(
                                 REQUEST_ID,
-                                config.user(),
+                                config.user,
                                 demand.nominalHashRate(),
                                 demand.maxTarget(),
-                                config.minExtranonceSize()));
+                                config.minExtranonceSize));
     }
 
     private void onOpened(OpenStandardMiningChannelSuccess success) {
@@ -215,9 +215,9 @@ final class Sv2Connection extends MessageLink {
 
     private void onOpened(OpenExtendedMiningChannelSuccess success) {
         requireAwaited(ChannelKind.EXTENDED, success.requestId());
-        if (success.extranonceSize() < config.minExtranonceSize()) {
+        if (success.extranonceSize() < config.minExtranonceSize) {
             throw new ProtocolException("the server grants " + success.extranonceSize()
-                    + " bytes of extranonce, at least " + config.minExtranonceSize() + " were asked for");
+                    + " bytes of extranonce, at least " + config.minExtranonceSize + " were asked for");
         }
         open(new Sv2Channel(
                 number(),
@@ -230,7 +230,7 @@ final class Sv2Connection extends MessageLink {
     }
 
     private void requireAwaited(ChannelKind kind, long requestId) {
-        if (!setUp || dialog != null || config.kind() != kind || requestId != REQUEST_ID) {
+        if (!setUp || dialog != null || config.kind != kind || requestId != REQUEST_ID) {
             throw new ProtocolException("a channel was opened that nobody asked for, request " + requestId);
         }
     }
@@ -245,7 +245,7 @@ final class Sv2Connection extends MessageLink {
     }
 
     private void open(Sv2Channel granted) {
-        ChannelDialog opened = new ChannelDialog(granted, config.versionMask(), this, client, shares);
+        ChannelDialog opened = new ChannelDialog(granted, config.versionMask, this, client, shares);
         dialog = opened;
         ChannelRequest wanted = client.demand();
         if (!wanted.equals(demand)) { // it has changed while the server was asked
@@ -265,7 +265,7 @@ final class Sv2Connection extends MessageLink {
      * @param host empty: the same; {@code port} 0: the same
      */
     private void reconnect(String host, int port) {
-        boolean verified = config.authority() != null;
+        boolean verified = config.authority != null;
         boolean follows = !host.isEmpty() && (verified || Redirect.sameOwner(host, server().getHostString()));
         String to = follows ? host : server().getHostString();
         InetSocketAddress address = InetSocketAddress.createUnresolved(to, port == 0 ? server().getPort() : port);
