@@ -7,6 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.coin.JournalStarts;
 import io.otedama.coin.JournalStarts.Job;
 import io.otedama.coin.JournalStarts.Start;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ConfigRecord;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -30,8 +30,6 @@ import java.util.function.Predicate;
  * its own share is not there. One thread.
  */
 final class LateBlockSearch {
-    /** They share a block in the same way whatever shares came before it. */
-    private static final Set<String> TIMELESS = Set.of("", "solo", "pps");
 
     private final JournalSource journal;
     private final JournalStarts starts = new JournalStarts();
@@ -70,7 +68,7 @@ final class LateBlockSearch {
         switch (record.type()) {
             case CONFIG -> {
                 lastTerms = sequence;
-                countsShares |= !TIMELESS.contains(((ConfigRecord) new ConfigRecord().wrap(record)).scheme());
+                countsShares = countsShares || weighsShares((ConfigRecord) new ConfigRecord().wrap(record));
             }
             case SPLIT -> lastSplit = Math.max(lastSplit, ((SplitRecord) new SplitRecord().wrap(record)).splitId());
             case WEIGHING -> {
@@ -86,6 +84,12 @@ final class LateBlockSearch {
             }
             default -> {}
         }
+    }
+
+    /** Terms that no scheme here takes may have done so. */
+    private static boolean weighsShares(ConfigRecord record) {
+        PayoutTerms terms = new PayoutTerms(record.scheme(), PayoutTerms.parametersOf(record.parameters()), 0, 0, "");
+        return !terms.scheme().isEmpty() && (!terms.problems().isEmpty() || terms.weighsShares());
     }
 
     private Optional<Fault> fault(BlockRecord block) {

@@ -307,6 +307,18 @@ class LateBlockTest extends TwoMachines {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"solo:direct=no", "pps:reserve=900000000000"})
+    void theAuditNamesNoBlockOfASchemeThatWeighsNoShares(String terms) throws Exception {
+        journal.bootFormat = OLDER_RULES;
+        BlockClaim late = roundOfAliceAndBob(terms);
+        start("b", terms);
+        shares(CAROL, 4);
+        tellBare(late);
+        assertThat(audit().ledger().blocks()).hasSize(1);
+        assertThat(audit().late()).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {OLDER_RULES, OLDER_RULES + 1})
     void aForgottenSplitIsOwedAgainOnlyWhereAnOlderVersionDidSo(int rules) throws Exception {
         journal.bootFormat = rules;

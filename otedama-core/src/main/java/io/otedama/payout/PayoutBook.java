@@ -45,6 +45,11 @@ public interface PayoutBook {
         return false;
     }
 
+    /** False when a block is shared in the same way whatever shares came before it: then it does not matter when the books hear of it. */
+    default boolean weighsShares() {
+        return !bearsRisk();
+    }
+
     /** Blocks, a new previous block, or a deposit have changed what the scheme may go by. */
     default void onTerms(JobTerms terms, ReserveAccount reserve) {}
 

@@ -152,6 +152,11 @@ public record PayoutTerms(
         return book().bearsRisk();
     }
 
+    /** Whether earlier shares decide how a block is shared. */
+    public boolean weighsShares() {
+        return book().weighsShares();
+    }
+
     /** What the operator has put into the reserve of a scheme that {@link #bearsRisk}, base units. */
     public long deposit() {
         return book().deposit();

@@ -40,6 +40,11 @@ public final class SoloScheme implements PayoutScheme {
         }
 
         @Override
+        public boolean weighsShares() {
+            return false;
+        }
+
+        @Override
         public DirectPayment direct() {
             return paysDirectly ? DirectPayment.OWNER : DirectPayment.NONE;
         }
