@@ -15,6 +15,7 @@ import io.otedama.spi.PoolComponent;
 import io.otedama.spi.Wallet;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -48,7 +49,7 @@ public final class PayoutRun implements PoolComponent {
     private final OperatorDecisions decisions;
     private final PayoutRounds rounds;
     private final ErrorHandler errors;
-    private final PayoutRequests requests = new PayoutRequests(MAX_WAITING);
+    private final BlockingQueue<Request> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Thread thread;
     private volatile boolean closed;
     private CompletableFuture<Long> spendable = CompletableFuture.completedFuture(0L); // guarded by this
@@ -124,9 +125,12 @@ public final class PayoutRun implements PoolComponent {
         round();
         while (!closed) {
             try {
-                if (!requests.doNext(
-                        TimeUnit.MILLISECONDS.convert(context.policy().checkInterval()))) {
+                Request request = waiting.poll(
+                        TimeUnit.MILLISECONDS.convert(context.policy().checkInterval()), TimeUnit.MILLISECONDS);
+                if (request == null) {
                     round();
+                } else {
+                    request.run();
                 }
             } catch (InterruptedException e) {
                 return; // only close() interrupts
@@ -257,7 +261,7 @@ public final class PayoutRun implements PoolComponent {
     }
 
     private CompletableFuture<PayoutStatus> explain(IntSupplier decision) {
-        return requests.add(() -> {
+        return request(() -> {
             int count = decision.getAsInt();
             round();
             return status().afterExplaining(count);
@@ -265,11 +269,20 @@ public final class PayoutRun implements PoolComponent {
     }
 
     private CompletableFuture<PayoutStatus> order(Runnable task) {
-        return requests.add(() -> {
+        return request(() -> {
             task.run();
             round();
             return status();
         });
+    }
+
+    /** Fails when too many wait, or this is closed. */
+    private CompletableFuture<PayoutStatus> request(Supplier<PayoutStatus> task) {
+        Request request = new Request(task, new CompletableFuture<>());
+        if (closed || !waiting.offer(request) || (closed && waiting.remove(request))) {
+            request.refuse();
+        }
+        return request.answer;
     }
 
     @Override
@@ -285,11 +298,13 @@ public final class PayoutRun implements PoolComponent {
     public void close() {
         closed = true;
         rounds.close();
-        requests.close();
+
         thread.interrupt();
         closeWallet(); // breaks a call under way
         Threads.join(thread, CLOSE_WAIT_MS);
-        requests.refuseWaiting();
+        for (Request left = waiting.poll(); left != null; left = waiting.poll()) {
+            left.refuse();
+        }
     }
 
     private void closeWallet() {
@@ -302,66 +317,18 @@ public final class PayoutRun implements PoolComponent {
         }
     }
 
-    /** What somebody asks the payments' thread to do, one after the other. Any thread. */
-    private static final class PayoutRequests {
-        private final ArrayBlockingQueue<Request> waiting;
-        private volatile boolean closed;
-
-        /**
-         * @param most requests that may wait; one more is refused
-         */
-        PayoutRequests(int most) {
-            this.waiting = new ArrayBlockingQueue<>(most);
-        }
-
-        /** Fails when there are too many or this is closed. */
-        CompletableFuture<PayoutStatus> add(Supplier<PayoutStatus> task) {
-            Request request = new Request(task, new CompletableFuture<>());
-            if (closed || !waiting.offer(request)) {
-                request.refuse();
-            } else if (closed && waiting.remove(request)) {
-                request.refuse();
-            }
-            return request.answer;
-        }
-
-        /**
-         * Does the next one.
-         *
-         * @return false when none came in that time
-         */
-        boolean doNext(long millis) throws InterruptedException {
-            Request request = waiting.poll(millis, TimeUnit.MILLISECONDS);
-            if (request != null) {
-                request.run();
-            }
-            return request != null;
-        }
-
-        /** No further ones. */
-        void close() {
-            closed = true;
-        }
-
-        void refuseWaiting() {
-            for (Request left = waiting.poll(); left != null; left = waiting.poll()) {
-                left.refuse();
+    /** What somebody asks the payments' thread to do. */
+    private record Request(Supplier<PayoutStatus> task, CompletableFuture<PayoutStatus> answer) {
+        void run() {
+            try {
+                answer.complete(task.get());
+            } catch (RuntimeException | Error e) {
+                answer.completeExceptionally(e);
             }
         }
 
-        private record Request(Supplier<PayoutStatus> task, CompletableFuture<PayoutStatus> answer) {
-            void run() {
-                try {
-                    answer.complete(task.get());
-                } catch (RuntimeException | Error e) {
-                    answer.completeExceptionally(e);
-                }
-            }
-
-            void refuse() {
-                answer.completeExceptionally(
-                        new PoolException("payments are closed or have too many requests already"));
-            }
+        void refuse() {
+            answer.completeExceptionally(new PoolException("payments are closed or have too many requests already"));
         }
     }
 }
