@@ -9,6 +9,7 @@ import io.otedama.coin.CoinBooks;
 import io.otedama.coin.DirectSplits;
 import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.Job;
@@ -24,7 +25,6 @@ import io.otedama.spi.JobRecord;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.PoolClock;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -136,10 +136,8 @@ final class JobPublishing implements JobPublisher {
 
     private Solution unsolved(Job job) {
         JobVariant variant = job.variant(ClientClass.STANDARD);
-        int bytes = variant.coinbasePrefix().length + extranonceBytes + variant.coinbaseSuffix().length;
-        byte[] coinbase = Arrays.copyOf(variant.coinbasePrefix(), bytes);
-        byte[] suffix = variant.coinbaseSuffix();
-        System.arraycopy(suffix, 0, coinbase, bytes - suffix.length, suffix.length);
+        byte[] coinbase =
+                ByteArrays.concat(variant.coinbasePrefix(), new byte[extranonceBytes], variant.coinbaseSuffix());
         return new Solution(job, variant, Hash256.ZERO, new byte[BlockHeader.BYTES], coinbase, 0);
     }
 

@@ -1,6 +1,5 @@
 package io.otedama.accounting;
 
-import io.otedama.internal.LittleEndian;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.MergedName;
@@ -15,10 +14,7 @@ import java.util.List;
  * the thread of the pool's books, or by whoever replays before that starts.
  */
 public final class MergedBooks implements AutoCloseable {
-    private static final int MAX_WORKER_BYTES = 512;
 
-    private final String chain;
-    private final String ticker;
     private final MergedJournal journal;
     private final Accounting books;
 
@@ -28,20 +24,19 @@ public final class MergedBooks implements AutoCloseable {
      * @param ticker of the chain in the names of workers
      */
     public MergedBooks(JournalSource pool, String chain, String ticker) {
-        this.chain = chain;
-        this.ticker = ticker;
+
         this.journal = new MergedJournal(pool, chain, ticker);
         this.books = new Accounting(journal);
     }
 
     /** Name of the chain. */
     public String chain() {
-        return chain;
+        return journal.chain();
     }
 
     /** By which miners name their addresses there. */
     public String ticker() {
-        return ticker;
+        return journal.ticker();
     }
 
     /** What these books go by. */
@@ -77,12 +72,9 @@ public final class MergedBooks implements AutoCloseable {
         List<RecordView> missing = new ArrayList<>();
         if (!books.outlook().hasModernTerms()) {
             pool.workers().names().forEach((id, name) -> {
-                String account = MergedName.account(name, ticker);
+                String account = MergedName.account(name, ticker());
                 if (!account.isEmpty() && books.workers().name(id).isEmpty()) {
-                    missing.add(MergedRecord.of(
-                            chain,
-                            new WorkerRecord()
-                                    .encode(LittleEndian.bytes(MAX_WORKER_BYTES), nowMillis, id, name, account)));
+                    missing.add(MergedRecord.of(chain(), WorkerRecord.of(nowMillis, id, name, account)));
                 }
             });
         }

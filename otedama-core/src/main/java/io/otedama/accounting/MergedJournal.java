@@ -1,6 +1,5 @@
 package io.otedama.accounting;
 
-import io.otedama.internal.LittleEndian;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.MergedName;
@@ -58,14 +57,8 @@ public record MergedJournal(JournalSource pool, String chain, String ticker) imp
         if (account.isEmpty()) {
             return foreign(record);
         }
-        // the account is a part of the name
-        WorkerRecord here = new WorkerRecord()
-                .encode(
-                        LittleEndian.bytes(2 * record.length()),
-                        worker.epochMillis(),
-                        worker.workerId(),
-                        worker.workerName(),
-                        account);
+
+        WorkerRecord here = WorkerRecord.of(worker.epochMillis(), worker.workerId(), worker.workerName(), account);
         here.assignSequence(worker.sequence());
         return here;
     }

@@ -5,6 +5,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Sha256d;
+import io.otedama.internal.ByteArrays;
 import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.Job;
 import io.otedama.job.JobFactory;
@@ -13,7 +14,6 @@ import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
-import java.nio.ByteBuffer;
 
 /**
  * A block as the pool makes it that nobody has mined, for a node to judge (BIP 23). Pure.
@@ -34,12 +34,8 @@ public final class BlockProposal {
         Job job = new JobFactory(ExtranonceLayout.DEFAULT, poolScript, "", (v, c, b) -> split, s -> {}, 0)
                 .make(template, Purpose.NEW_BLOCK, template.curTime());
         JobVariant variant = job.variant(ClientClass.STANDARD); // smaller ones may have no room for the split
-        byte[] prefix = variant.coinbasePrefix();
-        byte[] suffix = variant.coinbaseSuffix();
-        byte[] coinbase = ByteBuffer.allocate(prefix.length + ExtranonceLayout.DEFAULT.totalSize() + suffix.length)
-                .put(prefix)
-                .put(prefix.length + ExtranonceLayout.DEFAULT.totalSize(), suffix)
-                .array();
+        byte[] extranonce = new byte[ExtranonceLayout.DEFAULT.totalSize()];
+        byte[] coinbase = ByteArrays.concat(variant.coinbasePrefix(), extranonce, variant.coinbaseSuffix());
         Hash256 root = MerkleTree.fold(Sha256d.of(coinbase), job.merkleBranch());
         byte[] header = new BlockHeader(
                         template.version(), job.previousBlock(), root, (int) job.curTime(), job.bits(), 0)

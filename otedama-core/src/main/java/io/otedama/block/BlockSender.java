@@ -115,9 +115,7 @@ public final class BlockSender implements AutoCloseable {
             }
             block.onSent();
         };
-        try {
-            afterwards.execute(() -> errors.guard("block " + block.hash(), rest));
-        } catch (RejectedExecutionException e) {
+        if (!Threads.offer(afterwards, () -> errors.guard("block " + block.hash(), rest))) {
             rest.run(); // the block is out already
         }
     }

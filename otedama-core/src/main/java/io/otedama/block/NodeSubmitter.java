@@ -143,15 +143,7 @@ public final class NodeSubmitter {
 
         /** Lets those behind it try first; false when there are none, or none may line up any more. */
         private boolean linesUpAgain() {
-            if (thread.getQueue().isEmpty()) {
-                return false;
-            }
-            try {
-                thread.execute(this);
-                return true;
-            } catch (RejectedExecutionException e) {
-                return false;
-            }
+            return !thread.getQueue().isEmpty() && Threads.offer(thread, this);
         }
     }
 

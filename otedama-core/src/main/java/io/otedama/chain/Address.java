@@ -2,6 +2,7 @@ package io.otedama.chain;
 
 import io.otedama.error.AddressException;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -110,9 +111,7 @@ public final class Address {
             return "";
         }
         byte[] program = Bech32.toDigits(Arrays.copyOfRange(script, 2, script.length));
-        byte[] digits = new byte[1 + program.length];
-        digits[0] = (byte) (op == 0 ? 0 : op - OP_1 + 1);
-        System.arraycopy(program, 0, digits, 1, program.length);
+        byte[] digits = ByteArrays.concat(new byte[] {(byte) (op == 0 ? 0 : op - OP_1 + 1)}, program);
         return Bech32.encode(network.bech32Prefix(), digits, op == 0 ? Bech32.Variant.BECH32 : Bech32.Variant.BECH32M);
     }
 
@@ -125,12 +124,9 @@ public final class Address {
 
     private static String hash(byte[] script, int from, int version, boolean ofScript, Network network) {
         String prefix = network.rules().cashaddrPrefix();
-        if (!prefix.isEmpty()) {
-            return CashAddress.encode(prefix, ofScript, Arrays.copyOfRange(script, from, from + HASH_BYTES));
-        }
-        byte[] payload = new byte[1 + HASH_BYTES];
-        payload[0] = (byte) version;
-        System.arraycopy(script, from, payload, 1, HASH_BYTES);
-        return Base58.encodeChecked(payload);
+        byte[] hash = Arrays.copyOfRange(script, from, from + HASH_BYTES);
+        return prefix.isEmpty()
+                ? Base58.encodeChecked(ByteArrays.concat(new byte[] {(byte) version}, hash))
+                : CashAddress.encode(prefix, ofScript, hash);
     }
 }

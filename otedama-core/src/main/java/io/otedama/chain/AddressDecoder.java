@@ -1,6 +1,7 @@
 package io.otedama.chain;
 
 import io.otedama.error.AddressException;
+import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -147,11 +148,8 @@ final class AddressDecoder {
         int version = decoded.digits()[0];
         byte[] program = Bech32.toBytes(decoded.digits(), 1);
         checkWitness(version, program.length, decoded.variant());
-        byte[] script = new byte[2 + program.length];
-        script[0] = (byte) (version == 0 ? 0 : 0x50 + version);
-        script[1] = (byte) program.length;
-        System.arraycopy(program, 0, script, 2, program.length);
-        return script;
+        return ByteArrays.concat(
+                new byte[] {(byte) (version == 0 ? 0 : 0x50 + version), (byte) program.length}, program);
     }
 
     private static void checkWitness(int version, int programBytes, Bech32.Variant variant) {
@@ -207,11 +205,7 @@ final class AddressDecoder {
     }
 
     private static byte[] hashScript(byte[] head, byte[] payload, byte[] tail) {
-        byte[] script = new byte[head.length + HASH160_BYTES + tail.length];
-        System.arraycopy(head, 0, script, 0, head.length);
-        System.arraycopy(payload, 1, script, head.length, HASH160_BYTES);
-        System.arraycopy(tail, 0, script, head.length + HASH160_BYTES, tail.length);
-        return script;
+        return ByteArrays.concat(head, Arrays.copyOfRange(payload, 1, 1 + HASH160_BYTES), tail);
     }
 
     private boolean hasPrefixOf(Network n) {

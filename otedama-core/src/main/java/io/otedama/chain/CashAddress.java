@@ -1,5 +1,6 @@
 package io.otedama.chain;
 
+import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 
 /**
@@ -68,9 +69,7 @@ final class CashAddress {
 
     /** The address without its prefix, as miners use it for a name. */
     static String encode(String prefix, boolean ofScript, byte[] hash) {
-        byte[] payload = new byte[1 + HASH_BYTES];
-        payload[0] = (byte) (ofScript ? 1 << TYPE_SHIFT : 0);
-        System.arraycopy(hash, 0, payload, 1, HASH_BYTES);
+        byte[] payload = ByteArrays.concat(new byte[] {(byte) (ofScript ? 1 << TYPE_SHIFT : 0)}, hash);
         byte[] data = Bech32.toDigits(payload);
         byte[] digits = Arrays.copyOf(data, data.length + CHECKSUM_DIGITS);
         long checksum = checksum(prefix, digits);

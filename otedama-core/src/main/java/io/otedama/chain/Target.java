@@ -1,18 +1,15 @@
 package io.otedama.chain;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
+import io.otedama.internal.LittleEndian;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 
 /**
  * A 256-bit threshold: a hash, read as a little-endian integer, meets it when it is not greater. Four words, so that the
  * compare on the share path neither allocates nor branches more than it must.
  */
 public final class Target implements Comparable<Target> {
-    private static final VarHandle LONG_LE =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
     private static final BigInteger TWO_256 = BigInteger.ONE.shiftLeft(256);
 
     /** 2^256 - 1: every hash meets it. */
@@ -113,35 +110,35 @@ public final class Target implements Comparable<Target> {
             throw new IllegalArgumentException("a target needs 32 bytes, found " + (bytes.length - offset));
         }
         return new Target(
-                (long) LONG_LE.get(bytes, offset + 24),
-                (long) LONG_LE.get(bytes, offset + 16),
-                (long) LONG_LE.get(bytes, offset + 8),
-                (long) LONG_LE.get(bytes, offset));
+                (long) LittleEndian.LONGS.get(bytes, offset + 24),
+                (long) LittleEndian.LONGS.get(bytes, offset + 16),
+                (long) LittleEndian.LONGS.get(bytes, offset + 8),
+                (long) LittleEndian.LONGS.get(bytes, offset));
     }
 
     /** Writes the 32 bytes, little endian. */
     public void writeLittleEndian(byte[] out, int offset) {
-        LONG_LE.set(out, offset + 24, w3);
-        LONG_LE.set(out, offset + 16, w2);
-        LONG_LE.set(out, offset + 8, w1);
-        LONG_LE.set(out, offset, w0);
+        LittleEndian.LONGS.set(out, offset + 24, w3);
+        LittleEndian.LONGS.set(out, offset + 16, w2);
+        LittleEndian.LONGS.set(out, offset + 8, w1);
+        LittleEndian.LONGS.set(out, offset, w0);
     }
 
     /** True when the 32-byte hash at {@code offset} (internal order) is not greater than this target. */
     public boolean isMetBy(byte[] hash, int offset) {
-        long h = (long) LONG_LE.get(hash, offset + 24);
+        long h = (long) LittleEndian.LONGS.get(hash, offset + 24);
         if (h != w3) {
             return Long.compareUnsigned(h, w3) < 0;
         }
-        h = (long) LONG_LE.get(hash, offset + 16);
+        h = (long) LittleEndian.LONGS.get(hash, offset + 16);
         if (h != w2) {
             return Long.compareUnsigned(h, w2) < 0;
         }
-        h = (long) LONG_LE.get(hash, offset + 8);
+        h = (long) LittleEndian.LONGS.get(hash, offset + 8);
         if (h != w1) {
             return Long.compareUnsigned(h, w1) < 0;
         }
-        return Long.compareUnsigned((long) LONG_LE.get(hash, offset), w0) <= 0;
+        return Long.compareUnsigned((long) LittleEndian.LONGS.get(hash, offset), w0) <= 0;
     }
 
     /** True when {@code hash}, read as a number, is not greater than this target. */

@@ -2,7 +2,6 @@ package io.otedama.coin;
 
 import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockListener.TrackedBlock;
-import io.otedama.internal.LittleEndian;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.session.Worker;
 import io.otedama.session.WorkerTable;
@@ -16,7 +15,6 @@ import java.util.Optional;
  * are, so the name counts. Any thread.
  */
 public record BlockFinders(SharePipeline pipeline, WorkerTable workers, PoolClock clock) {
-    private static final int MAX_WORKER_BYTES = 4_096;
 
     /** No worker has this number: the books take it for the pool. */
     private static final int NOBODY = -1;
@@ -55,12 +53,6 @@ public record BlockFinders(SharePipeline pipeline, WorkerTable workers, PoolCloc
     }
 
     private WorkerRecord record(Worker worker) {
-        return new WorkerRecord()
-                .encode(
-                        LittleEndian.bytes(MAX_WORKER_BYTES),
-                        clock.epochMillis(),
-                        worker.id(),
-                        worker.name(),
-                        worker.account());
+        return WorkerRecord.of(clock.epochMillis(), worker.id(), worker.name(), worker.account());
     }
 }

@@ -5,6 +5,7 @@ import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.MerkleTree;
+import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
 import io.otedama.pow.PowHasher;
@@ -35,19 +36,27 @@ public final class AuxPowRules {
     private final List<Hash256> treeBranch;
     private final int slot;
     private final byte[] parent;
+    private final int length;
 
-    private AuxPowRules(ByteBuffer in) {
-        int start = in.position();
-        this.script = skipTransaction(in);
-        byte[] coinbase = new byte[in.position() - start];
-        in.get(start, coinbase);
-        this.coinbaseId = Sha256d.of(coinbase);
+    private AuxPowRules(byte[] bytes, int offset) {
+        ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(offset);
+        RawTransaction coinbase = RawTransaction.parse(bytes, in.position());
+        byte[] stripped = coinbase.withoutWitness();
+        ByteBuffer body = coinbase.body();
+        if (stripped.length != coinbase.length() || CompactSize.read(body) == 0) {
+            throw new IllegalArgumentException("the parent's coinbase has no input, or a witness");
+        }
+        skip(body, Hash256.BYTES + Integer.BYTES);
+        this.script = take(body, CompactSize.read(body));
+        this.coinbaseId = Sha256d.of(stripped);
+        skip(in, coinbase.length());
         skip(in, Hash256.BYTES);
         this.coinbaseBranch = branch(in);
         this.coinbaseIndex = in.getInt();
         this.treeBranch = branch(in);
         this.slot = in.getInt();
         this.parent = take(in, BlockHeader.BYTES);
+        this.length = in.position() - offset;
     }
 
     /**
@@ -60,7 +69,7 @@ public final class AuxPowRules {
      * @throws IllegalArgumentException when the bytes end too early or are no AuxPoW
      */
     public static String fault(byte[] proof, Hash256 block, int chainId, Target target, PowHasher hasher) {
-        AuxPowRules rules = read(ByteBuffer.wrap(proof).order(ByteOrder.LITTLE_ENDIAN));
+        AuxPowRules rules = read(proof, 0);
         String structure = rules.structure(block, chainId);
         if (!structure.isEmpty()) {
             return structure;
@@ -76,14 +85,12 @@ public final class AuxPowRules {
      * @throws IllegalArgumentException when there is none
      */
     public static int length(byte[] bytes, int offset) {
-        ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(offset);
-        read(in);
-        return in.position() - offset;
+        return read(bytes, offset).length;
     }
 
-    private static AuxPowRules read(ByteBuffer in) {
+    private static AuxPowRules read(byte[] bytes, int offset) {
         try {
-            return new AuxPowRules(in);
+            return new AuxPowRules(bytes, offset);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("the AuxPoW ends too early", e);
         }
@@ -150,27 +157,6 @@ public final class AuxPowRules {
             }
         }
         return -1;
-    }
-
-    /** Reads a transaction without witness; returns the script of its first input. */
-    private static byte[] skipTransaction(ByteBuffer in) {
-        skip(in, Integer.BYTES);
-        byte[] first = null;
-        for (long inputs = CompactSize.read(in); inputs > 0; inputs--) {
-            skip(in, Hash256.BYTES + Integer.BYTES);
-            byte[] its = take(in, CompactSize.read(in));
-            first = first == null ? its : first;
-            skip(in, Integer.BYTES);
-        }
-        for (long outputs = CompactSize.read(in); outputs > 0; outputs--) {
-            skip(in, Long.BYTES);
-            skip(in, CompactSize.read(in));
-        }
-        skip(in, Integer.BYTES);
-        if (first == null) {
-            throw new IllegalArgumentException("the parent's coinbase has no input, or a witness");
-        }
-        return first;
     }
 
     private static List<Hash256> branch(ByteBuffer in) {

@@ -85,7 +85,41 @@ final class ChildBlocks {
     void submit(MergedWork work, byte[] proof, long jobNumber, int workerId) {
         last = work.height() + " on its way";
         untaken.incrementAndGet();
-        sender.send(new Solved(work, proof, listener.claim(number, work, jobNumber, workerId)));
+        sender.send(solved(work, proof, listener.claim(number, work, jobNumber, workerId)));
+    }
+
+    private BlockSender.Found solved(MergedWork work, byte[] proof, BlockClaim claim) {
+        return new BlockSender.Found() {
+            @Override
+            public Hash256 hash() {
+                return work.hash();
+            }
+
+            @Override
+            public int height() {
+                return work.height();
+            }
+
+            @Override
+            public byte[] bytes() {
+                return proof;
+            }
+
+            @Override
+            public BlockClaim claim() {
+                return claim;
+            }
+
+            @Override
+            public CompletableFuture<?> record() {
+                return listener.onFound(number, claim);
+            }
+
+            @Override
+            public void onAnswer(SubmitResult answer) {
+                answered(work, answer);
+            }
+        };
     }
 
     /** A block that its daemon would refuse, by our own check of the proof: it is not sent. */
@@ -155,48 +189,5 @@ final class ChildBlocks {
 
     BlockSender sender() {
         return sender;
-    }
-
-    /** One block on its way. */
-    private final class Solved implements BlockSender.Found {
-        private final MergedWork work;
-        private final byte[] proof;
-        private final BlockClaim claim;
-
-        private Solved(MergedWork work, byte[] proof, BlockClaim claim) {
-            this.work = work;
-            this.proof = proof;
-            this.claim = claim;
-        }
-
-        @Override
-        public Hash256 hash() {
-            return work.hash();
-        }
-
-        @Override
-        public int height() {
-            return work.height();
-        }
-
-        @Override
-        public byte[] bytes() {
-            return proof;
-        }
-
-        @Override
-        public BlockClaim claim() {
-            return claim;
-        }
-
-        @Override
-        public CompletableFuture<?> record() {
-            return listener.onFound(number, claim);
-        }
-
-        @Override
-        public void onAnswer(SubmitResult answer) {
-            answered(work, answer);
-        }
     }
 }

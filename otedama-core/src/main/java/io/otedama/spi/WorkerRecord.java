@@ -1,5 +1,6 @@
 package io.otedama.spi;
 
+import io.otedama.internal.LittleEndian;
 import java.nio.ByteBuffer;
 
 /**
@@ -23,6 +24,12 @@ public final class WorkerRecord extends RecordView {
         beginWithTexts(bytes, RecordType.WORKER, epochMillis, NAME_OFFSET, name, account);
         bytes.putInt(24, workerId);
         return this;
+    }
+
+    /** As {@link #encode}, into bytes of its own. */
+    public static WorkerRecord of(long epochMillis, int workerId, String name, String account) {
+        ByteBuffer bytes = LittleEndian.bytes(NAME_OFFSET + textBytes(name) + textBytes(account));
+        return new WorkerRecord().encode(bytes, epochMillis, workerId, name, account);
     }
 
     public int workerId() {
