@@ -13,6 +13,7 @@ import io.otedama.bench.curve.CurveCommand;
 import io.otedama.bench.jmh.JmhCommand;
 import io.otedama.bench.load.LoadCommand;
 import io.otedama.bench.load.TipCommand;
+import io.otedama.bench.node.MockNodeCommand;
 import io.otedama.bench.run.UserPath;
 import io.otedama.bench.summary.SummaryCommand;
 import java.io.IOException;

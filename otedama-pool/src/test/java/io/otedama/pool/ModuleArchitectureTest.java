@@ -50,6 +50,7 @@ class ModuleArchitectureTest {
             "io.otedama.node",
             "io.otedama.node.notify",
             "io.otedama.node.regtest",
+            "io.otedama.node.regtest.rpc",
             "io.otedama.node.rpc",
             "io.otedama.node.wallet",
             "io.otedama.p2p",
@@ -192,7 +193,7 @@ class ModuleArchitectureTest {
         String name = packageName(type);
         String first =
                 name.equals(ROOT) ? "" : name.substring(ROOT.length() + 1).replaceFirst("\\..*", "");
-        if (name.equals(ROOT + "." + REGTEST)) {
+        if (name.startsWith(ROOT + "." + REGTEST)) {
             first = REGTEST;
         }
         return module.equals(CORE) ? !named.contains(first) : module.equals(first);

@@ -190,7 +190,6 @@ class TidyTest {
                 .allSatisfy(reason -> assertThat(reason).hasSizeGreaterThan(20));
     }
 
-    /** In the module that owns it: benchmarks lie in the packages of what they measure. */
     @Test
     void everyMainPackageIsExplainedOnce() {
         Map<Boolean, List<Path>> pages = MAIN.stream()
@@ -201,11 +200,10 @@ class TidyTest {
         assertThat(pages.get(true)).doesNotHaveDuplicates().containsAll(pages.get(false));
     }
 
-    /** Whoever looks for a class reads one short list. Benchmarks lie in the packages of what they measure. */
+    /** Whoever looks for a class reads one short list. */
     @Test
     void packagesAreShort() {
         Map<String, Long> files = MAIN.stream()
-                .filter(file -> !file.path().startsWith("benchmarks"))
                 .collect(Collectors.groupingBy(
                         file -> packageOf(file).toString().replace('/', '.'), Collectors.counting()));
         assertThat(files.entrySet().stream()

@@ -1,28 +1,19 @@
 package io.otedama.bench.bare;
 
 import io.otedama.bench.run.LoopbackAddress;
-import io.otedama.bench.run.StopLatch;
+import io.otedama.bench.run.ServingCommand;
 import io.otedama.chain.Difficulty;
-import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Serves the floor until it is stopped. */
 @Command(
         name = "bare",
         description = "The floor: a Netty loop that parses submits, checks their hashes and echoes the answer.",
         footer = {"", "Prints 'bare: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."})
-public final class BareCommand implements Callable<Integer> {
-    @Spec
-    private @Nullable CommandSpec spec;
+public final class BareCommand extends ServingCommand {
 
     @Option(
             names = "--listen",
@@ -60,25 +51,11 @@ public final class BareCommand implements Callable<Integer> {
     private double jobEverySeconds;
 
     @Override
-    public Integer call() throws InterruptedException {
-        try (StopLatch stop = StopLatch.ofProcess();
-                BareServer server = new BareServer(config())) {
-            server.start();
-            PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-            out.println("bare: listening on " + listen.getHostString() + ":"
-                    + server.localAddress().getPort());
-            out.flush();
-            stop.await();
-        }
-        return 0;
-    }
-
-    private BareConfig config() {
-        try {
-            Duration jobEvery = Duration.ofNanos(Math.round(jobEverySeconds * 1e9));
-            return new BareConfig(listen, loops, branches, extranonce2, Difficulty.of(difficulty), jobEvery);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(Objects.requireNonNull(spec).commandLine(), e.getMessage(), e);
-        }
+    protected String start() {
+        Duration jobEvery = Duration.ofNanos(Math.round(jobEverySeconds * 1e9));
+        BareServer server = new BareServer(
+                new BareConfig(listen, loops, branches, extranonce2, Difficulty.of(difficulty), jobEvery));
+        server.start();
+        return listen.getHostString() + ":" + server.localAddress().getPort();
     }
 }

@@ -5,12 +5,11 @@ import io.otedama.bench.load.LoadPlan;
 import io.otedama.bench.load.LoadRun;
 import io.otedama.bench.load.Measurement;
 import io.otedama.bench.load.Pace;
+import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
-import io.otedama.node.regtest.MockNodeConfig;
-import io.otedama.node.regtest.SubmitObserver;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.transport.StratumLimits;
@@ -54,13 +53,12 @@ public final class AllocationCase extends CaseCommand {
                         .requestBurst(UNLIMITED)
                         .build())
                 .build());
-        MockNodeConfig chain = MockNodeConfig.of(Network.BITCOIN, TRANSACTIONS, MockNodeConfig.DIFFICULTY_1_BITS);
+        MockNodeConfig chain = MockNodeConfig.of(Network.BITCOIN, TRANSACTIONS);
         PipelineConfig pipeline = PipelineConfig.forCores(Runtime.getRuntime().availableProcessors())
                 .withDuplicates(2 * seconds * MOST_PER_SECOND, SHARES_PER_BLOCK);
         try (ScratchDirectory data = new ScratchDirectory();
                 MeasuredPool pool = new MeasuredPool(
                         chain,
-                        SubmitObserver.NOBODY,
                         server,
                         Difficulty.MIN,
                         settings -> settings.pipeline(pipeline)

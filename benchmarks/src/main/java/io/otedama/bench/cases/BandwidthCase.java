@@ -1,12 +1,11 @@
 package io.otedama.bench.cases;
 
+import io.otedama.bench.node.MockNode;
+import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.Waits;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
-import io.otedama.node.regtest.MockNode;
-import io.otedama.node.regtest.MockNodeConfig;
-import io.otedama.node.regtest.SubmitObserver;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.Sv2Config;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
@@ -66,10 +65,8 @@ public final class BandwidthCase extends CaseCommand {
         StratumServer server = new StratumServer(MeasuredPool.server()
                 .sv2(Sv2Config.of(AuthorityKeyPair.generate(new SecureRandom())))
                 .build());
-        MockNodeConfig chain =
-                MockNodeConfig.of(Network.BITCOIN_REGTEST, transactions, MockNodeConfig.DIFFICULTY_1_BITS);
-        try (MeasuredPool pool =
-                new MeasuredPool(chain, SubmitObserver.NOBODY, server, difficulty, settings -> settings)) {
+        MockNodeConfig chain = MockNodeConfig.of(Network.BITCOIN_REGTEST, transactions);
+        try (MeasuredPool pool = new MeasuredPool(chain, server, difficulty, settings -> settings)) {
             return measure(pool.node, server);
         }
     }
@@ -84,7 +81,7 @@ public final class BandwidthCase extends CaseCommand {
             pairs.values().forEach(Pair::begin);
             for (int second = 0; second < seconds; second += BLOCK_SECONDS) {
                 Waits.millis(1_000L * Math.min(BLOCK_SECONDS, seconds - second));
-                node.newBlock();
+                node.chain().newBlock();
             }
             await(() -> pairs.values().stream().allMatch(pair -> pair.mining.shares() > 0));
             pairs.values().forEach(pair -> pair.mining.stop());

@@ -1,17 +1,12 @@
 package io.otedama.bench.cases;
 
+import io.otedama.bench.node.MockNode;
+import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ScratchDirectory;
-import io.otedama.node.regtest.MockNode;
-import io.otedama.node.regtest.MockNodeConfig;
 import io.otedama.stratum.StratumServer;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,40 +32,38 @@ public final class BlockCase extends BlocksCase {
     private @Nullable Path directory;
 
     @Override
-    BenchResult run() throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        MockNodeConfig chain = chain(transactions);
-        BlockingQueue<Long> firstBytes = new ArrayBlockingQueue<>(1_024);
+    BenchResult run() throws Exception {
+        MockNodeConfig chain = chain(transactions, 0);
+
         StratumServer server = new StratumServer(MeasuredPool.server().build());
         try (ScratchDirectory data = new ScratchDirectory(directory);
                 MeasuredPool pool = new MeasuredPool(
                         chain,
-                        (firstByteNs, blockBytes) -> firstBytes.add(firstByteNs),
                         server,
                         MeasuredPool.EVERY_HASH,
                         settings -> settings.journal(data.journal()).dataDirectory(data.path()));
                 BlockFinder miner = new BlockFinder(server.localAddress());
                 BareHop floor = new BareHop()) {
-            return measure(pool.node, miner, firstBytes, floor);
+            return measure(pool.node, miner, floor);
         }
     }
 
-    private BenchResult measure(MockNode node, BlockFinder miner, BlockingQueue<Long> firstBytes, BareHop floor)
-            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    private BenchResult measure(MockNode node, BlockFinder miner, BareHop floor) throws Exception {
         Latencies fromSubmit = new Latencies(blocks);
         Latencies fromWritten = new Latencies(blocks);
         Latencies bare = new Latencies(blocks);
         long firstNs = 0;
         for (int i = 0; i < warmUp + blocks; i++) {
             miner.awaitWork();
-            node.awaitPrepared();
+            node.chain().awaitPrepared();
             rest();
             long bareNs = floor.measure();
             rest();
 
             BlockFinder.Sent sent = miner.submit();
-            Long firstByteNs = firstBytes.poll(WAIT_SECONDS, TimeUnit.SECONDS);
-            if (firstByteNs == null || !sent.accepted().get(WAIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("block " + i + " did not arrive, or its share was refused");
+            long firstByteNs = node.awaitSubmission(sent.beginNs()).firstByteNs();
+            if (!sent.accepted().get(WAIT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IllegalStateException("the share of block " + i + " was refused");
             }
             firstNs = i == 0 ? firstByteNs - sent.beginNs() : firstNs;
             if (i >= warmUp) {

@@ -1,9 +1,9 @@
 package io.otedama.bench.cases;
 
+import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.Waits;
 import io.otedama.chain.Network;
-import io.otedama.node.regtest.MockNodeConfig;
 import picocli.CommandLine.Option;
 
 /** How long found blocks take. Between two of them the machine comes to rest, as it has in ten minutes. */
@@ -23,12 +23,12 @@ abstract class BlocksCase extends CaseCommand {
     private int restMillis = 50;
 
     /** Looks at the options; returns a chain on which every second hash is a block. */
-    final MockNodeConfig chain(int transactions) {
+    final MockNodeConfig chain(int transactions, int scriptBytes) {
         output.require("--transactions", transactions, 0, MockNodeConfig.MAX_TRANSACTIONS);
         output.require("--blocks", blocks, 1, MAX_BLOCKS);
         output.require("--warm-up", warmUp, 0, MAX_BLOCKS);
         output.require("--rest", restMillis, 0, MAX_REST_MILLIS);
-        return MockNodeConfig.of(Network.BITCOIN_REGTEST, transactions, MockNodeConfig.REGTEST_BITS);
+        return MockNodeConfig.of(Network.BITCOIN_REGTEST, transactions, MockNodeConfig.REGTEST_BITS, scriptBytes);
     }
 
     final void rest() {

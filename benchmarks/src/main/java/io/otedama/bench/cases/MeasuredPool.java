@@ -3,15 +3,14 @@ package io.otedama.bench.cases;
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
 import io.otedama.bench.miner.MinerSettings;
+import io.otedama.bench.node.MockNode;
+import io.otedama.bench.node.MockNodeConfig;
+import io.otedama.bench.run.LoopbackAddress;
 import io.otedama.chain.Difficulty;
 import io.otedama.node.CoreNode;
-import io.otedama.node.regtest.MockNode;
-import io.otedama.node.regtest.MockNodeConfig;
-import io.otedama.node.regtest.SubmitObserver;
 import io.otedama.session.FrontEnd;
 import io.otedama.stratum.StratumConfig;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.function.UnaryOperator;
 
 /** A pool on a mock node, both of this process; they end with {@code close}. */
@@ -30,18 +29,13 @@ final class MeasuredPool implements AutoCloseable {
     /**
      * Starts both.
      *
-     * @param observer hears of blocks that reach the node
+     *
      * @param difficulty of every share
      * @param more settings
      */
-    MeasuredPool(
-            MockNodeConfig chain,
-            SubmitObserver observer,
-            FrontEnd server,
-            Difficulty difficulty,
-            UnaryOperator<PoolBuilder> more)
+    MeasuredPool(MockNodeConfig chain, FrontEnd server, Difficulty difficulty, UnaryOperator<PoolBuilder> more)
             throws IOException {
-        node = new MockNode(chain, observer);
+        node = new MockNode(chain);
         pool = more.apply(Pool.builder()
                         .node(CoreNode.builder()
                                 .endpoint(node.url())
@@ -62,7 +56,7 @@ final class MeasuredPool implements AutoCloseable {
 
     /** For miners over a free port of 127.0.0.1. */
     static StratumConfig.Builder server() {
-        return StratumConfig.builder().listen(new InetSocketAddress("127.0.0.1", 0));
+        return StratumConfig.builder().listen(LoopbackAddress.ANY_PORT);
     }
 
     @Override

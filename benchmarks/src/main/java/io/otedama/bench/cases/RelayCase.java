@@ -1,18 +1,16 @@
 package io.otedama.bench.cases;
 
+import io.otedama.bench.node.MockNode;
+import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.bench.run.Waits;
-import io.otedama.node.regtest.MockNodeConfig;
 import io.otedama.p2p.Federation;
 import io.otedama.p2p.MemberState;
 import io.otedama.stratum.StratumServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -37,12 +35,9 @@ public final class RelayCase extends BlocksCase {
     @Option(names = "--transactions", description = "per block, 500 bytes each")
     private int transactions = 4000;
 
-    /** What reaches a node: when, and how large. */
-    private record Arrival(long firstByteNs, int blockBytes) {}
-
     /** One pool with its node. */
     private static final class Site implements AutoCloseable {
-        private final BlockingQueue<Arrival> arrivals = new ArrayBlockingQueue<>(1_024);
+
         private final StratumServer server =
                 new StratumServer(MeasuredPool.server().build());
         private final NotedRelay relay;
@@ -50,24 +45,7 @@ public final class RelayCase extends BlocksCase {
 
         private Site(MockNodeConfig chain, Federation federation) throws IOException {
             relay = new NotedRelay(federation);
-            pool = new MeasuredPool(
-                    chain,
-                    (firstByteNs, bytes) -> arrivals.add(new Arrival(firstByteNs, bytes)),
-                    server,
-                    MeasuredPool.EVERY_HASH,
-                    settings -> settings.relay(relay));
-        }
-
-        /** On a busy machine a block may come twice: what began before the moment is of an earlier one. */
-        private Arrival awaitArrival(long sinceNs) throws InterruptedException {
-            Arrival arrival;
-            do {
-                arrival = arrivals.poll(WAIT_SECONDS, TimeUnit.SECONDS);
-                if (arrival == null) {
-                    throw new IllegalStateException("a block did not reach the member's node");
-                }
-            } while (arrival.firstByteNs() - sinceNs < 0);
-            return arrival;
+            pool = new MeasuredPool(chain, server, MeasuredPool.EVERY_HASH, settings -> settings.relay(relay));
         }
 
         @Override
@@ -78,7 +56,7 @@ public final class RelayCase extends BlocksCase {
 
     @Override
     BenchResult run() throws IOException, InterruptedException {
-        MockNodeConfig chain = chain(transactions).withScriptBytes(SCRIPT_BYTES);
+        MockNodeConfig chain = chain(transactions, SCRIPT_BYTES);
         try (ScratchDirectory keys = new ScratchDirectory()) {
             Path one = keys.path().resolve("one");
             Path other = keys.path().resolve("other");
@@ -112,8 +90,8 @@ public final class RelayCase extends BlocksCase {
         long blockBytes = 0;
         for (int i = 0; i < warmUp + blocks; i++) {
             member.relay.awaitWorkOn(miner.awaitWork(), WAIT_SECONDS);
-            finder.pool.node.awaitPrepared();
-            member.pool.node.awaitPrepared();
+            finder.pool.node.chain().awaitPrepared();
+            member.pool.node.chain().awaitPrepared();
             rest();
             if (i == warmUp) {
                 bytesBefore = wire.down() + wire.up();
@@ -121,7 +99,7 @@ public final class RelayCase extends BlocksCase {
 
             miner.submit();
             long foundNs = finder.relay.awaitFound(WAIT_SECONDS);
-            Arrival arrival = member.awaitArrival(foundNs);
+            MockNode.Submission arrival = member.pool.node.awaitSubmission(foundNs);
             if (i >= warmUp) {
                 latencies.add(arrival.firstByteNs() - foundNs);
                 blockBytes += arrival.blockBytes();

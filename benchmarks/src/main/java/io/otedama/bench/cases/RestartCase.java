@@ -5,7 +5,11 @@ import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ExamplePool;
 import io.otedama.bench.run.PoolProcess;
 import io.otedama.bench.run.ScratchDirectory;
-import io.otedama.storage.snapshot.RestartFiles;
+import io.otedama.storage.journal.Durability;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.snapshot.RestartJournal;
+import io.otedama.storage.snapshot.RestartProcess;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -80,7 +84,10 @@ public final class RestartCase extends CaseCommand {
         try (ScratchDirectory data = new ScratchDirectory(directory)) {
             Path journal = data.path().resolve("journal");
             Path snapshots = data.path().resolve("snapshots");
-            RestartFiles.writeJournal(journal, shares);
+            JournalConfig unforced = JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM);
+            try (FileJournal file = FileJournal.open(journal, unforced)) {
+                new RestartJournal(file).write(shares);
+            }
             report(result, "withoutSnapshots", start(journal.toString()));
             report(result, "firstWithSnapshots", start(journal.toString(), snapshots.toString()));
             report(result, "fromSnapshot", start(journal.toString(), snapshots.toString()));
@@ -123,7 +130,7 @@ public final class RestartCase extends CaseCommand {
         List<String> command = new ArrayList<>();
         command.add(PoolProcess.java());
         command.addAll(flags());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), RestartFiles.startClass()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), RestartProcess.class.getName()));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output;

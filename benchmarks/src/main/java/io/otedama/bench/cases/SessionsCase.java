@@ -1,12 +1,11 @@
 package io.otedama.bench.cases;
 
 import io.netty.buffer.PooledByteBufAllocator;
+import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.Machine;
 import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.chain.Network;
-import io.otedama.node.regtest.MockNodeConfig;
-import io.otedama.node.regtest.SubmitObserver;
 import io.otedama.stratum.transport.StratumLimits;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -53,15 +52,11 @@ public final class SessionsCase extends CaseCommand {
                 .build();
         LocalV1FrontEnd frontEnd =
                 new LocalV1FrontEnd(limits, Runtime.getRuntime().availableProcessors());
-        MockNodeConfig chain = MockNodeConfig.of(Network.BITCOIN, TRANSACTIONS, MockNodeConfig.DIFFICULTY_1_BITS);
+        MockNodeConfig chain = MockNodeConfig.of(Network.BITCOIN, TRANSACTIONS);
         try (ScratchDirectory data = new ScratchDirectory();
                 LocalMiners miners = new LocalMiners(frontEnd, sharesEach);
                 MeasuredPool pool = new MeasuredPool(
-                        chain,
-                        SubmitObserver.NOBODY,
-                        frontEnd,
-                        MeasuredPool.EVERY_HASH,
-                        settings -> settings.journal(data.journal()))) {
+                        chain, frontEnd, MeasuredPool.EVERY_HASH, settings -> settings.journal(data.journal()))) {
             return measure(frontEnd, miners);
         }
     }

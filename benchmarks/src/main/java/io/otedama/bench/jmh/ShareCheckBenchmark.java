@@ -4,6 +4,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
+import io.otedama.internal.Sha256;
 import io.otedama.job.Job;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.share.FixedRoot;
@@ -12,6 +13,7 @@ import io.otedama.share.ShareValidator;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.ClientClass;
 import java.security.DigestException;
+import java.security.MessageDigest;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -29,7 +31,7 @@ public class ShareCheckBenchmark extends ShortRuns {
     private final ShareCandidate candidate = candidate();
     private final ShareCandidate standard = candidate();
 
-    private final BareSha256d bare = new BareSha256d();
+    private final MessageDigest digest = Sha256.digest();
     private final byte[] coinbase = new byte[SampleWork.COINBASE_BYTES];
     private final byte[] pair = new byte[2 * Hash256.BYTES];
     private final byte[] header = new byte[BlockHeader.BYTES];
@@ -40,7 +42,7 @@ public class ShareCheckBenchmark extends ShortRuns {
     }
 
     private static ShareCandidate candidate() {
-        Job job = SampleWork.job(1, 1, SampleWork.NETWORK_BITS);
+        Job job = SampleWork.job(1, SampleWork.NETWORK_BITS);
         ShareCandidate c = new ShareCandidate();
         c.job = job;
         c.variant = job.variant(ClientClass.STANDARD);
@@ -73,12 +75,19 @@ public class ShareCheckBenchmark extends ShortRuns {
     @Benchmark
     public byte[] baselineJdk() throws DigestException {
         coinbase[70]++;
-        bare.hash(coinbase, coinbase.length, pair);
+        twice(coinbase, pair);
         for (int i = 0; i < SampleWork.BRANCH_NODES; i++) {
-            bare.hash(pair, pair.length, pair);
+            twice(pair, pair);
         }
         System.arraycopy(pair, 0, header, BlockHeader.MERKLE_OFFSET, Hash256.BYTES);
-        bare.hash(header, header.length, hash);
+        twice(header, hash);
         return hash;
+    }
+
+    private void twice(byte[] bytes, byte[] out) throws DigestException {
+        digest.update(bytes);
+        digest.digest(out, 0, Hash256.BYTES);
+        digest.update(out, 0, Hash256.BYTES);
+        digest.digest(out, 0, Hash256.BYTES);
     }
 }

@@ -1,9 +1,9 @@
 package io.otedama.bench.run;
 
+import io.otedama.bench.node.MockNode;
+import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
-import io.otedama.node.regtest.MockNode;
-import io.otedama.node.regtest.MockNodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,8 @@ public final class ExamplePool implements AutoCloseable {
         node = new MockNode(MockNodeConfig.of(
                 Network.BITCOIN,
                 transactions,
-                Difficulty.of("1000000").toTarget(1).toCompact()));
+                Difficulty.of("1000000").toTarget(1).toCompact(),
+                0));
         Files.writeString(directory.path().resolve("pool.yaml"), """
                 nodes: ["%s"]
                 address: bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4

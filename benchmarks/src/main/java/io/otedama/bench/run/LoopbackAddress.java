@@ -6,6 +6,9 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Reads {@code HOST:PORT} where the host is this machine itself: what is only for measuring is offered to nobody else. */
 public final class LoopbackAddress implements ITypeConverter<InetSocketAddress> {
+    /** A free port of this machine. */
+    public static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
+
     private static final int MAX_PORT = 65_535;
 
     @Override

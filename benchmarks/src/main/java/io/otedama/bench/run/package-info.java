@@ -5,7 +5,7 @@
  *   command --numbers--&gt; BenchResult --+--&gt; JSON file
  *                         Machine -----+    OtherProcesses: what others took meanwhile
  *   ServerProcess: processor time and memory of a server that is measured
- *   signal --&gt; StopLatch --&gt; a command that serves until it is told to stop
+ *   ServingCommand: a command that serves until it is told to stop
  * </pre>
  */
 @NullMarked

@@ -2,11 +2,10 @@ package io.otedama.bench.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.Waits;
 import io.otedama.chain.Network;
-import io.otedama.node.regtest.MockNodeConfig;
-import io.otedama.node.regtest.SubmitObserver;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.stratum.StratumConfig;
@@ -28,8 +27,7 @@ class ReturningMinersTest {
 
     private MeasuredPool pool(StratumServer server) throws IOException {
         return new MeasuredPool(
-                MockNodeConfig.of(Network.BITCOIN, 10, MockNodeConfig.DIFFICULTY_1_BITS),
-                SubmitObserver.NOBODY,
+                MockNodeConfig.of(Network.BITCOIN, 10),
                 server,
                 MeasuredPool.EVERY_HASH,
                 settings -> settings.journal(FileJournal.open(journal, JournalConfig.defaults())));

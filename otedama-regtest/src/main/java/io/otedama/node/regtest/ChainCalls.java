@@ -3,20 +3,20 @@ package io.otedama.node.regtest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.otedama.chain.Address;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
-import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
+import io.otedama.node.regtest.rpc.CoreAnswers;
+import io.otedama.node.regtest.rpc.Json;
+import io.otedama.node.regtest.rpc.RpcArguments;
+import io.otedama.node.regtest.rpc.RpcError;
+import io.otedama.node.regtest.rpc.RpcMethod;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The calls that look at the chain, at waiting transactions and at single outputs. Any thread. */
 final class ChainCalls {
-    private static final int VERSION = 310_000;
-    private static final int PROTOCOL_VERSION = 70_016;
 
     private final RegtestChain chain;
 
@@ -31,14 +31,14 @@ final class ChainCalls {
         methods.put("getblockheader", this::getBlockHeader);
         methods.put("getblock", this::getBlock);
         methods.put("getblockchaininfo", a -> chain.read(ChainCalls::blockchain));
-        methods.put("getnetworkinfo", a -> network());
+        methods.put("getnetworkinfo", a -> CoreAnswers.network());
         methods.put("getmempoolinfo", a -> chain.read(ChainCalls::mempool));
         methods.put(
                 "getrawmempool",
                 a -> chain.read(s -> Json.texts(s.mempool().entries().stream()
                         .map(entry -> entry.transaction().txid().toString())
                         .toList())));
-        methods.put("validateaddress", a -> address(a, chain.network()));
+        methods.put("validateaddress", a -> CoreAnswers.address(a, chain.network()));
         methods.put("estimatesmartfee", ChainCalls::estimateSmartFee);
         methods.put("gettxout", this::getTxOut);
         methods.put("testmempoolaccept", this::testAccept);
@@ -108,20 +108,6 @@ final class ChainCalls {
         return out;
     }
 
-    static JsonNode network() {
-        ObjectNode out = Json.object();
-        out.put("version", VERSION);
-        out.put("subversion", "/OtedamaRegtest/");
-        out.put("protocolversion", PROTOCOL_VERSION);
-        out.put("localrelay", true);
-        out.put("timeoffset", 0);
-        out.put("networkactive", true);
-        out.put("connections", 1);
-        out.put("relayfee", Json.coins(1_000));
-        out.set("warnings", Json.array());
-        return out;
-    }
-
     private static JsonNode mempool(ChainState s) {
         ObjectNode out = Json.object();
         out.put("loaded", true);
@@ -129,27 +115,9 @@ final class ChainCalls {
         out.put(
                 "bytes",
                 s.mempool().entries().stream()
-                        .mapToLong(entry -> (entry.transaction().weight() + 3) / RegtestTransaction.WITNESS_SCALE)
+                        .mapToLong(entry -> RelayRules.virtualBytes(entry.transaction()))
                         .sum());
         out.put("mempoolminfee", Json.coins(1_000));
-        return out;
-    }
-
-    static JsonNode address(RpcArguments arguments, Network network) {
-        String text = arguments.text(0, "address");
-        ObjectNode out = Json.object();
-        try {
-            byte[] script = Address.parse(text, network).script();
-            out.put("isvalid", true);
-            out.put("address", text);
-            out.put("scriptPubKey", Hex.encode(script));
-            out.put("isscript", Scripts.isScriptHash(script));
-            out.put("iswitness", Scripts.isWitnessProgram(script));
-        } catch (AddressException e) {
-            out.put("isvalid", false);
-            out.set("error_locations", Json.array());
-            out.put("error", "Invalid or unsupported Segwit (Bech32) or Base58 encoding.");
-        }
         return out;
     }
 
@@ -189,7 +157,7 @@ final class ChainCalls {
         if (given.size() != 1) {
             throw new RpcError(RpcError.BAD_PARAMETER, "Array must contain exactly one raw transaction");
         }
-        RegtestTransaction transaction = new RpcArguments(given).transaction(0);
+        RegtestTransaction transaction = RawTransactionCalls.transaction(new RpcArguments(given));
         return chain.read(s -> {
             ArrayNode out = Json.array();
             ObjectNode one = out.addObject();

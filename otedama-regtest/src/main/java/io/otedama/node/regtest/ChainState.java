@@ -28,7 +28,7 @@ final class ChainState {
     private final Mempool mempool;
     private final SyntheticTraffic traffic;
     private final BlockTree tree;
-    private final TemplateMaker templates;
+
     private final RegtestWallet wallet;
     private final RelayRules relayRules;
     private final ChainStore store;
@@ -48,7 +48,7 @@ final class ChainState {
         this.coins = new CoinSet(this::ownerOf);
         this.mempool = new Mempool(coins, consensus, settings.replacesTransactions());
         this.traffic = new SyntheticTraffic(settings, faucetLocks, coins, mempool);
-        this.templates = new TemplateMaker(consensus);
+
         this.relayRules = new RelayRules(consensus);
         this.tree = new BlockTree(
                 Genesis.of(consensus.network(), names),
@@ -184,7 +184,7 @@ final class ChainState {
 
     TemplateSnapshot template() {
         growIfDue();
-        return templates.make(tip(), mempool, nowSeconds());
+        return TemplateSnapshot.of(consensus, tip(), mempool, nowSeconds());
     }
 
     /** Adds synthetic transactions now. */
@@ -195,7 +195,10 @@ final class ChainState {
     /** The next block with the waiting transactions. */
     BlockPlan plan() {
         TemplateSnapshot snapshot = template();
-        return plan(tip(), snapshot.transactions(), snapshot.template().coinbaseValue());
+        return plan(
+                tip(),
+                TemplateSnapshot.transactions(snapshot.entries()),
+                snapshot.template().coinbaseValue());
     }
 
     /** A block with just these transactions on any block; their fees go to nobody. */

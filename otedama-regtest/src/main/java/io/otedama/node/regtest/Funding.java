@@ -1,6 +1,9 @@
 package io.otedama.node.regtest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.node.regtest.rpc.Json;
+import io.otedama.node.regtest.rpc.RpcArguments;
+import io.otedama.node.regtest.rpc.RpcError;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;

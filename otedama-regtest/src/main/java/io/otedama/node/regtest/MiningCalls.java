@@ -2,6 +2,10 @@ package io.otedama.node.regtest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
+import io.otedama.node.regtest.rpc.Json;
+import io.otedama.node.regtest.rpc.RpcArguments;
+import io.otedama.node.regtest.rpc.RpcError;
+import io.otedama.node.regtest.rpc.RpcMethod;
 import io.otedama.spi.SubmitResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +54,7 @@ final class MiningCalls {
         if (request.path("longpollid").isTextual()) {
             awaitNews(request.path("longpollid").asText());
         }
-        return chain.read(ChainState::template).toJson(chain.network().rules().segwit());
+        return chain.read(ChainState::template).toJson();
     }
 
     /** A time-out of 0 waits for ever, as a real node does. */
@@ -115,12 +119,7 @@ final class MiningCalls {
     }
 
     private RegtestBlock decode(RpcArguments arguments) {
-        String failure = "Block decode failed";
-        try {
-            return chain.parse(arguments.bytes(0, "hexdata", failure));
-        } catch (IllegalArgumentException e) {
-            throw new RpcError(RpcError.NOT_DECODABLE, failure);
-        }
+        return arguments.decoded(0, "hexdata", chain::parse, "Block decode failed");
     }
 
     private JsonNode generateToAddress(RpcArguments arguments) {

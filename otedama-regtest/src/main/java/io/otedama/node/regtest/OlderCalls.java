@@ -1,6 +1,8 @@
 package io.otedama.node.regtest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.otedama.node.regtest.rpc.Json;
+import io.otedama.node.regtest.rpc.RpcMethod;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -7,6 +7,10 @@ import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
+import io.otedama.node.regtest.rpc.Json;
+import io.otedama.node.regtest.rpc.RpcArguments;
+import io.otedama.node.regtest.rpc.RpcError;
+import io.otedama.node.regtest.rpc.RpcMethod;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +34,12 @@ final class RawTransactionCalls {
         methods.put("decoderawtransaction", this::decode);
         methods.put("sendrawtransaction", this::send);
         methods.put("getrawtransaction", this::get);
+    }
+
+    /** The first parameter. */
+    static RegtestTransaction transaction(RpcArguments arguments) {
+        String failure = "TX decode failed. Make sure the tx has at least one input.";
+        return arguments.decoded(0, "hexstring", RegtestTransaction::parse, failure);
     }
 
     private JsonNode create(RpcArguments arguments) {
@@ -65,7 +75,7 @@ final class RawTransactionCalls {
     }
 
     private JsonNode fund(RpcArguments arguments) {
-        RegtestTransaction raw = arguments.transaction(0);
+        RegtestTransaction raw = transaction(arguments);
         JsonNode options = arguments.at(1);
         Funding.Funded funded = chain.change(s -> new Funding(s, s.wallet(), options).fund(raw));
         ObjectNode out = Json.object();
@@ -76,7 +86,7 @@ final class RawTransactionCalls {
     }
 
     private JsonNode sign(RpcArguments arguments) {
-        RegtestTransaction raw = arguments.transaction(0);
+        RegtestTransaction raw = transaction(arguments);
         return chain.read(s -> {
             s.wallet().keys().requireUnlocked();
             List<TxInput> inputs = new ArrayList<>();
@@ -104,11 +114,11 @@ final class RawTransactionCalls {
     }
 
     private JsonNode decode(RpcArguments arguments) {
-        return describe(arguments.transaction(0), chain.network());
+        return describe(transaction(arguments), chain.network());
     }
 
     private JsonNode send(RpcArguments arguments) {
-        RegtestTransaction transaction = arguments.transaction(0);
+        RegtestTransaction transaction = transaction(arguments);
         String txid = transaction.txid().toString();
         return chain.change(s -> {
             if (s.mempool().find(transaction.txid()) != null) {
@@ -156,7 +166,7 @@ final class RawTransactionCalls {
         out.put("hash", transaction.wtxid().toString());
         out.put("version", transaction.version());
         out.put("size", transaction.sizeBytes());
-        out.put("vsize", (transaction.weight() + 3) / RegtestTransaction.WITNESS_SCALE);
+        out.put("vsize", RelayRules.virtualBytes(transaction));
         out.put("weight", transaction.weight());
         out.put("locktime", Integer.toUnsignedLong(transaction.lockTime()));
         addInputs(out.putArray("vin"), transaction);

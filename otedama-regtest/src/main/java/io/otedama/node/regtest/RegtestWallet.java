@@ -2,6 +2,7 @@ package io.otedama.node.regtest;
 
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
+import io.otedama.node.regtest.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

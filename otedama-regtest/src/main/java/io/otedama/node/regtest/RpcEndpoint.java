@@ -3,6 +3,9 @@ package io.otedama.node.regtest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import io.otedama.node.regtest.rpc.Json;
+import io.otedama.node.regtest.rpc.RpcError;
+import io.otedama.node.regtest.rpc.RpcMethods;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,8 +14,6 @@ import java.util.Base64;
 
 /** One HTTP request to one answer: password, size, JSON, call. On the server's threads. */
 final class RpcEndpoint implements HttpHandler {
-    /** Hex of the largest block, and room to spare; a longer request is refused unread. */
-    static final int MAX_REQUEST_BYTES = 10 * 1024 * 1024;
 
     private final byte[] authorization;
     private final RpcMethods methods;
@@ -50,9 +51,9 @@ final class RpcEndpoint implements HttpHandler {
     private void answer(HttpExchange exchange) throws IOException, InterruptedException {
         byte[] body;
         try (InputStream in = exchange.getRequestBody()) {
-            body = in.readNBytes(MAX_REQUEST_BYTES + 1);
+            body = in.readNBytes(Json.MAX_REQUEST_BYTES + 1);
         }
-        if (body.length > MAX_REQUEST_BYTES) {
+        if (body.length > Json.MAX_REQUEST_BYTES) {
             exchange.getResponseHeaders().set("Connection", "close");
             exchange.sendResponseHeaders(413, -1);
             return;

@@ -1,6 +1,7 @@
 package io.otedama.node.regtest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.node.regtest.rpc.RpcError;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,5 +1,6 @@
 package io.otedama.node.regtest;
 
+import io.otedama.node.regtest.rpc.RpcError;
 import io.otedama.spi.PoolClock;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

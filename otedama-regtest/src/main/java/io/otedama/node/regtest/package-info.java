@@ -15,7 +15,7 @@
  *        |           `-- BlockConnector -> SpendRules -> CoinSet (unspent outputs, undo)
  *        |-- Mempool             waiting transactions, parents first
  *        |     `-- SyntheticTraffic   makes them, from a seed
- *        |-- TemplateMaker       the next block
+ *        |-- TemplateSnapshot    the next block
  *        |-- RegtestWallet       keys, locked coins, what was sent; WalletLock: its passphrase
  *        `-- ChainStore          what must outlive the process: ChainLog -> RecordFile; at start ChainReplay
  * </pre>

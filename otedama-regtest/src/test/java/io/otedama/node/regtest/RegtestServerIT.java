@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
+import io.otedama.node.regtest.rpc.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -296,7 +297,7 @@ class RegtestServerIT {
 
     @Test
     void readsTheLargestRequestAndNoLongerOne() throws Exception {
-        byte[] request = new byte[RpcEndpoint.MAX_REQUEST_BYTES];
+        byte[] request = new byte[Json.MAX_REQUEST_BYTES];
         java.util.Arrays.fill(request, (byte) ' ');
         byte[] call = "{\"method\":\"getblockcount\"}".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
         System.arraycopy(call, 0, request, 0, call.length);

@@ -3,6 +3,7 @@ package io.otedama.node.regtest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.otedama.node.regtest.rpc.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

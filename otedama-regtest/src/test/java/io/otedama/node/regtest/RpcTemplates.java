@@ -6,6 +6,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.node.regtest.rpc.Json;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Hex;
+import io.otedama.node.regtest.rpc.Json;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;

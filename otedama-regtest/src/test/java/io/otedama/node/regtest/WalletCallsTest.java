@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
+import io.otedama.node.regtest.rpc.Json;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

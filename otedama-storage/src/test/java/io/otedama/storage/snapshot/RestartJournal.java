@@ -23,7 +23,7 @@ import java.nio.ByteOrder;
  * Writes the journal of a busy pool: a thousand shares a second by some hundred workers, another previous block every 250
  * seconds, and more shares than a window of PPLNS holds, which is full.
  */
-final class RestartJournal {
+public final class RestartJournal {
     /** Network work 2^30: a hundredth of it is a window of 10.7 million shares of work 1. */
     static final int BITS = 0x1d03fffc;
 
@@ -40,7 +40,7 @@ final class RestartJournal {
     private long millis = 1_700_000_000_000L;
     private int unflushed;
 
-    RestartJournal(ShareJournal journal) {
+    public RestartJournal(ShareJournal journal) {
         this.journal = journal;
     }
 
@@ -56,7 +56,7 @@ final class RestartJournal {
         unflushed = 0;
     }
 
-    void write(int shares) {
+    public void write(int shares) {
         append(new BootRecord().encode(bytes, millis, 1, Network.BITCOIN_REGTEST.genesis(), "otedama"));
         PayoutTerms terms = PayoutTerms.parse(TERMS);
         append(new ConfigRecord()

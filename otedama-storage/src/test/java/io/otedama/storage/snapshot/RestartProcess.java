@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One start of a pool in a virtual machine of its own; prints what it took. */
-final class RestartProcess {
+public final class RestartProcess {
     private static final long MIB = 1 << 20;
 
     private RestartProcess() {}

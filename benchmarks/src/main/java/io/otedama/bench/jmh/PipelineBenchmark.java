@@ -1,19 +1,20 @@
-package io.otedama.pipeline;
+package io.otedama.bench.jmh;
 
-import io.otedama.bench.jmh.ShortRuns;
 import io.otedama.bench.run.ScratchDirectory;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.PipelineConfig.WaitMode;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.Retention;
-import java.util.List;
-import java.util.concurrent.ExecutionException;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Mode;
@@ -26,9 +27,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * From validated share to ledger and verdict, for as many event loops as there are producers. Every share is new, PPLNS is in
- * force with a full window, and a new block comes with each {@value #SHARES} shares. An invocation ends when the last verdict is
- * back; with the file journal that is after its force.
+ * From a share that costs no hash to ledger and verdict, for as many event loops as there are producers. Every share is new, PPLNS is in
+ * force with a full window, and a new block comes with each {@value #SHARES} shares. An invocation ends when the last verdict is back;
+ * with the file journal that is after its force.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -36,27 +37,32 @@ public class PipelineBenchmark extends ShortRuns {
     /** Shares of one invocation, by all producers together. */
     static final int SHARES = 1 << 16;
 
+    /** How long a producer rests that waits for its last verdict. */
+    static final long WAIT_NS = 20_000;
+
+    @Param({"1", "2", "4"})
+    private int producers;
+
+    @Param
+    private WaitMode waitMode;
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
     /** Where records go. */
     public enum Journal {
         MEMORY,
         FILE
     }
 
-    private static PipelineConfig config(WaitMode mode) {
+    private PipelineConfig config() {
         return PipelineConfig.forCores(Runtime.getRuntime().availableProcessors())
-                .withWaitMode(mode)
+                .withWaitMode(waitMode)
                 .withDuplicates(SHARES, SHARES);
     }
 
     /** The pool's pipeline. */
     @State(Scope.Benchmark)
     public static class Pool {
-        @Param({"1", "2", "4"})
-        private int producers;
-
-        @Param
-        private WaitMode waitMode;
-
         @Param
         private Journal journal;
 
@@ -66,22 +72,19 @@ public class PipelineBenchmark extends ShortRuns {
 
         private ScratchDirectory directory;
         private PipelinePool pool;
-        private Crew crew;
 
         @Setup
-        public void setUp() {
+        public void setUp(PipelineBenchmark shape) {
             directory = new ScratchDirectory();
             ShareJournal records = journal == Journal.MEMORY
                     ? new InMemoryJournal()
                     : FileJournal.open(
                             directory.path(), JournalConfig.defaults().withRetention(Retention.segments(1)));
-            pool = new PipelinePool(config(waitMode), records, producers, terms);
-            crew = new Crew(pool.tasks(SHARES / producers));
+            pool = new PipelinePool(shape.config(), records, shape.producers, PayoutTerms.parse(terms));
         }
 
         @TearDown
         public void tearDown() {
-            crew.close();
             pool.close();
             directory.close();
         }
@@ -90,64 +93,41 @@ public class PipelineBenchmark extends ShortRuns {
     /** The same without stages. */
     @State(Scope.Benchmark)
     public static class Empty {
-        @Param({"1", "2", "4"})
-        private int producers;
-
-        @Param
-        private WaitMode waitMode;
-
         private EmptyDisruptor disruptor;
-        private Crew crew;
 
         @Setup
-        public void setUp() {
-            disruptor = new EmptyDisruptor(config(waitMode), producers);
-            crew = new Crew(disruptor.tasks(SHARES / producers));
+        public void setUp(PipelineBenchmark shape) {
+            disruptor = new EmptyDisruptor(shape.config());
         }
 
         @TearDown
         public void tearDown() {
-            crew.close();
             disruptor.close();
         }
     }
 
     @Benchmark
     @OperationsPerInvocation(SHARES)
-    public void shares(Pool pool) throws InterruptedException, ExecutionException {
+    public void shares(Pool pool) {
         pool.pool.newBlock();
-        pool.crew.run();
+        together(producer -> pool.pool.mine(producer, SHARES / producers));
     }
 
     @Benchmark
     @OperationsPerInvocation(SHARES)
-    public void baselineEmpty(Empty empty) throws InterruptedException, ExecutionException {
-        empty.disruptor.newBlock();
-        empty.crew.run();
+    public void baselineEmpty(Empty empty) {
+        together(producer -> empty.disruptor.fill(SHARES / producers));
     }
 
-    /** Threads that each run one task, all at the same time, as often as asked: the event loops of a pool. */
-    private static final class Crew implements AutoCloseable {
-        private final List<Runnable> tasks;
-        private final ExecutorService threads;
+    /** Runs all producers at the same time, and waits for the last. */
+    private void together(IntConsumer producer) {
+        CompletableFuture<?>[] running = new CompletableFuture<?>[producers];
+        Arrays.setAll(running, i -> CompletableFuture.runAsync(() -> producer.accept(i), threads));
+        CompletableFuture.allOf(running).join();
+    }
 
-        Crew(List<? extends Runnable> tasks) {
-            this.tasks = List.copyOf(tasks);
-            this.threads = Executors.newFixedThreadPool(tasks.size());
-        }
-
-        /** Runs all tasks and waits for the last. */
-        void run() throws InterruptedException, ExecutionException {
-            List<? extends Future<?>> running =
-                    tasks.stream().map(threads::submit).toList();
-            for (Future<?> task : running) {
-                task.get();
-            }
-        }
-
-        @Override
-        public void close() {
-            threads.shutdownNow();
-        }
+    @TearDown
+    public void endThreads() {
+        threads.shutdownNow();
     }
 }

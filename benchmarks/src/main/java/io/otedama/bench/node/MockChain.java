@@ -1,13 +1,17 @@
-package io.otedama.node.regtest;
+package io.otedama.bench.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.otedama.chain.BlockHeader;
+import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
-import io.otedama.chain.Hex;
 import io.otedama.chain.Sha256d;
+import io.otedama.chain.TemplateTransaction;
+import io.otedama.internal.RecentMap;
+import io.otedama.job.WitnessCommitment;
+import io.otedama.node.regtest.rpc.CoreAnswers;
+import io.otedama.node.regtest.rpc.Json;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,32 +26,32 @@ import org.jspecify.annotations.Nullable;
  * next template is made while the present one is in use, so that a new block is told at once; not in the first moment, when pools
  * want the processor.
  */
-final class MockChain {
+public final class MockChain {
     /** Blocks that are remembered; the node has never heard of older ones, block 0 apart. */
     private static final int MAX_BLOCKS = 10_000;
 
     private static final int MAIN_HEIGHT = 900_000;
     private static final int TEST_HEIGHT = 200;
+    private static final int VERSION = 0x20000000;
     private static final long HALF_HOUR = 1_800;
     private static final long MAKE_AFTER_MILLIS = 500;
 
     private final MockNodeConfig config;
-    private final Consensus consensus;
+
     private final Executor making;
-    private final Map<Hash256, Integer> heights = new HashMap<>();
-    private final Map<Integer, Hash256> hashes = new HashMap<>();
+    private final Map<Hash256, Integer> heights = RecentMap.byAge(MAX_BLOCKS);
+    private final Map<Integer, Hash256> hashes = RecentMap.byAge(MAX_BLOCKS);
     private int height;
     private Hash256 tip = Hash256.ZERO;
     private ObjectNode template = Json.object();
-    private FutureTask<ObjectNode> next;
+    private volatile FutureTask<ObjectNode> next;
 
     /**
      * @param making where templates are made
      */
     MockChain(MockNodeConfig config, Executor making) {
         this.config = config;
-        this.consensus = new Consensus(
-                config.network(), config.bits(), config.network().rules().coinbaseMaturity(), 0);
+
         this.making = making;
         this.height = (config.network().test() ? TEST_HEIGHT : MAIN_HEIGHT) - 1;
         this.next = prepare(height + 2);
@@ -82,8 +86,8 @@ final class MockChain {
         return hash.equals(config.network().genesis()) ? 0 : heights.getOrDefault(hash, -1);
     }
 
-    /** Somebody else found a block. */
-    synchronized void newBlock() {
+    /** Somebody else finds a block: new tip, long polls are answered. */
+    public synchronized void newBlock() {
         byte[] hash = Sha256d.of(("block " + config.seed() + " " + (height + 1)).getBytes(StandardCharsets.US_ASCII))
                 .toBytes();
         hash[hash.length - 1] = 0; // the most significant bytes: looks like work
@@ -117,13 +121,9 @@ final class MockChain {
         return template.path("longpollid").asText();
     }
 
-    /** Waits until the next template is made. */
-    void awaitPrepared() {
-        FutureTask<ObjectNode> task;
-        synchronized (this) {
-            task = next;
-        }
-        made(task);
+    /** Waits until the next template is made, so that making it disturbs no measurement. */
+    public void awaitPrepared() {
+        made(next);
     }
 
     /** Makes it now unless somebody has begun. */
@@ -142,10 +142,7 @@ final class MockChain {
         tip = hash;
         heights.put(tip, height);
         hashes.put(height, tip);
-        Hash256 oldest = hashes.remove(height - MAX_BLOCKS);
-        if (oldest != null) {
-            heights.remove(oldest);
-        }
+
         template = made(next);
         template.put("previousblockhash", tip.toString());
         template.put("longpollid", tip + Integer.toString(height));
@@ -163,17 +160,22 @@ final class MockChain {
 
     /** A template for that height on a block that is not known yet, its transactions rendered once for all answers. */
     private ObjectNode make(int of) {
-        List<MempoolEntry> payments =
+        List<CoreAnswers.Listed> payments =
                 MockPayments.make(config.seed() * 31 + of, config.transactions(), config.scriptBytes());
-        TemplateSnapshot made = new TemplateMaker(consensus).make(Hash256.ZERO, of, 0, 0, payments, 0);
-        ObjectNode json = made.toJson(consensus.segwit());
+        List<TemplateTransaction> inBlock =
+                payments.stream().map(CoreAnswers.Listed::transaction).toList();
+        long fees = inBlock.stream().mapToLong(TemplateTransaction::fee).sum();
+        BlockTemplate made = BlockTemplate.builder()
+                .version(VERSION)
+                .previousBlock(Hash256.ZERO)
+                .height(of)
+                .bits(config.bits())
+                .coinbaseValue(config.network().subsidy(of) + fees)
+                .witnessCommitment(WitnessCommitment.of(inBlock))
+                .build();
+        ObjectNode json = CoreAnswers.template(made, payments, "");
         byte[] transactions = Json.write(json.path("transactions"));
         json.putRawValue("transactions", new RawValue(new String(transactions, StandardCharsets.US_ASCII)));
         return json;
-    }
-
-    @Override
-    public String toString() {
-        return "chain at " + height() + ", bits " + Hex.encode8(config.bits());
     }
 }

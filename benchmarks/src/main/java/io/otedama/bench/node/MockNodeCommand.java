@@ -1,42 +1,27 @@
-package io.otedama.bench;
+package io.otedama.bench.node;
 
 import io.otedama.bench.run.LoopbackAddress;
-import io.otedama.bench.run.StopLatch;
+import io.otedama.bench.run.ServingCommand;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
-import io.otedama.node.regtest.MockNode;
-import io.otedama.node.regtest.MockNodeConfig;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Serves templates until it is stopped. */
 @Command(
         name = "mock-node",
         description = "A scripted Bitcoin Core on loopback: any pool can take work from it. Accepts every block.",
         footer = {"", "Prints 'mock-node: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."})
-public final class MockNodeCommand implements Callable<Integer> {
+public final class MockNodeCommand extends ServingCommand {
     /** Chains that the node can pretend to be of. */
     enum Chain {
         MAIN,
-        REGTEST;
-
-        Network network() {
-            return this == MAIN ? Network.BITCOIN : Network.BITCOIN_REGTEST;
-        }
+        REGTEST
     }
-
-    @Spec
-    private @Nullable CommandSpec spec;
 
     @Option(
             names = "--listen",
@@ -71,31 +56,12 @@ public final class MockNodeCommand implements Callable<Integer> {
     private long seed = 1;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        try (StopLatch stop = StopLatch.ofProcess();
-                MockNode node = new MockNode(config())) {
-            PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-            out.println("mock-node: listening on " + listen.getHostString() + ":" + node.port());
-            out.flush();
-            stop.await();
-        }
-        return 0;
-    }
-
-    private MockNodeConfig config() {
-        try {
-            return new MockNodeConfig(
-                    listen,
-                    chain.network(),
-                    transactions,
-                    Duration.ofNanos(Math.round(blockEverySeconds * 1e9)),
-                    compactTarget(),
-                    acceptBlocks,
-                    seed,
-                    0);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(Objects.requireNonNull(spec).commandLine(), e.getMessage(), e);
-        }
+    protected String start() throws IOException {
+        Network network = chain == Chain.MAIN ? Network.BITCOIN : Network.BITCOIN_REGTEST;
+        Duration blockEvery = Duration.ofNanos(Math.round(blockEverySeconds * 1e9));
+        MockNodeConfig config =
+                new MockNodeConfig(listen, network, transactions, blockEvery, compactTarget(), acceptBlocks, seed, 0);
+        return listen.getHostString() + ":" + new MockNode(config).port();
     }
 
     private int compactTarget() {

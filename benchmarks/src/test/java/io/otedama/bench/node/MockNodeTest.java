@@ -1,4 +1,4 @@
-package io.otedama.node.regtest;
+package io.otedama.bench.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,9 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -41,8 +39,7 @@ class MockNodeTest {
 
     private record Fixture(MockNode node, JsonRpcClient client, CoinRpc rpc) implements AutoCloseable {
         static Fixture of(int transactions) throws Exception {
-            MockNode node =
-                    new MockNode(MockNodeConfig.of(Network.BITCOIN, transactions, MockNodeConfig.DIFFICULTY_1_BITS));
+            MockNode node = new MockNode(MockNodeConfig.of(Network.BITCOIN, transactions));
             JsonRpcClient client = new JsonRpcClient(NodeEndpoint.parse(node.url()), RpcLimits.DEFAULT);
             return new Fixture(node, client, new CoinRpc(client));
         }
@@ -60,7 +57,7 @@ class MockNodeTest {
             BlockTemplate template = f.rpc().template(RULES).template();
             assertThat(template.transactions()).hasSize(MockNodeConfig.MAX_TRANSACTIONS);
             assertThat(template.previousBlock()).isEqualTo(f.rpc().bestBlock());
-            assertThat(template.height()).isEqualTo(f.node().height() + 1);
+            assertThat(template.height()).isEqualTo(f.node().chain().height() + 1);
             long weight = template.transactions().stream()
                     .mapToLong(tx -> tx.weight())
                     .sum();
@@ -90,7 +87,7 @@ class MockNodeTest {
             Map<String, Object> request = Map.of("rules", RULES, "longpollid", known);
             CompletableFuture<JsonNode> waiting =
                     CompletableFuture.supplyAsync(() -> f.client().await(WAIT, "getblocktemplate", List.of(request)));
-            f.node().newBlock();
+            f.node().chain().newBlock();
             assertThat(waiting.get(WAIT.toSeconds(), TimeUnit.SECONDS)
                             .path("longpollid")
                             .asText())
@@ -108,7 +105,7 @@ class MockNodeTest {
             CompletableFuture<Optional<Hash256>> waiting =
                     CompletableFuture.supplyAsync(() -> f.rpc().awaitBlock(WAIT));
             org.awaitility.Awaitility.await().until(() -> {
-                f.node().newBlock(); // again, for the wait may not have begun
+                f.node().chain().newBlock(); // again, for the wait may not have begun
                 return waiting.isDone();
             });
             assertThat(waiting.join()).isPresent();
@@ -127,30 +124,28 @@ class MockNodeTest {
                 1,
                 0);
         try (MockNode node = new MockNode(config)) {
-            int start = node.height();
-            org.awaitility.Awaitility.await().until(() -> node.height() > start + 3);
+            int start = node.chain().height();
+            org.awaitility.Awaitility.await().until(() -> node.chain().height() > start + 3);
         }
     }
 
     @Test
     void aSubmittedBlockOnTheTipBecomesTheTip() throws Exception {
-        BlockingQueue<Long> firstBytes = new LinkedBlockingQueue<>();
+
         long before = System.nanoTime();
-        try (MockNode node = new MockNode(
-                MockNodeConfig.of(Network.BITCOIN, 0, MockNodeConfig.DIFFICULTY_1_BITS),
-                (firstByteNs, blockBytes) -> firstBytes.add(firstByteNs))) {
-            int height = node.height();
+        try (MockNode node = new MockNode(MockNodeConfig.of(Network.BITCOIN, 0))) {
+            int height = node.chain().height();
             try (JsonRpcClient client = new JsonRpcClient(NodeEndpoint.parse(node.url()), RpcLimits.DEFAULT)) {
                 CoinRpc rpc = new CoinRpc(client);
                 byte[] block = new byte[100];
                 rpc.bestBlock().writeTo(block, 4);
                 assertThat(rpc.submitBlock(block, WAIT)).isEmpty();
-                assertThat(node.height()).isEqualTo(height + 1);
-                assertThat(firstBytes.take()).isBetween(before, System.nanoTime());
+                assertThat(node.chain().height()).isEqualTo(height + 1);
+                assertThat(node.awaitSubmission(before).firstByteNs()).isBetween(before, System.nanoTime());
                 assertThat(rpc.header(rpc.bestBlock()).orElseThrow().confirmations())
                         .isEqualTo(1);
                 assertThat(rpc.submitBlock(block, WAIT)).as("stale").isEmpty();
-                assertThat(node.height()).isEqualTo(height + 1);
+                assertThat(node.chain().height()).isEqualTo(height + 1);
             }
         }
     }

@@ -1,4 +1,4 @@
-package io.otedama.node.regtest;
+package io.otedama.node.regtest.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -8,19 +8,20 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** The positional parameters of one call, read as what the method wants. Absent and null are the same. */
-record RpcArguments(JsonNode values) {
-    JsonNode at(int index) {
+public record RpcArguments(JsonNode values) {
+    public JsonNode at(int index) {
         JsonNode value = values.path(index);
         return value.isNull() ? MissingNode.getInstance() : value;
     }
 
-    boolean has(int index) {
+    public boolean has(int index) {
         return !at(index).isMissingNode();
     }
 
-    String text(int index, String name) {
+    public String text(int index, String name) {
         JsonNode value = required(index, name);
         if (!value.isTextual()) {
             throw wrongType(name, "string", value);
@@ -28,7 +29,7 @@ record RpcArguments(JsonNode values) {
         return value.textValue();
     }
 
-    int integer(int index, String name) {
+    public int integer(int index, String name) {
         JsonNode value = required(index, name);
         if (!value.isIntegralNumber() || !value.canConvertToInt()) {
             throw wrongType(name, "number", value);
@@ -36,11 +37,11 @@ record RpcArguments(JsonNode values) {
         return value.intValue();
     }
 
-    int integer(int index, String name, int otherwise) {
+    public int integer(int index, String name, int otherwise) {
         return has(index) ? integer(index, name) : otherwise;
     }
 
-    boolean flag(int index, String name, boolean otherwise) {
+    public boolean flag(int index, String name, boolean otherwise) {
         if (!has(index)) {
             return otherwise;
         }
@@ -51,11 +52,11 @@ record RpcArguments(JsonNode values) {
         return value.booleanValue();
     }
 
-    Hash256 hash(int index, String name) {
+    public Hash256 hash(int index, String name) {
         return hash(text(index, name), name);
     }
 
-    static Hash256 hash(String hex, String name) {
+    public static Hash256 hash(String hex, String name) {
         if (hex.length() != 2 * Hash256.BYTES) {
             throw new RpcError(
                     RpcError.BAD_PARAMETER,
@@ -68,19 +69,10 @@ record RpcArguments(JsonNode values) {
         }
     }
 
-    /** Bytes from hex; the error is Bitcoin Core's for something that cannot be decoded. */
-    byte[] bytes(int index, String name, String failure) {
+    /** What is decoded from hex; the error is Bitcoin Core's for something that cannot be. */
+    public <T> T decoded(int index, String name, Function<byte[], T> parser, String failure) {
         try {
-            return Hex.decode(text(index, name));
-        } catch (IllegalArgumentException e) {
-            throw new RpcError(RpcError.NOT_DECODABLE, failure);
-        }
-    }
-
-    RegtestTransaction transaction(int index) {
-        String failure = "TX decode failed. Make sure the tx has at least one input.";
-        try {
-            return RegtestTransaction.parse(bytes(index, "hexstring", failure));
+            return parser.apply(Hex.decode(text(index, name)));
         } catch (IllegalArgumentException e) {
             throw new RpcError(RpcError.NOT_DECODABLE, failure);
         }
@@ -91,7 +83,7 @@ record RpcArguments(JsonNode values) {
      *
      * @throws RpcError with this code and message when it is none of the network
      */
-    static byte[] script(String address, Network network, int code, String message) {
+    public static byte[] script(String address, Network network, int code, String message) {
         try {
             return Address.parse(address, network).script();
         } catch (AddressException e) {

@@ -1,5 +1,6 @@
-package io.otedama.node.regtest;
+package io.otedama.bench.node;
 
+import io.otedama.bench.run.LoopbackAddress;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import java.net.InetSocketAddress;
@@ -35,7 +36,6 @@ public record MockNodeConfig(
     /** Every second hash is a block. */
     public static final int REGTEST_BITS = 0x207fffff;
 
-    private static final int MAX_SCRIPT_BYTES = 252;
     private static final Duration MAX_BLOCK_EVERY = Duration.ofDays(1);
 
     /**
@@ -52,21 +52,17 @@ public record MockNodeConfig(
         if (blockEvery.isNegative() || blockEvery.compareTo(MAX_BLOCK_EVERY) > 0) {
             throw new IllegalArgumentException("a block comes every 0 s (never) to 1 day, found " + blockEvery);
         }
-        if (scriptBytes < 0 || scriptBytes > MAX_SCRIPT_BYTES) {
-            throw new IllegalArgumentException(
-                    "scripts have 0 to " + MAX_SCRIPT_BYTES + " bytes, found " + scriptBytes);
-        }
+
         Target.ofCompact(bits);
     }
 
-    /** The same with larger transactions. */
-    public MockNodeConfig withScriptBytes(int bytes) {
-        return new MockNodeConfig(listen, network, transactions, blockEvery, bits, acceptBlocks, seed, bytes);
+    /** On a free port of 127.0.0.1, without blocks of its own, submitted ones accepted; hardly any share is a block. */
+    public static MockNodeConfig of(Network network, int transactions) {
+        return of(network, transactions, DIFFICULTY_1_BITS, 0);
     }
 
-    /** On a free port of 127.0.0.1, without blocks of its own, submitted ones accepted. */
-    public static MockNodeConfig of(Network network, int transactions, int bits) {
+    public static MockNodeConfig of(Network network, int transactions, int bits, int scriptBytes) {
         return new MockNodeConfig(
-                new InetSocketAddress("127.0.0.1", 0), network, transactions, Duration.ZERO, bits, true, 1, 0);
+                LoopbackAddress.ANY_PORT, network, transactions, Duration.ZERO, bits, true, 1, scriptBytes);
     }
 }

@@ -1,4 +1,4 @@
-package io.otedama.node.regtest;
+package io.otedama.node.regtest.rpc;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -15,7 +15,10 @@ import java.math.BigDecimal;
 import java.util.Collection;
 
 /** JSON as this server reads and writes it: amounts are exact decimals with eight places, never floating point. */
-final class Json {
+public final class Json {
+    /** Hex of the largest block, and room to spare; a longer request is refused unread. */
+    public static final int MAX_REQUEST_BYTES = 10 * 1024 * 1024;
+
     private static final int COIN_DECIMALS = 8;
     private static final JsonMapper MAPPER = mapper();
 
@@ -30,39 +33,39 @@ final class Json {
                 .build();
         mapper.getFactory()
                 .setStreamReadConstraints(StreamReadConstraints.builder()
-                        .maxStringLength(RpcEndpoint.MAX_REQUEST_BYTES)
+                        .maxStringLength(MAX_REQUEST_BYTES)
                         .build());
         return mapper;
     }
 
-    static ObjectNode object() {
+    public static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    static ArrayNode array() {
+    public static ArrayNode array() {
         return JsonNodeFactory.instance.arrayNode();
     }
 
-    static ArrayNode texts(Collection<String> values) {
+    public static ArrayNode texts(Collection<String> values) {
         ArrayNode array = array();
         values.forEach(array::add);
         return array;
     }
 
-    static JsonNode text(String value) {
+    public static JsonNode text(String value) {
         return JsonNodeFactory.instance.textNode(value);
     }
 
-    static JsonNode number(long value) {
+    public static JsonNode number(long value) {
         return JsonNodeFactory.instance.numberNode(value);
     }
 
-    static JsonNode nothing() {
+    public static JsonNode nothing() {
         return JsonNodeFactory.instance.nullNode();
     }
 
     /** Base units as coins. */
-    static BigDecimal coins(long baseUnits) {
+    public static BigDecimal coins(long baseUnits) {
         return BigDecimal.valueOf(baseUnits, COIN_DECIMALS);
     }
 
@@ -71,7 +74,7 @@ final class Json {
      *
      * @throws RpcError when it is no amount
      */
-    static long baseUnits(JsonNode coins) {
+    public static long baseUnits(JsonNode coins) {
         try {
             if (!coins.isNumber() && !coins.isTextual()) {
                 throw new RpcError(RpcError.WRONG_TYPE, "Amount is not a number or string");
@@ -87,11 +90,11 @@ final class Json {
         }
     }
 
-    static JsonNode parse(byte[] bytes) throws IOException {
+    public static JsonNode parse(byte[] bytes) throws IOException {
         return MAPPER.readTree(bytes);
     }
 
-    static byte[] write(JsonNode node) {
+    public static byte[] write(JsonNode node) {
         try {
             return MAPPER.writeValueAsBytes(node);
         } catch (JsonProcessingException e) {

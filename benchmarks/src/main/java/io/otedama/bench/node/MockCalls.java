@@ -1,6 +1,7 @@
-package io.otedama.node.regtest;
+package io.otedama.bench.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.BlockHeader;
@@ -8,9 +9,17 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Target;
+import io.otedama.node.regtest.rpc.CoreAnswers;
+import io.otedama.node.regtest.rpc.Json;
+import io.otedama.node.regtest.rpc.RpcArguments;
+import io.otedama.node.regtest.rpc.RpcError;
+import io.otedama.node.regtest.rpc.RpcMethod;
+import io.otedama.node.regtest.rpc.RpcMethods;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,28 +57,50 @@ final class MockCalls {
         all.put("getchaintips", a -> Json.array().add(tip().put("branchlen", 0).put("status", "active")));
         all.put("getblockchaininfo", a -> blockChain());
         all.put("getmininginfo", a -> mining());
-        all.put("getnetworkinfo", a -> ChainCalls.network());
+        all.put("getnetworkinfo", a -> CoreAnswers.network());
         all.put("getconnectioncount", a -> Json.number(1));
         all.put("getpeerinfo", a -> Json.array());
         all.put("getdifficulty", a -> DecimalNode.valueOf(difficulty()));
         all.put("getnetworkhashps", a -> Json.number(NETWORK_HASHES));
-        all.put("validateaddress", a -> ChainCalls.address(a, chain.config().network()));
-        all.put("getaddressinfo", a -> ChainCalls.address(a, chain.config().network()));
+        all.put("validateaddress", a -> CoreAnswers.address(a, chain.config().network()));
+        all.put("getaddressinfo", a -> CoreAnswers.address(a, chain.config().network()));
         all.put("decoderawtransaction", a -> Json.object()); // some pools ask whether their coinbase is one
         all.put("uptime", a -> Json.number(3_600));
         this.methods = new RpcMethods(all);
     }
 
+    /**
+     * To one request or a batch.
+     *
+     * @param onBlock hears the size of each block that is submitted
+     */
+    RpcMethods.Answer answer(byte[] body, IntConsumer onBlock) throws InterruptedException {
+        JsonNode request;
+        try {
+            request = Json.parse(body);
+        } catch (IOException e) {
+            return RpcMethods.unreadable();
+        }
+        if (!request.isArray()) {
+            return call(request, onBlock);
+        }
+        ArrayNode answers = Json.array();
+        for (JsonNode one : request) {
+            answers.add(call(one, onBlock).body());
+        }
+        return new RpcMethods.Answer(200, answers);
+    }
+
     /** Parameters may have places or names. */
-    RpcMethods.Answer call(JsonNode request) throws InterruptedException {
-        JsonNode parameters = request.path("params");
-        if (parameters.isObject()) {
-            JsonNode first =
-                    parameters.path(FIRST.getOrDefault(request.path("method").asText(), ""));
-            ((ObjectNode) request)
-                    .set(
-                            "params",
-                            first.isMissingNode() ? Json.array() : Json.array().add(first));
+    private RpcMethods.Answer call(JsonNode request, IntConsumer onBlock) throws InterruptedException {
+        String method = request.path("method").asText();
+        if (request.path("params").isObject()) {
+            JsonNode first = request.path("params").get(FIRST.getOrDefault(method, ""));
+            ((ObjectNode) request).putArray("params").add(first);
+        }
+        int blockBytes = request.at("/params/0").asText("").length() / 2;
+        if (method.equals("submitblock") && blockBytes >= BlockHeader.BYTES) {
+            onBlock.accept(blockBytes);
         }
         return methods.call(request);
     }
@@ -97,7 +128,7 @@ final class MockCalls {
     }
 
     private JsonNode submitBlock(RpcArguments arguments) {
-        byte[] block = arguments.bytes(0, "hexdata", "Block decode failed");
+        byte[] block = arguments.decoded(0, "hexdata", bytes -> bytes, "Block decode failed");
         if (block.length >= BlockHeader.BYTES) {
             chain.submit(BlockHeader.parse(block, 0));
             LOG.info("a block of {} bytes was submitted, height {} now", block.length, chain.height());

@@ -1,45 +1,42 @@
-package io.otedama.node.regtest;
+package io.otedama.node.regtest.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeType;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the method, calls it, and wraps what it says. Any thread. */
-final class RpcMethods {
+public final class RpcMethods {
     private final Map<String, RpcMethod> methods;
 
-    RpcMethods(Map<String, RpcMethod> methods) {
+    public RpcMethods(Map<String, RpcMethod> methods) {
         this.methods = Map.copyOf(methods);
     }
 
     /** A finished answer: its HTTP status and its body. */
-    record Answer(int status, JsonNode body) {}
+    public record Answer(int status, JsonNode body) {}
 
-    Answer call(JsonNode request) throws InterruptedException {
+    public Answer call(JsonNode request) throws InterruptedException {
         JsonNode id = request.path("id");
         try {
             return success(id, dispatch(request));
         } catch (RpcError e) {
             return refusal(id, e);
         } catch (RuntimeException e) {
-            RpcError error = new RpcError(RpcError.MISC, String.valueOf(e.getMessage()));
-            return new Answer(500, envelope(id, Json.nothing(), error));
+            return refusal(id, new RpcError(RpcError.MISC, String.valueOf(e.getMessage())));
         }
     }
 
-    static Answer success(JsonNode id, JsonNode result) {
+    public static Answer success(JsonNode id, JsonNode result) {
         return new Answer(200, envelope(id, result, null));
     }
 
-    static Answer refusal(JsonNode id, RpcError error) {
+    public static Answer refusal(JsonNode id, RpcError error) {
         return new Answer(status(error.code()), envelope(id, Json.nothing(), error));
     }
 
-    static Answer unreadable() {
-        RpcError error = new RpcError(RpcError.PARSE, "Parse error");
-        return new Answer(500, envelope(Json.nothing(), Json.nothing(), error));
+    public static Answer unreadable() {
+        return refusal(Json.nothing(), new RpcError(RpcError.PARSE, "Parse error"));
     }
 
     private JsonNode dispatch(JsonNode request) throws InterruptedException {
@@ -50,10 +47,7 @@ final class RpcMethods {
             throw new RpcError(RpcError.INVALID_REQUEST, "Missing method");
         }
         JsonNode parameters = request.path("params");
-        JsonNodeType type = parameters.getNodeType();
-        if (type == JsonNodeType.MISSING || type == JsonNodeType.NULL) {
-            parameters = Json.array();
-        } else if (type != JsonNodeType.ARRAY) {
+        if (request.hasNonNull("params") && !parameters.isArray()) {
             throw new RpcError(RpcError.INVALID_REQUEST, "Params must be an array");
         }
         RpcMethod method = methods.get(request.path("method").textValue());
@@ -69,7 +63,7 @@ final class RpcMethods {
         if (error == null) {
             out.putNull("error");
         } else {
-            out.putObject("error").put("code", error.code()).put("message", error.text());
+            out.putObject("error").put("code", error.code()).put("message", error.getMessage());
         }
         out.set("id", id.isMissingNode() ? Json.nothing() : id);
         return out;

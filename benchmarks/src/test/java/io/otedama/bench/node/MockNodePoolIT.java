@@ -1,4 +1,4 @@
-package io.otedama.node.regtest;
+package io.otedama.bench.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,8 +28,7 @@ class MockNodePoolIT {
         StratumServer server = new StratumServer(StratumConfig.builder()
                 .listen(new InetSocketAddress("127.0.0.1", 0))
                 .build());
-        try (MockNode node =
-                new MockNode(MockNodeConfig.of(Network.BITCOIN, 2_000, MockNodeConfig.DIFFICULTY_1_BITS))) {
+        try (MockNode node = new MockNode(MockNodeConfig.of(Network.BITCOIN, 2_000))) {
             try (Pool pool = Pool.builder()
                     .node(CoreNode.builder().endpoint(node.url()).build())
                     .payoutAddress("bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4")
@@ -69,7 +68,7 @@ class MockNodePoolIT {
                                 .outcome())
                         .isEqualTo(SubmitOutcome.ACCEPTED);
             }
-            node.newBlock();
+            node.chain().newBlock();
             StratumJob next = jobs.poll(60, TimeUnit.SECONDS);
             assertThat(next).isNotNull();
             assertThat(next.clean()).isTrue();

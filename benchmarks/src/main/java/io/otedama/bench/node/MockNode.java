@@ -1,0 +1,183 @@
+package io.otedama.bench.node;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.otedama.bench.miner.MinerLoops;
+import io.otedama.node.regtest.rpc.Json;
+import io.otedama.node.regtest.rpc.RpcMethods;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A scripted coin daemon on loopback. It takes any user and password and believes every block. It serves until {@link #close}; any
+ * thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // of a timer; a failed write or close ends the connection
+public final class MockNode implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MockNode.class);
+    private static final int BACKLOG = 1_024;
+    private static final int READ_BYTES = 64 << 10;
+    private static final int MAX_SUBMISSIONS = 1_024;
+    private static final long SUBMISSION_SECONDS = 60;
+
+    private final ExecutorService threads = Executors.newCachedThreadPool(new DefaultThreadFactory("mock-node", true));
+    private final EventLoopGroup serving = new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("mock-node-serve", true), NioIoHandler.newFactory());
+    private final BlockingQueue<Submission> submissions = new ArrayBlockingQueue<>(MAX_SUBMISSIONS);
+    private final MockChain chain;
+    private final MockCalls calls;
+    private final int port;
+
+    /** @param firstByteNs {@code System.nanoTime()} when the first byte of {@code submitblock} was read from the socket */
+    public record Submission(long firstByteNs, int blockBytes) {}
+
+    /**
+     * Makes the first template, then listens.
+     *
+     * @throws IOException when the address cannot be used
+     */
+    public MockNode(MockNodeConfig config) throws IOException {
+        chain = new MockChain(config, threads);
+        calls = new MockCalls(chain);
+        ChannelFuture bound = new ServerBootstrap()
+                .group(serving)
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
+                .childHandler(MinerLoops.initializer(channel -> new Client().serve(channel)))
+                .bind(config.listen())
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            close();
+            throw new IOException("cannot listen on " + config.listen() + "; choose a free port", bound.cause());
+        }
+        port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+        long everyNs = config.blockEvery().toNanos();
+        if (everyNs > 0) {
+            serving.scheduleAtFixedRate(() -> threads.execute(chain::newBlock), everyNs, everyNs, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** The port in use. */
+    public int port() {
+        return port;
+    }
+
+    /** Where a pool finds it. */
+    public String url() {
+        return "http://user:password@127.0.0.1:" + port;
+    }
+
+    public MockChain chain() {
+        return chain;
+    }
+
+    /** The next block that began to come after that moment: on a busy machine an earlier one may come twice. */
+    public Submission awaitSubmission(long sinceNs) throws InterruptedException {
+        Submission next;
+        do {
+            next = submissions.poll(SUBMISSION_SECONDS, TimeUnit.SECONDS);
+            if (next == null) {
+                throw new IllegalStateException("no block has reached the node in " + SUBMISSION_SECONDS + " s");
+            }
+        } while (next.firstByteNs - sinceNs < 0);
+        return next;
+    }
+
+    /** Closes every connection and ends the threads. */
+    @Override
+    public void close() {
+        MinerLoops.end(serving);
+        threads.shutdownNow();
+    }
+
+    /** One connection: one question at a time, answered on another thread, as some wait for a block. */
+    private final class Client extends SimpleChannelInboundHandler<FullHttpRequest> {
+        /** Of the request that is being read; 0 between two. */
+        private long firstByteNs;
+
+        private Future<?> underWay = CompletableFuture.completedFuture(null);
+
+        /** Some pools end their lines with a bare line feed: that is understood. */
+        private void serve(Channel channel) {
+            ChannelHandler clock = new ChannelInboundHandlerAdapter() {
+                @Override
+                public void channelRead(ChannelHandlerContext context, Object bytes) {
+                    firstByteNs = firstByteNs == 0 ? System.nanoTime() : firstByteNs;
+                    context.fireChannelRead(bytes);
+                }
+            };
+            HttpServerCodec codec = new HttpServerCodec(new HttpDecoderConfig().setStrictLineParsing(false));
+            channel.pipeline()
+                    .addLast(
+                            clock,
+                            codec,
+                            new HttpServerKeepAliveHandler(),
+                            new HttpObjectAggregator(Json.MAX_REQUEST_BYTES),
+                            this);
+            channel.closeFuture().addListener(closed -> underWay.cancel(true));
+        }
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+            long beganNs = firstByteNs;
+            firstByteNs = 0;
+            byte[] body = ByteBufUtil.getBytes(request.content());
+            IntConsumer onBlock = bytes -> submissions.offer(new Submission(beganNs, bytes));
+            underWay = threads.submit(() -> context.writeAndFlush(response(calls.answer(body, onBlock))));
+        }
+
+        /** Some pools read up to the end of a line. */
+        private static FullHttpResponse response(RpcMethods.Answer answer) {
+            ByteBuf body = Unpooled.wrappedBuffer(Json.write(answer.body()), new byte[] {'\n'});
+            FullHttpResponse response = new DefaultFullHttpResponse(
+                    HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()), body);
+            response.headers().set("content-type", "application/json").setInt("content-length", body.readableBytes());
+            return response;
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            if (!(cause instanceof IOException)) {
+                LOG.warn("connection of {} failed", context.channel().remoteAddress(), cause);
+            }
+            context.close();
+        }
+    }
+}

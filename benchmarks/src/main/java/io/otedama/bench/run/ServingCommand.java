@@ -1,0 +1,36 @@
+package io.otedama.bench.run;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command that serves until a signal ends its process. It keeps nothing, so there is nothing to clean up. */
+public abstract class ServingCommand implements Callable<Integer> {
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    /**
+     * Returns where it listens, as HOST:PORT.
+     *
+     * @throws IllegalArgumentException when an option makes no sense
+     */
+    protected abstract String start() throws IOException;
+
+    @Override
+    public final Integer call() throws IOException, InterruptedException {
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        try {
+            line.getOut().println(line.getCommandName() + ": listening on " + start());
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(line, e.getMessage(), e);
+        }
+        line.getOut().flush();
+        Thread.currentThread().join();
+        return 0;
+    }
+}

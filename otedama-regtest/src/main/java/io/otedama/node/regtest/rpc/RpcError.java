@@ -1,0 +1,33 @@
+package io.otedama.node.regtest.rpc;
+
+/** A call that fails with a code and a message of Bitcoin Core. */
+public final class RpcError extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public static final int MISC = -1;
+    public static final int WRONG_TYPE = -3;
+    public static final int WALLET = -4;
+    public static final int UNKNOWN_KEY = -5;
+    public static final int BAD_PARAMETER = -8;
+    public static final int UNLOCK_NEEDED = -13;
+    public static final int WRONG_PASSPHRASE = -14;
+    public static final int WRONG_ENCRYPTION_STATE = -15;
+    public static final int NOT_DECODABLE = -22;
+    public static final int VERIFY = -25;
+    public static final int VERIFY_REJECTED = -26;
+    public static final int ALREADY_IN_UTXO_SET = -27;
+    public static final int METHOD_NOT_FOUND = -32601;
+    public static final int INVALID_REQUEST = -32600;
+    public static final int PARSE = -32700;
+
+    private final int code;
+
+    public RpcError(int code, String message) {
+        super(message, null, false, false);
+        this.code = code;
+    }
+
+    public int code() {
+        return code;
+    }
+}
