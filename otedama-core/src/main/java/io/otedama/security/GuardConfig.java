@@ -3,7 +3,6 @@ package io.otedama.security;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -61,46 +60,6 @@ public record GuardConfig(
 
     private static final Duration LONGEST = Duration.ofDays(3_650);
 
-    static final GuardConfig DEFAULTS = new GuardConfig(
-            new GuardRates(
-                    new RateLimit(4_096, 100),
-                    new RateLimit(1_024, 50),
-                    new RateLimit(200, 50),
-                    new RateLimit(50_000, 5_000),
-                    new RateLimit(64_000_000, 8_000_000),
-                    new RateLimit(8_192, 100)),
-            new GuardRates(
-                    new RateLimit(20_000, 500),
-                    new RateLimit(8_192, 400),
-                    new RateLimit(1_000, 200),
-                    new RateLimit(400_000, 40_000),
-                    new RateLimit(256_000_000, 64_000_000),
-                    new RateLimit(40_000, 500)),
-            new GuardRates(
-                    new RateLimit(100_000, 5_000),
-                    new RateLimit(100_000, 2_000),
-                    new RateLimit(10_000, 2_000),
-                    new RateLimit(10_000_000, 1_000_000),
-                    new RateLimit(1_000_000_000, 500_000_000),
-                    new RateLimit(200_000, 5_000)),
-            new RateLimit(20_000, 2_000),
-            defaultPoints(),
-            GuardLadder.DEFAULT,
-            500,
-            GuardLadder.MAX_POINTS,
-            Duration.ofMinutes(10),
-            Duration.ofMinutes(5),
-            Duration.ofDays(1),
-            Duration.ofDays(1),
-            Duration.ofMinutes(10),
-            1 << 16,
-            1 << 15,
-            1 << 17,
-            1 << 14,
-            List.of(AddressRange.parse("127.0.0.1/32"), AddressRange.parse("::1/128")),
-            List.of(),
-            List.of());
-
     /**
      * @throws ConfigurationException listing every value that makes no sense
      */
@@ -136,7 +95,7 @@ public record GuardConfig(
 
     /** What suits a pool on the open internet; this machine is exempt. */
     public static GuardConfig defaults() {
-        return DEFAULTS;
+        return builder().build();
     }
 
     /** Starts from the defaults. */
@@ -151,14 +110,6 @@ public record GuardConfig(
 
     long halfLifeMillis() {
         return halfLife.toMillis();
-    }
-
-    static Map<Misbehaviour, Integer> defaultPoints() {
-        Map<Misbehaviour, Integer> all = new EnumMap<>(Misbehaviour.class);
-        for (Misbehaviour kind : Misbehaviour.values()) {
-            all.put(kind, kind.defaultPoints());
-        }
-        return all;
     }
 
     private static void checkRates(ConfigChecks checks, String scope, GuardRates rates) {

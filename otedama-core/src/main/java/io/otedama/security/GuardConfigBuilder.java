@@ -1,51 +1,90 @@
 package io.otedama.security;
 
-import io.otedama.internal.RecordCopy;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
 /** Collects the settings of a {@link Guard}; each has its default until set. Not thread-safe. */
 public final class GuardConfigBuilder {
-    private final Map<String, Object> changes = new HashMap<>();
-    private final Map<Misbehaviour, Integer> points = GuardConfig.defaultPoints();
+    private GuardRates address = new GuardRates(
+            new RateLimit(4_096, 100),
+            new RateLimit(1_024, 50),
+            new RateLimit(200, 50),
+            new RateLimit(50_000, 5_000),
+            new RateLimit(64_000_000, 8_000_000),
+            new RateLimit(8_192, 100));
+    private GuardRates subnet = new GuardRates(
+            new RateLimit(20_000, 500),
+            new RateLimit(8_192, 400),
+            new RateLimit(1_000, 200),
+            new RateLimit(400_000, 40_000),
+            new RateLimit(256_000_000, 64_000_000),
+            new RateLimit(40_000, 500));
+    private GuardRates global = new GuardRates(
+            new RateLimit(100_000, 5_000),
+            new RateLimit(100_000, 2_000),
+            new RateLimit(10_000, 2_000),
+            new RateLimit(10_000_000, 1_000_000),
+            new RateLimit(1_000_000_000, 500_000_000),
+            new RateLimit(200_000, 5_000));
+    private RateLimit workerShares = new RateLimit(20_000, 2_000);
+    private final Map<Misbehaviour, Integer> points = defaultPoints();
+    private GuardLadder ladder = GuardLadder.DEFAULT;
+    private int tolerancePermille = 500;
+    private int maxGoodPoints = GuardLadder.MAX_POINTS;
+    private Duration halfLife = Duration.ofMinutes(10);
+    private Duration firstBan = Duration.ofMinutes(5);
+    private Duration maxBan = Duration.ofDays(1);
+    private Duration banMemory = Duration.ofDays(1);
+    private Duration workQuiet = Duration.ofMinutes(10);
+    private int maxAddresses = 1 << 16;
+    private int maxSubnets = 1 << 15;
+    private int maxWorkers = 1 << 17;
+    private int maxBans = 1 << 14;
+    private List<AddressRange> exempt = List.of(AddressRange.parse("127.0.0.1/32"), AddressRange.parse("::1/128"));
+    private List<AddressRange> allow = List.of();
+    private List<AddressRange> deny = List.of();
 
     GuardConfigBuilder() {}
 
     /** One address; default: a farm of 4,096 connections may come back at once. */
     public GuardConfigBuilder address(GuardRates rates) {
-        return set("address", rates);
+        address = rates;
+        return this;
     }
 
     /** One limit of one address. */
     public GuardConfigBuilder address(GuardedAction action, RateLimit limit) {
-        return address(rates("address", GuardConfig.DEFAULTS.address()).with(action, limit));
+        return address(address.with(action, limit));
     }
 
     /** One subnet; default: as about eight addresses. */
     public GuardConfigBuilder subnet(GuardRates rates) {
-        return set("subnet", rates);
+        subnet = rates;
+        return this;
     }
 
     /** One limit of one subnet. */
     public GuardConfigBuilder subnet(GuardedAction action, RateLimit limit) {
-        return subnet(rates("subnet", GuardConfig.DEFAULTS.subnet()).with(action, limit));
+        return subnet(subnet.with(action, limit));
     }
 
     /** Everybody together; default: 100,000 connections at once, then 5,000 a second. */
     public GuardConfigBuilder global(GuardRates rates) {
-        return set("global", rates);
+        global = rates;
+        return this;
     }
 
     /** One limit of everybody together. */
     public GuardConfigBuilder global(GuardedAction action, RateLimit limit) {
-        return global(rates("global", GuardConfig.DEFAULTS.global()).with(action, limit));
+        return global(global.with(action, limit));
     }
 
     /** Default: 20,000 at once, then 2,000 a second. */
     public GuardConfigBuilder workerShares(RateLimit limit) {
-        return set("workerShares", limit);
+        workerShares = limit;
+        return this;
     }
 
     /** What a misbehaviour costs; 0 ignores it. Default: {@link Misbehaviour#defaultPoints}. */
@@ -56,88 +95,121 @@ public final class GuardConfigBuilder {
 
     /** Default {@link GuardLadder#DEFAULT}. */
     public GuardConfigBuilder ladder(GuardLadder value) {
-        return set("ladder", value);
+        ladder = value;
+        return this;
     }
 
     /** Default 500: two accepted shares excuse one stale one. */
     public GuardConfigBuilder tolerancePermille(int value) {
-        return set("tolerancePermille", value);
+        tolerancePermille = value;
+        return this;
     }
 
     /** Default 1,000,000: in practice the half-life alone bounds it. */
     public GuardConfigBuilder maxGoodPoints(int value) {
-        return set("maxGoodPoints", value);
+        maxGoodPoints = value;
+        return this;
     }
 
     /** Default 10 minutes. */
     public GuardConfigBuilder halfLife(Duration value) {
-        return set("halfLife", value);
+        halfLife = value;
+        return this;
     }
 
     /** Default 5 minutes for the first, a day at most. */
     public GuardConfigBuilder bans(Duration first, Duration longest) {
-        return set("firstBan", first).set("maxBan", longest);
+        firstBan = first;
+        maxBan = longest;
+        return this;
     }
 
     /** Default a day. */
     public GuardConfigBuilder banMemory(Duration value) {
-        return set("banMemory", value);
+        banMemory = value;
+        return this;
     }
 
     /** Default 10 minutes. */
     public GuardConfigBuilder workQuiet(Duration value) {
-        return set("workQuiet", value);
+        workQuiet = value;
+        return this;
     }
 
     /** Default 65,536. */
     public GuardConfigBuilder maxAddresses(int value) {
-        return set("maxAddresses", value);
+        maxAddresses = value;
+        return this;
     }
 
     /** Default 32,768. */
     public GuardConfigBuilder maxSubnets(int value) {
-        return set("maxSubnets", value);
+        maxSubnets = value;
+        return this;
     }
 
     /** Default 131,072. */
     public GuardConfigBuilder maxWorkers(int value) {
-        return set("maxWorkers", value);
+        maxWorkers = value;
+        return this;
     }
 
     /** Default 16,384. */
     public GuardConfigBuilder maxBans(int value) {
-        return set("maxBans", value);
+        maxBans = value;
+        return this;
     }
 
     /** Default: this machine, {@code 127.0.0.1/32} and {@code ::1/128}. */
     public GuardConfigBuilder exempt(List<AddressRange> networks) {
-        return set("exempt", networks);
+        exempt = networks;
+        return this;
     }
 
     /** Default: none. */
     public GuardConfigBuilder allow(List<AddressRange> networks) {
-        return set("allow", networks);
+        allow = networks;
+        return this;
     }
 
     /** Default: none. */
     public GuardConfigBuilder deny(List<AddressRange> networks) {
-        return set("deny", networks);
+        deny = networks;
+        return this;
     }
 
     /**
      * @throws io.otedama.error.ConfigurationException listing every value that makes no sense
      */
     public GuardConfig build() {
-        changes.put("points", points);
-        return RecordCopy.with(GuardConfig.DEFAULTS, changes);
+        return new GuardConfig(
+                address,
+                subnet,
+                global,
+                workerShares,
+                points,
+                ladder,
+                tolerancePermille,
+                maxGoodPoints,
+                halfLife,
+                firstBan,
+                maxBan,
+                banMemory,
+                workQuiet,
+                maxAddresses,
+                maxSubnets,
+                maxWorkers,
+                maxBans,
+                exempt,
+                allow,
+                deny);
     }
 
-    private GuardConfigBuilder set(String component, Object value) {
-        changes.put(component, value);
-        return this;
-    }
-
-    private GuardRates rates(String scope, GuardRates unset) {
-        return (GuardRates) changes.getOrDefault(scope, unset);
+    private static Map<Misbehaviour, Integer> defaultPoints() {
+        Map<Misbehaviour, Integer> all = new EnumMap<>(Misbehaviour.class);
+        for (Misbehaviour kind : Misbehaviour.values()) {
+            all.put(kind, kind.defaultPoints());
+        }
+        return all;
     }
 }

@@ -1,12 +1,10 @@
 package io.otedama.session;
 
 import io.otedama.chain.Difficulty;
-import io.otedama.internal.RecordCopy;
 import io.otedama.spi.FirmwareTable;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.PoolClock;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,7 +130,7 @@ public record SessionTerms(
 
     /** The same, where blocks may have these bits of the version changed at most. */
     public SessionTerms rolling(int widest) {
-        return RecordCopy.with(this, Map.of("widestMask", widest & WIDEST_MASK));
+        return with(firmware, widest & WIDEST_MASK);
     }
 
     /** The same, with what firmware needs on this algorithm, unless that is known already. */
@@ -148,7 +146,7 @@ public record SessionTerms(
     public SessionTerms on(String algorithm, @Nullable Path rows) {
         boolean ownMinimum = !minDifficulty.equals(vardiff.floorDifficulty());
         FirmwareTable known = FirmwareTable.load(rows, algorithm, ownMinimum ? minDifficulty : null);
-        return RecordCopy.with(this, Map.of("firmware", known));
+        return with(known, widestMask);
     }
 
     /** BIP 320: the sixteen version bits that are free for miners. */
@@ -161,5 +159,23 @@ public record SessionTerms(
     public static boolean isUsableMask(int mask) {
         int upper = mask + Integer.lowestOneBit(mask);
         return (mask & ~WIDEST_MASK) == 0 && (upper & mask) == 0;
+    }
+
+    private SessionTerms with(FirmwareTable firmware, int widestMask) {
+        return new SessionTerms(
+                vardiff,
+                multiplier,
+                minDifficulty,
+                maxDifficulty,
+                versionMask,
+                extranonce1Size,
+                extranonce2Size,
+                authenticator,
+                perOwner,
+                workers,
+                clock,
+                redifficulty,
+                firmware,
+                widestMask);
     }
 }

@@ -1,8 +1,6 @@
 package io.otedama.security.detect;
 
-import io.otedama.internal.RecordCopy;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Settings of attack detection. The defaults' false-positive rates are measured: {@code otedama-bench withholding}.
@@ -61,27 +59,45 @@ public record DetectionConfig(
 
     /** Watches nobody. */
     public static DetectionConfig off() {
-        return RecordCopy.with(DEFAULT, Map.of("isOn", false));
+        return DEFAULT.with(false, DEFAULT.sampleMs, DEFAULT.expectedBlocks, DEFAULT.withheld, DEFAULT.maxWorkers);
     }
 
     /** The same, but workers are looked at so often. */
     public DetectionConfig withSampleMs(long millis) {
-        return RecordCopy.with(this, Map.of("sampleMs", millis));
+        return with(isOn, millis, expectedBlocks, withheld, maxWorkers);
     }
 
     /** The same, but for the withholding test. */
     public DetectionConfig withWithholding(double expectedBlocksBetweenFalseAlarms, List<Double> parts) {
-        return RecordCopy.with(this, Map.of("expectedBlocks", expectedBlocksBetweenFalseAlarms, "withheld", parts));
+        return with(isOn, sampleMs, expectedBlocksBetweenFalseAlarms, parts, maxWorkers);
     }
 
     /** The same, but for how many workers are watched. */
     public DetectionConfig withMaxWorkers(int workers) {
-        return RecordCopy.with(this, Map.of("maxWorkers", workers));
+        return with(isOn, sampleMs, expectedBlocks, withheld, workers);
     }
 
     /** A test for withholding as these settings want it. */
     public WithholdingTest newWithholdingTest() {
         double[] parts = withheld.stream().mapToDouble(Double::doubleValue).toArray();
         return new WithholdingTest(SprtBounds.page(expectedBlocks, parts.length), parts);
+    }
+
+    private DetectionConfig with(
+            boolean isOn, long sampleMs, double expectedBlocks, List<Double> withheld, int maxWorkers) {
+        return new DetectionConfig(
+                isOn,
+                sampleMs,
+                expectedBlocks,
+                withheld,
+                stale,
+                duplicate,
+                lowDifficulty,
+                malformed,
+                jump,
+                flood,
+                logins,
+                reAlarmMs,
+                maxWorkers);
     }
 }

@@ -3,14 +3,12 @@ package io.otedama.stratum.template;
 import io.netty.util.NetUtil;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
-import io.otedama.internal.RecordCopy;
 import io.otedama.spi.ClientClass;
 import io.otedama.stratum.client.ReconnectPolicy;
 import io.otedama.stratum.v2.noise.AuthorityKey;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,19 +145,23 @@ public record TemplateProviderConfig(
 
     /** Room for outputs; a pool whose coinbase has one output can do with 100 bytes. */
     public TemplateProviderConfig withOutputRoom(int bytes, int sigOps) {
-        return RecordCopy.with(this, Map.of("outputBytes", bytes, "outputSigOps", sigOps));
+        return new TemplateProviderConfig(
+                host, port, encrypted, authority, bytes, sigOps, patience, replyTimeout, reconnect);
     }
 
     public TemplateProviderConfig withPatience(Duration time) {
-        return RecordCopy.with(this, Map.of("patience", time));
+        return new TemplateProviderConfig(
+                host, port, encrypted, authority, outputBytes, outputSigOps, time, replyTimeout, reconnect);
     }
 
     public TemplateProviderConfig withReplyTimeout(Duration time) {
-        return RecordCopy.with(this, Map.of("replyTimeout", time));
+        return new TemplateProviderConfig(
+                host, port, encrypted, authority, outputBytes, outputSigOps, patience, time, reconnect);
     }
 
     public TemplateProviderConfig withReconnect(ReconnectPolicy policy) {
-        return RecordCopy.with(this, Map.of("reconnect", policy));
+        return new TemplateProviderConfig(
+                host, port, encrypted, authority, outputBytes, outputSigOps, patience, replyTimeout, policy);
     }
 
     /** For logs and health: {@code template-provider HOST:PORT}. */

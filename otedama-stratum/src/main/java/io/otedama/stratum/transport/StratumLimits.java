@@ -49,10 +49,6 @@ public record StratumLimits(
     /** Largest piece that is read from a socket at once; at most this arrives after reading was stopped. */
     public static final int MAX_READ_BYTES = 16_384;
 
-    static final StratumLimits DEFAULTS = new StratumLimits(
-            16_384, 65_536, 64, 64, 256, 1_000, 2_000, 10, 64, 262_144, 65_536, 30_000, 30_000, 600_000, 30_000,
-            100_000, 4_096);
-
     /**
      * @throws ConfigurationException listing every value that makes no sense
      */
@@ -80,7 +76,7 @@ public record StratumLimits(
 
     /** What suits ASICs and proxies on the open internet. */
     public static StratumLimits defaults() {
-        return DEFAULTS;
+        return builder().build();
     }
 
     /** Starts from the defaults. */

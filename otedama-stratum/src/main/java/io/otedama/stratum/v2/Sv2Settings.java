@@ -2,9 +2,7 @@ package io.otedama.stratum.v2;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
-import io.otedama.internal.RecordCopy;
 import java.time.Duration;
-import java.util.Map;
 
 /**
  * How Stratum V2 is served, beside the limits of every server. Immutable.
@@ -57,28 +55,54 @@ public record Sv2Settings(
     }
 
     public Sv2Settings withPlaintextAnywhere(boolean value) {
-        return RecordCopy.with(this, Map.of("plaintextAnywhere", value));
+        return withAccess(value, maxChannels, maxChannelsPerAddress, maxChannelsInAll);
     }
 
     public Sv2Settings withMaxChannels(int value) {
-        return RecordCopy.with(this, Map.of("maxChannels", value));
+        return withAccess(plaintextAnywhere, value, maxChannelsPerAddress, maxChannelsInAll);
     }
 
     /** Of all connections from one address, and of the whole server. */
     public Sv2Settings withChannelsOfAll(int perAddress, int inAll) {
-        return RecordCopy.with(this, Map.of("maxChannelsPerAddress", perAddress, "maxChannelsInAll", inAll));
+        return withAccess(plaintextAnywhere, maxChannels, perAddress, inAll);
     }
 
     /** 1 and zero: every share by itself. */
     public Sv2Settings withAcknowledgements(int shares, Duration wait) {
-        return RecordCopy.with(this, Map.of("acknowledgedShares", shares, "acknowledgeWait", wait));
+        return withPace(shares, wait, maxHandshakesPerSecond, maxWaitingHandshakes);
     }
 
     public Sv2Settings withHandshakes(int perSecond, int waiting) {
-        return RecordCopy.with(this, Map.of("maxHandshakesPerSecond", perSecond, "maxWaitingHandshakes", waiting));
+        return withPace(acknowledgedShares, acknowledgeWait, perSecond, waiting);
     }
 
     long acknowledgeWaitNs() {
         return acknowledgeWait.toNanos();
+    }
+
+    private Sv2Settings withAccess(
+            boolean plaintextAnywhere, int maxChannels, int maxChannelsPerAddress, int maxChannelsInAll) {
+        return new Sv2Settings(
+                plaintextAnywhere,
+                maxChannels,
+                maxChannelsPerAddress,
+                maxChannelsInAll,
+                acknowledgedShares,
+                acknowledgeWait,
+                maxHandshakesPerSecond,
+                maxWaitingHandshakes);
+    }
+
+    private Sv2Settings withPace(
+            int acknowledgedShares, Duration acknowledgeWait, int maxHandshakesPerSecond, int maxWaitingHandshakes) {
+        return new Sv2Settings(
+                plaintextAnywhere,
+                maxChannels,
+                maxChannelsPerAddress,
+                maxChannelsInAll,
+                acknowledgedShares,
+                acknowledgeWait,
+                maxHandshakesPerSecond,
+                maxWaitingHandshakes);
     }
 }
