@@ -13,7 +13,7 @@ import io.otedama.stratum.StratumPort.Protocol;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.TlsHandshakes;
 import io.otedama.stratum.v2.NoiseHandshakes;
-import io.otedama.stratum.v2.V2Ciphers;
+import io.otedama.stratum.v2.frame.FrameCipher;
 import io.otedama.stratum.v2.frame.PlainCipher;
 import io.otedama.stratum.v2.noise.NoiseResponder;
 import java.io.IOException;
@@ -210,8 +210,8 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
     private void plain() {
         if (v2 != null
                 && (encrypted || ProtocolStack.allowsPlaintext(v2.settings().plaintextAnywhere(), address))) {
-            V2Ciphers none = new V2Ciphers(new PlainCipher(), new PlainCipher());
-            v2.service().serve(channel, address, port.difficulty(), none);
+            FrameCipher none = new PlainCipher();
+            v2.service().serve(channel, address, port.difficulty(), none, none);
             handedOver = true;
         } else {
             mismatch();
@@ -236,7 +236,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
 
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection
-    public void agreed(byte[] secondAct, V2Ciphers ciphers) {
+    public void agreed(byte[] secondAct, FrameCipher in, FrameCipher out) {
         ChannelHandlerContext ctx = context;
         if (v2 == null || ctx == null || refused) {
             return;
@@ -247,7 +247,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
         }
         channel.writeAndFlush(channel.alloc().buffer(secondAct.length).writeBytes(secondAct));
         try {
-            v2.service().serve(channel, address, port.difficulty(), ciphers);
+            v2.service().serve(channel, address, port.difficulty(), in, out);
         } catch (RuntimeException e) { // from the handshake's task, and not from the pipeline
             exceptionCaught(ctx, e);
             return;

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> implements JobListener, AutoCloseable {
     private static final long CLOSE_SECONDS = 5;
 
+    private final String protocol;
     private final ServerTerms terms;
     private final Map<EventLoop, L> loops = new HashMap<>();
     private @Nullable Gauge open;
@@ -34,17 +35,17 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
     /**
      * Opens a lane into the engine for each loop.
      *
+     * @param protocol short name in lower case
      * @param toLoop makes this protocol's loop
      */
-    protected MinerService(ServerTerms terms, List<EventLoop> eventLoops, Function<EventLoop, L> toLoop) {
+    protected MinerService(
+            String protocol, ServerTerms terms, List<EventLoop> eventLoops, Function<EventLoop, L> toLoop) {
+        this.protocol = protocol;
         this.terms = terms;
         for (EventLoop eventLoop : eventLoops) {
             loops.put(eventLoop, toLoop.apply(eventLoop));
         }
     }
-
-    /** Short name in lower case. */
-    protected abstract String protocol();
 
     /** Connections open now that speak this. Any thread. */
     public final int connections() {
@@ -73,7 +74,7 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
     /** Listens for jobs and starts the timers. */
     public final void start() {
         loops.values().forEach(MinerLoop::start);
-        open = terms.metrics().open(protocol(), this::connections);
+        open = terms.metrics().open(protocol, this::connections);
         terms.ingress().addJobListener(this);
         MiningJob job = terms.ingress().currentJob();
         if (job != null) {

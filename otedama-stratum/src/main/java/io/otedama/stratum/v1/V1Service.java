@@ -15,12 +15,7 @@ public final class V1Service extends MinerService<EncodedJob, V1Loop> {
 
     /** Opens a lane into the engine for each loop. */
     public V1Service(ServerTerms terms, List<EventLoop> eventLoops) {
-        super(terms, eventLoops, eventLoop -> new V1Loop(eventLoop, terms));
-    }
-
-    @Override
-    protected String protocol() {
-        return "v1";
+        super("v1", terms, eventLoops, eventLoop -> new V1Loop(eventLoop, terms));
     }
 
     @Override

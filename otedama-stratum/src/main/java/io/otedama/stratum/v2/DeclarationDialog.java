@@ -2,7 +2,6 @@ package io.otedama.stratum.v2;
 
 import io.otedama.internal.ByteArrays;
 import io.otedama.job.CustomJobs;
-import io.otedama.job.DeclaredBlocks;
 import io.otedama.security.RepeatLog;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.message.DeclarationMessages.AllocateMiningJobToken;
@@ -13,41 +12,33 @@ import io.otedama.stratum.v2.message.DeclarationMessages.ProvideMissingTransacti
 import io.otedama.stratum.v2.message.DeclarationMessages.PushSolution;
 import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MessageReader;
-import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The job declaration protocol. Event loop only.
+ * The job declaration protocol in coinbase-only mode; {@link FullTemplateDialog} adds the other one. Event loop only.
  *
  * <pre>
  *                             coinbase-only mode                                full-template mode
  *   AllocateMiningJobToken    token, output to pay: then SetCustomMiningJob     the same, then DeclareMiningJob
  *                             with it, on a mining connection
- *   DeclareMiningJob          refused                                           DeclarationIntake: another token
+ *   DeclareMiningJob          refused                                           FullTemplateDialog: another token
  *   PushSolution              heard: the share that solves the block tells      the block goes to the pool's nodes
  *                             the books, and the miner's node sends it
  * </pre>
  */
-final class DeclarationDialog implements Dialog {
+class DeclarationDialog implements Dialog {
     private static final byte[] NO_DETAILS = {};
 
-    private final V2Outbound out;
-    private final JobTokens tokens;
-    private final CustomJobs jobs;
-    private final RepeatLog log;
-    private final @Nullable DeclarationIntake intake;
+    final V2Outbound out;
+    final JobTokens tokens;
+    final CustomJobs jobs;
+    final RepeatLog log;
     private boolean hasToken;
 
-    /**
-     * @param blocks null in coinbase-only mode
-     * @param turn runs a task on the event loop, and sends what it has written
-     */
-    DeclarationDialog(V2Loop loop, V2Outbound out, CustomJobs jobs, @Nullable DeclaredBlocks blocks, Executor turn) {
+    DeclarationDialog(V2Loop loop, V2Outbound out, CustomJobs jobs) {
         this.out = out;
         this.tokens = loop.tokens;
         this.jobs = jobs;
         this.log = loop.terms().log();
-        this.intake = blocks == null ? null : new DeclarationIntake(loop, out, jobs, blocks, turn);
     }
 
     @Override
@@ -64,12 +55,7 @@ final class DeclarationDialog implements Dialog {
                 hasToken = true;
             }
             case DECLARE_MINING_JOB -> declare(message.read(DeclareMiningJob.class));
-            case PROVIDE_MISSING_TRANSACTIONS_SUCCESS -> {
-                ProvideMissingTransactionsSuccess answer = message.read(ProvideMissingTransactionsSuccess.class);
-                if (intake != null) {
-                    intake.provide(answer);
-                }
-            }
+            case PROVIDE_MISSING_TRANSACTIONS_SUCCESS -> provide(message.read(ProvideMissingTransactionsSuccess.class));
             case PUSH_SOLUTION -> solve(message.read(PushSolution.class));
             default -> {
                 return false;
@@ -78,37 +64,15 @@ final class DeclarationDialog implements Dialog {
         return true;
     }
 
-    private void declare(DeclareMiningJob wish) {
-        if (intake == null) {
-            out.send(new DeclareMiningJobError(wish.requestId(), ErrorCodes.MISSING_DECLARE_TX_DATA_FLAG, NO_DETAILS));
-        } else {
-            intake.declare(wish);
-        }
+    void declare(DeclareMiningJob wish) {
+        out.send(new DeclareMiningJobError(wish.requestId(), ErrorCodes.MISSING_DECLARE_TX_DATA_FLAG, NO_DETAILS));
     }
 
-    private void solve(PushSolution solution) {
-        if (intake == null) {
-            log.info("own work", "a block on " + solution.prevHash() + " was found on a miner's own work, and told");
-        } else {
-            intake.solve(solution);
-        }
-    }
+    /** Nobody has asked for them in this mode. */
+    void provide(ProvideMissingTransactionsSuccess answer) {}
 
-    @Override
-    public boolean isReady() {
-        return intake == null || intake.isReady();
-    }
-
-    @Override
-    public void tick(long nowNs) {
-        if (intake != null) {
-            intake.tick(nowNs);
-        }
-    }
-
-    @Override
-    public boolean onNewJob() {
-        return intake != null && intake.onNewJob();
+    void solve(PushSolution solution) {
+        log.info("own work", "a block on " + solution.prevHash() + " was found on a miner's own work, and told");
     }
 
     /** One output, as CompactSize and outputs. */

@@ -5,6 +5,7 @@ import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.PoolClock;
+import io.otedama.stratum.v2.frame.FrameCipher;
 import io.otedama.stratum.v2.noise.HandshakeException;
 import io.otedama.stratum.v2.noise.NoiseResponder;
 import io.otedama.stratum.v2.noise.ServerIdentity;
@@ -36,8 +37,10 @@ public final class NoiseHandshakes implements AutoCloseable {
     public interface Result {
         /**
          * @param secondAct to be sent before anything else
+         * @param in opens what the peer seals
+         * @param out seals what the peer opens
          */
-        void agreed(byte[] secondAct, V2Ciphers ciphers);
+        void agreed(byte[] secondAct, FrameCipher in, FrameCipher out);
 
         /** What the peer sent is no handshake. */
         void failed();
@@ -78,9 +81,12 @@ public final class NoiseHandshakes implements AutoCloseable {
     private void shakeHands(byte[] firstAct, Channel channel, Result result) {
         try {
             NoiseResponder.Answer answer = responder.respond(firstAct);
-            V2Ciphers ciphers =
-                    new V2Ciphers(answer.keys().receiving(), answer.keys().sending());
-            onLoop(channel, () -> result.agreed(answer.act2(), ciphers));
+            onLoop(
+                    channel,
+                    () -> result.agreed(
+                            answer.act2(),
+                            answer.keys().receiving(),
+                            answer.keys().sending()));
         } catch (LinkageError e) {
             log.error(
                     "library",

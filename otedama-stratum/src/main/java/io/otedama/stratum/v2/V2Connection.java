@@ -78,8 +78,12 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
 
     /** SetupConnection is answered: from now on this peer declares jobs; without {@code blocks} coinbases alone. */
     void declare(CustomJobs custom, @Nullable DeclaredBlocks blocks) {
-        decoder.maxPayloadBytes(blocks == null ? Sv2Settings.MAX_PAYLOAD_BYTES : DeclarationIntake.MAX_PAYLOAD_BYTES);
-        dialog = new DeclarationDialog(loop, out, custom, blocks, this::takeTurn);
+        if (blocks == null) {
+            dialog = new DeclarationDialog(loop, out, custom);
+        } else {
+            decoder.maxPayloadBytes(FullTemplateDialog.MAX_PAYLOAD_BYTES);
+            dialog = new FullTemplateDialog(loop, out, custom, blocks, this::takeTurn);
+        }
     }
 
     /** Any thread: a turn for what was worked on elsewhere. */

@@ -6,6 +6,7 @@ import io.otedama.session.PortDifficulty;
 import io.otedama.spi.MiningJob;
 import io.otedama.stratum.loop.MinerService;
 import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.v2.frame.FrameCipher;
 import java.net.InetAddress;
 import java.util.List;
 
@@ -14,12 +15,7 @@ public final class V2Service extends MinerService<V2Job, V2Loop> {
 
     /** Opens a lane into the engine for each loop. */
     public V2Service(ServerTerms terms, Sv2Settings settings, List<EventLoop> eventLoops) {
-        super(terms, eventLoops, V2Loop.factory(terms, settings));
-    }
-
-    @Override
-    protected String protocol() {
-        return "v2";
+        super("v2", terms, eventLoops, V2Loop.factory(terms, settings));
     }
 
     @Override
@@ -30,13 +26,13 @@ public final class V2Service extends MinerService<V2Job, V2Loop> {
     /**
      * Takes over a connection whose handshake is done, on its event loop.
      *
-     * @param ciphers what the handshake agreed on
+     * @param in opens what the peer seals
+     * @param out seals what the peer opens
      */
-    public void serve(Channel channel, InetAddress address, PortDifficulty port, V2Ciphers ciphers) {
+    public void serve(Channel channel, InetAddress address, PortDifficulty port, FrameCipher in, FrameCipher out) {
         takeOver(
                 channel,
                 address,
-                loop -> new V2Connection(
-                        loop, channel, address, port, ciphers.in(), new V2Outbound(channel, ciphers.out(), loop)));
+                loop -> new V2Connection(loop, channel, address, port, in, new V2Outbound(channel, out, loop)));
     }
 }

@@ -5,7 +5,7 @@
  * <pre>
  *   socket -&gt; V2Connection -&gt; FrameDecoder -&gt; frame
  *                                  |-- SetupDialog: SetupConnection decides what the connection is for
- *                                  |-- DeclarationDialog: jobs that miners declare -&gt; DeclarationIntake &lt;-&gt; DeclarationWorkers
+ *                                  |-- DeclarationDialog: tokens; with whole jobs, FullTemplateDialog &lt;-&gt; DeclarationWorkers
  *                                  |-- MiningDialog: channels open, change and close
  *                                  \-- ChannelShares: SubmitShares* -&gt; ShareSubmission -&gt; IngressLane.submit
  *   ReplyQueue -&gt; MiningChannel (one session each) -&gt; Acknowledgement -&gt; V2Outbound -&gt; one flush per turn

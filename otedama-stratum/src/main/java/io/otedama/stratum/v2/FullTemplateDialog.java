@@ -7,7 +7,6 @@ import io.otedama.error.NodeException;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.DeclaredBlocks;
 import io.otedama.job.DeclaredJob;
-import io.otedama.security.RepeatLog;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.FoundBlock;
 import io.otedama.stratum.v2.Declaration.RefusedException;
@@ -35,7 +34,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs that one connection declares with all their transactions. Event loop only; reading, hashing and the node are the
+ * The job declaration protocol in full-template mode: jobs come with all their transactions. Event loop only; reading, hashing and the node are the
  * {@link DeclarationWorkers}'s.
  *
  * <pre>
@@ -48,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <p>What nobody could judge is taken, because the pool takes work that is not declared at all: a miner shall not leave for what
  * is the pool's trouble.
  */
-final class DeclarationIntake {
+final class FullTemplateDialog extends DeclarationDialog {
     /** All transactions of a block with their lengths; messages without them are shorter. */
     static final int MAX_PAYLOAD_BYTES = 4_100_000;
 
@@ -69,12 +68,10 @@ final class DeclarationIntake {
     /** Jobs that the node is asked about: so many at once, then one a second. */
     private static final int JUDGED_AT_ONCE = 20;
 
-    private final V2Outbound out;
-    private final CustomJobs jobs;
     private final DeclaredBlocks blocks;
-    private final JobTokens tokens;
+
     private final DeclarationWorkers desk;
-    private final RepeatLog log;
+
     private final LongSupplier nowNs;
     private final Executor turn;
     private final TokenBucket pace;
@@ -88,13 +85,12 @@ final class DeclarationIntake {
     /**
      * @param turn runs a task on the event loop, and sends what it has written
      */
-    DeclarationIntake(V2Loop loop, V2Outbound out, CustomJobs jobs, DeclaredBlocks blocks, Executor turn) {
-        this.out = out;
-        this.jobs = jobs;
+    FullTemplateDialog(V2Loop loop, V2Outbound out, CustomJobs jobs, DeclaredBlocks blocks, Executor turn) {
+        super(loop, out, jobs);
         this.blocks = blocks;
-        this.tokens = loop.tokens;
+
         this.desk = loop.declarations;
-        this.log = loop.terms().log();
+
         this.nowNs = loop::nowNs;
         this.turn = turn;
 
@@ -102,13 +98,15 @@ final class DeclarationIntake {
     }
 
     /** False while the pool has enough to do with what this miner has declared. */
-    boolean isReady() {
+    @Override
+    public boolean isReady() {
         return open.values().stream()
                         .filter(job -> job.state == State.READING || job.isAsked)
                         .count()
                 < MAX_AT_WORK;
     }
 
+    @Override
     void declare(DeclareMiningJob wish) {
         Declaration declaration = new Declaration(wish, nowNs.getAsLong());
         if (!tokens.isValid(wish.miningJobToken())) {
@@ -125,6 +123,7 @@ final class DeclarationIntake {
         read(declaration, () -> declaration.find(template, before));
     }
 
+    @Override
     void provide(ProvideMissingTransactionsSuccess answer) {
         Declaration declaration = open.get(answer.requestId());
         if (declaration == null || declaration.state != State.MISSING) {
@@ -246,7 +245,8 @@ final class DeclarationIntake {
     }
 
     /** A new job of the pool: whoever was ahead of it may be judged now. */
-    boolean onNewJob() {
+    @Override
+    public boolean onNewJob() {
         BlockTemplate tip = jobs.template();
         boolean judged = false;
         for (Declaration declaration : new ArrayList<>(open.values())) {
@@ -260,7 +260,8 @@ final class DeclarationIntake {
     }
 
     /** Each second: nobody waits longer for an answer than is said above. */
-    void tick(long now) {
+    @Override
+    public void tick(long now) {
         for (Declaration declaration : new ArrayList<>(open.values())) {
             long waitedNs = now - declaration.sinceNs;
             if (declaration.state == State.COMPLETE && waitedNs >= MAX_WAIT_NS) {
@@ -276,6 +277,7 @@ final class DeclarationIntake {
     // ---- blocks
 
     /** Sends the block of a solution of one of the last jobs; the share that solved it tells the books. */
+    @Override
     void solve(PushSolution solution) {
         byte[] extranonce = solution.extranonce();
         BlockHeader header = new BlockHeader(
