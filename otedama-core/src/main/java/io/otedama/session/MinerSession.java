@@ -21,16 +21,22 @@ public final class MinerSession {
     /** Workers that one connection may authorize. */
     public static final int MAX_WORKERS = 64;
 
+    /** How long a former version mask is still accepted after a new one was sent. */
+    private static final long MASK_GRACE_NS = 5_000_000_000L;
+
     private final MinerConnection connection;
     private final long extranonce1;
     private final SessionTerms terms;
     private final PortDifficulty port;
     private final SessionWorkers workers;
-    private final VersionRolling rolling;
+
     private final SessionDifficulty difficulty;
 
     private @Nullable Firmware firmware;
     private @Nullable ClientCensus census;
+    private int mask;
+    private int formerMask;
+    private long maskChangedNs;
     private long firstJob = Long.MAX_VALUE;
     private boolean parked;
     private boolean delivering;
@@ -48,7 +54,7 @@ public final class MinerSession {
         this.extranonce1 = extranonce1;
         this.terms = terms;
         this.workers = new SessionWorkers(terms, connection::remoteAddress);
-        this.rolling = new VersionRolling(terms);
+
         this.difficulty = new SessionDifficulty(terms, port);
     }
 
@@ -96,8 +102,7 @@ public final class MinerSession {
 
     /** The coinbase size class of this client. */
     public ClientClass clientClass() {
-        Firmware known = firmware;
-        return known == null ? ClientClass.STANDARD : known.clientClass();
+        return firmware == null ? ClientClass.STANDARD : firmware.clientClass();
     }
 
     /** Why this client must be turned away instead of being sent that job, for people to read; null when it can take the job. */
@@ -167,12 +172,37 @@ public final class MinerSession {
 
     /** Header version bits that were agreed on; 0 when nothing was negotiated. */
     public int versionMask() {
-        return rolling.mask();
+        return mask;
     }
 
-    /** Agrees on the intersection of the pool's mask and the miner's (BIP 310); 0 when there is none in common. */
+    /**
+     * Agrees on the intersection of the pool's mask and the miner's (BIP 310). A mask with holes is never handed out: of several runs of
+     * bits the longest holds.
+     *
+     * @return the mask that holds from now on, 0 when there is none in common
+     */
     public int negotiateVersionMask(int minerMask) {
-        return rolling.negotiate(minerMask);
+        int agreed = longestRun(terms.versionMask() & minerMask);
+        if (agreed != mask) {
+            formerMask = mask;
+            mask = agreed;
+            maskChangedNs = terms.clock().nanoTime();
+        }
+        return agreed;
+    }
+
+    /** The longest run of adjacent bits; of equal ones the highest. */
+    private static int longestRun(int bits) {
+        int longest = 0;
+        for (int rest = bits; rest != 0; ) {
+            int low = Integer.lowestOneBit(rest);
+            int run = rest & ~(rest + low);
+            if (Integer.bitCount(run) >= Integer.bitCount(longest)) {
+                longest = run;
+            }
+            rest &= ~run;
+        }
+        return longest;
     }
 
     /**
@@ -181,12 +211,24 @@ public final class MinerSession {
      * @return true when the miner may roll
      */
     public boolean allowVersionRolling() {
-        return rolling.allow();
+        mask = terms.versionMask() == 0 ? 0 : terms.widestMask();
+        formerMask = mask;
+        return mask != 0;
     }
 
-    /** The mask by which a submission with these bits is judged: the one in force, or shortly the one before. */
+    /**
+     * The mask by which a submission with these bits is judged: the one in force, or shortly the one before. Who has agreed on
+     * none may roll what the pool allows: some machines do so and never ask.
+     */
     public int maskFor(int versionBits) {
-        return rolling.maskFor(versionBits);
+        if (mask == 0) {
+            return terms.versionMask();
+        }
+        if ((versionBits & ~mask) == 0 || formerMask == mask) {
+            return mask;
+        }
+        boolean grace = terms.clock().nanoTime() - maskChangedNs < MASK_GRACE_NS;
+        return grace && (versionBits & ~formerMask) == 0 ? formerMask : mask;
     }
 
     // ---- difficulty

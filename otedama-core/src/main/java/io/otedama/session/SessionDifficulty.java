@@ -180,8 +180,7 @@ final class SessionDifficulty {
     }
 
     boolean isPending() {
-        ShareTarget now = current;
-        return now != null && (toBeRepeated || !now.difficulty().equals(clamp(wanted)));
+        return current != null && (toBeRepeated || !current.difficulty().equals(clamp(wanted)));
     }
 
     /**
@@ -191,9 +190,8 @@ final class SessionDifficulty {
      *     easier meanwhile would flood a pool in trouble
      */
     void onShare(ShareTarget target, boolean credited) {
-        Worker w = worker;
-        if (w != null && credited) {
-            w.rememberDifficulty(target.difficulty(), terms.clock().epochMillis());
+        if (worker != null && credited) {
+            worker.rememberDifficulty(target.difficulty(), terms.clock().epochMillis());
         }
         // shares of an older difficulty are credited but say nothing about the one in force
         if (vardiff != null && !fixed && target.equals(current)) {
@@ -211,12 +209,10 @@ final class SessionDifficulty {
     }
 
     private void evaluate(long now) {
-        Vardiff v = vardiff;
-        ShareTarget inForce = current;
-        if (v == null || inForce == null) {
+        if (vardiff == null || current == null) {
             return;
         }
-        Difficulty proposed = v.propose(inForce.difficulty(), now);
+        Difficulty proposed = vardiff.propose(current.difficulty(), now);
         if (proposed != null) {
             wanted = proposed;
             requestIfPending();
