@@ -22,6 +22,7 @@ module io.otedama.core {
     exports io.otedama.payment;
     exports io.otedama.payout;
     exports io.otedama.pipeline;
+    exports io.otedama.plugin;
     exports io.otedama.pow;
     exports io.otedama.security;
     exports io.otedama.security.detect;
@@ -38,6 +39,9 @@ module io.otedama.core {
             io.otedama.stratum;
 
     uses io.otedama.payout.PayoutScheme;
+    uses io.otedama.plugin.ListenerPlugin;
+    uses io.otedama.plugin.LoginPlugin;
+    uses io.otedama.plugin.MetricsPlugin;
     uses io.otedama.pow.ProofOfWork;
     uses io.otedama.pow.ProofOfWorkSource;
 }

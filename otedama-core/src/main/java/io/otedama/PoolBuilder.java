@@ -241,6 +241,13 @@ public final class PoolBuilder extends PoolSettings {
     /** Default: everybody may mine; with {@link #payout} terms, who names an address. */
     public PoolBuilder authenticator(MinerAuthenticator minerAuthenticator) {
         authenticator = minerAuthenticator;
+        authenticatorOn = null;
+        return this;
+    }
+
+    /** As {@link #authenticator}, of one that is made once the node has said on which chain it is. */
+    public PoolBuilder authenticatorByChain(Function<Network, MinerAuthenticator> maker) {
+        authenticatorOn = Objects.requireNonNull(maker, "authenticatorByChain");
         return this;
     }
 

@@ -117,6 +117,10 @@ class PoolSettings implements Cloneable {
     @Nullable
     MinerAuthenticator authenticator;
 
+    /** Gives {@link #authenticator} for the node's chain. */
+    @Nullable
+    Function<Network, MinerAuthenticator> authenticatorOn;
+
     CoinbaseSplitSource splits = (value, clientClass, budget) -> CoinbaseSplit.POOL_ONLY;
     DetectionConfig detection = DetectionConfig.DEFAULT;
     PoolClock clock = PoolClock.system();
@@ -157,6 +161,9 @@ class PoolSettings implements Cloneable {
             payments = paymentsOn.apply(chain);
         }
         requireGood(chain);
+        if (authenticatorOn != null) {
+            authenticator = authenticatorOn.apply(chain);
+        }
         if (wallet == null && walletOpener != null) {
             wallet = walletOpener.apply(chain);
         }

@@ -40,7 +40,7 @@ class ArchitectureTest {
             Set.of("internal"),
             Set.of("chain"),
             Set.of("pow", "spi", "event"),
-            Set.of("job", "security", "ledger", "metrics"),
+            Set.of("job", "security", "ledger", "metrics", "plugin"),
             Set.of("share", "block", "payout"),
             Set.of("accounting", "session", "merged"),
             Set.of("pipeline"),

@@ -1,19 +1,38 @@
 package io.otedama.internal;
 
 import io.otedama.error.ConfigurationException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLConnection;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.security.CodeSource;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What jars of third parties offer. */
+/** What jars of third parties offer, of every kind. Each mistake names the jar. */
 public final class Providers {
     /** What helps when one is missing. */
     public static final String REMEDY =
             "put the jar that has it on the class path, or into the folder plugins beside otedama-pool.jar";
 
+    private static final String SERVICES = "META-INF/services/";
+
     private Providers() {}
+
+    /** A line in a jar's file of services. */
+    public record Entry(String className, String jar) {}
 
     /**
      * One instance of each provider.
@@ -26,23 +45,116 @@ public final class Providers {
         try {
             ServiceLoader.load(service, loader).forEach(found::add);
         } catch (ServiceConfigurationError | LinkageError e) {
-            // the second: made for a newer Java, or without its libraries
-            ConfigurationException mistake = new ConfigurationException(
-                    setting,
-                    "a plug-in (" + service.getSimpleName() + ") cannot be loaded: " + e.getMessage(),
-                    "Repair or remove its jar");
-            mistake.initCause(e);
-            throw mistake;
+            // the second: made for a newer Java, or without its libraries. Java goes through the entries in their order
+            Set<String> loaded =
+                    found.stream().map(one -> one.getClass().getName()).collect(Collectors.toSet());
+            String culprit = entries(service, loader).stream()
+                    .filter(entry -> !loaded.contains(entry.className()))
+                    .map(entry -> entry.className() + " in " + entry.jar())
+                    .findFirst()
+                    .orElse("a plug-in (" + service.getSimpleName() + ")");
+            throw broken(setting, culprit + " cannot be loaded", e);
         }
         return found;
+    }
+
+    /** What the jars say they offer. */
+    public static List<Entry> entries(Class<?> service, @Nullable ClassLoader loader) {
+        List<Entry> entries = new ArrayList<>();
+        ClassLoader asked = loader == null ? ClassLoader.getSystemClassLoader() : loader;
+        try {
+            for (URL file : Collections.list(asked.getResources(SERVICES + service.getName()))) {
+                URLConnection connection = file.openConnection();
+                connection.setUseCaches(false); // else the jar stays open
+                try (InputStream in = connection.getInputStream()) {
+                    new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                            .replaceAll("#.*", "")
+                            .lines()
+                            .filter(name -> !name.isBlank())
+                            .forEach(name -> entries.add(new Entry(name.strip(), jar(file))));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return entries;
+    }
+
+    private static String jar(URL place) {
+        String path = place.toString().replaceAll("^(jar:)?(file:)?|!?/(" + SERVICES + ".*)?$", "");
+        return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
+    }
+
+    /** The class of a provider, and its jar unless that is ours. */
+    public static String describe(Object provider) {
+        return provider.getClass().getName() + place(provider, " in %s");
+    }
+
+    private static String place(Object provider, String form) {
+        CodeSource source = provider.getClass().getProtectionDomain().getCodeSource();
+        boolean ours =
+                Objects.equals(source, Providers.class.getProtectionDomain().getCodeSource());
+        return ours || source == null || source.getLocation() == null ? "" : form.formatted(jar(source.getLocation()));
+    }
+
+    /**
+     * The provider of this name. Of two that are called alike none is taken: the order of jars must decide nothing.
+     *
+     * @param missing makes the mistake that there is none, from the list of those that there are
+     */
+    public static <T> T named(
+            String setting,
+            String name,
+            Collection<T> all,
+            Function<T, String> names,
+            Function<String, ConfigurationException> missing) {
+        List<T> found = all.stream()
+                .filter(one -> nameOf(setting, one, names).equals(name))
+                .toList();
+        if (found.size() > 1) {
+            throw calledAlike(setting, name, found.get(0), found.get(1));
+        }
+        if (found.isEmpty()) {
+            throw missing.apply(all.stream()
+                    .map(one -> names.apply(one) + place(one, " (%s)"))
+                    .sorted()
+                    .collect(Collectors.joining(", ")));
+        }
+        return found.get(0);
+    }
+
+    /** What a provider calls itself. */
+    public static <T> String nameOf(String setting, T provider, Function<T, String> names) {
+        try {
+            return Objects.requireNonNull(names.apply(provider), "it is null");
+        } catch (RuntimeException | LinkageError e) {
+            throw broken(setting, describe(provider) + " does not tell its name", e);
+        }
+    }
+
+    /** The mistake that a provider has thrown. */
+    public static ConfigurationException broken(String setting, String what, Throwable thrown) {
+        Throwable reason = thrown.getCause() == null ? thrown : thrown.getCause();
+        ConfigurationException mistake = new ConfigurationException(setting, what + ": " + reason, remedy(reason));
+        mistake.initCause(thrown);
+        return mistake;
+    }
+
+    /** For a provider that has thrown this. */
+    public static String remedy(Throwable thrown) {
+        if (thrown instanceof UnsupportedClassVersionError) {
+            return "Build its jar for Java " + Runtime.version().feature() + ", or run the pool with a newer Java";
+        }
+        return thrown instanceof NoClassDefFoundError || thrown instanceof ClassNotFoundException
+                ? "Put the libraries that it needs beside its jar"
+                : "Repair or remove its jar";
     }
 
     /** The mistake that two providers have one name. */
     public static ConfigurationException calledAlike(String setting, String name, Object one, Object other) {
         return new ConfigurationException(
                 setting,
-                "both " + one.getClass().getName() + " and " + other.getClass().getName() + " are called '" + name
-                        + "'",
+                "both " + describe(one) + " and " + describe(other) + " are called '" + name + "'",
                 "Remove one of them from the class path, or its jar from the folder plugins");
     }
 }

@@ -29,21 +29,17 @@ public final class PayoutSchemes {
         return byName(name, everyone());
     }
 
-    /** Of two that are called alike none is taken: which one shares the rewards must not depend on the order of jars. */
     static PayoutScheme byName(String name, List<PayoutScheme> everyone) {
-        List<PayoutScheme> found =
-                everyone.stream().filter(one -> one.name().equals(name)).toList();
-        if (found.isEmpty()) {
-            throw new ConfigurationException(
-                    KEY,
-                    "there is no payout scheme \"" + name + "\"",
-                    "Give one of " + String.join(", ", map(everyone).keySet())
-                            + "; if it is a plug-in, perhaps for earlier shares in the journal, " + Providers.REMEDY);
-        }
-        if (found.size() > 1) {
-            throw Providers.calledAlike(KEY, name, found.get(0), found.get(1));
-        }
-        return found.get(0);
+        return Providers.named(
+                KEY,
+                name,
+                everyone,
+                PayoutScheme::name,
+                known -> new ConfigurationException(
+                        KEY,
+                        "there is no payout scheme \"" + name + "\"",
+                        "Give one of " + known + "; if it is a plug-in, perhaps for earlier shares in the journal, "
+                                + Providers.REMEDY));
     }
 
     /**
@@ -52,12 +48,8 @@ public final class PayoutSchemes {
      * @throws ConfigurationException when a plug-in cannot be loaded
      */
     public static SortedMap<String, PayoutScheme> all() {
-        return map(everyone());
-    }
-
-    private static SortedMap<String, PayoutScheme> map(List<PayoutScheme> schemes) {
         TreeMap<String, PayoutScheme> all = new TreeMap<>();
-        schemes.forEach(one -> all.putIfAbsent(one.name(), one));
+        everyone().forEach(one -> all.putIfAbsent(one.name(), one));
         return all;
     }
 

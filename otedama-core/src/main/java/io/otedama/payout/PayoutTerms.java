@@ -2,6 +2,7 @@ package io.otedama.payout;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Providers;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,6 +111,10 @@ public record PayoutTerms(
             var unused = book();
         } catch (ConfigurationException e) {
             problems.addAll(e.problems());
+        } catch (RuntimeException | LinkageError e) {
+            problems.addAll(Providers.broken(
+                            "payout", Providers.describe(PayoutSchemes.byName(scheme)) + " cannot be opened", e)
+                    .problems());
         }
         return problems;
     }

@@ -86,18 +86,16 @@ public final class ProofOfWorks {
      * @throws ConfigurationException when there is none; the message lists those that exist
      */
     public ProofOfWork get(String name) {
-        ProofOfWork found = byName.get(name);
-        if (found == null) { // plug-ins may differ by their letters' case only, so the exact name comes first
-            found = byName.get(name.strip().toLowerCase(Locale.ROOT));
-        }
-        if (found == null) {
-            throw new ConfigurationException(
-                    KEY,
-                    "no proof of work is called '" + name + "'",
-                    "Available are " + String.join(", ", byName.keySet()) + "; if it is a plug-in, "
-                            + Providers.REMEDY);
-        }
-        return found;
+        // names have no capitals
+        return Providers.named(
+                KEY,
+                name.strip().toLowerCase(Locale.ROOT),
+                byName.values(),
+                ProofOfWork::name,
+                known -> new ConfigurationException(
+                        KEY,
+                        "no proof of work is called '" + name + "'",
+                        "Available are " + known + "; if it is a plug-in, " + Providers.REMEDY));
     }
 
     /** Names of all algorithms, in alphabetical order. */
@@ -106,11 +104,11 @@ public final class ProofOfWorks {
     }
 
     private void add(ProofOfWork algorithm) {
-        String name = algorithm.name();
+        String name = Providers.nameOf(KEY, algorithm, ProofOfWork::name);
         if (!NAME.matcher(name).matches()) {
             throw new ConfigurationException(
                     KEY,
-                    algorithm.getClass().getName() + " calls itself '" + name + "'",
+                    Providers.describe(algorithm) + " calls itself '" + name + "'",
                     "A name is 1 to 32 lower-case letters, digits and hyphens; repair or remove that provider");
         }
         ProofOfWork other = byName.putIfAbsent(name, algorithm);

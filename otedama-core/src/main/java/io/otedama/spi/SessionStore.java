@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers workers over a restart, by user name (1 to {@value #MAX_NAME_CHARS} characters of ASCII). Never the only copy of
  * anything worth money: credit is in the {@link ShareJournal}. Any thread; the pool uses one at a time. Every call but {@link #close}
- * throws {@link SessionStoreException} when the store is closed.
+ * throws {@link SessionStoreException} when the store is closed, with "closed" in its message.
+ *
+ * <p>A store that one process must have for itself, as files are, refuses to be opened by a second one with a {@link SessionStoreException}
+ * that says "in use". One that pools may share, such as a database, need not.
  */
 public interface SessionStore extends AutoCloseable {
     /** Longest user name. */

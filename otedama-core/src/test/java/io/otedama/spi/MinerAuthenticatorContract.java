@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /** What the engine relies on in every {@link MinerAuthenticator}. */
 public abstract class MinerAuthenticatorContract {
     private static final int NAMES = 2_000;
+    private static final String ANY_PASSWORD = "x";
 
     protected abstract MinerAuthenticator authenticator();
 
@@ -20,8 +21,38 @@ public abstract class MinerAuthenticatorContract {
     /** A user name that is admitted for another account. */
     protected abstract String anotherAccount();
 
+    /** With which this user is admitted. */
+    protected String password(String user) {
+        return ANY_PASSWORD;
+    }
+
     private Owner owner(String user) {
-        return ((Admitted) authenticator().admit(user, "x")).owner();
+        Admission answer = authenticator().admit(user, password(user));
+        if (answer instanceof Refused refused) {
+            throw new AssertionError(
+                    user + " is refused: " + refused.reason() + ". If it needs a password, override password(user)");
+        }
+        return ((Admitted) answer).owner();
+    }
+
+    /** Whoever overrides {@link #password} says that passwords count. */
+    @Test
+    void aPasswordThatCountsIsTheOnlyOne() {
+        String user = spellingsOfOneAccount().get(0);
+        String right = password(user);
+        boolean counts = !right.equals(ANY_PASSWORD);
+        for (String wrong : List.of("", ANY_PASSWORD, right + "0", password(anotherAccount()))) {
+            if (counts && !wrong.equals(right)) {
+                assertThat(authenticator().admit(user, wrong))
+                        .as("%s with a wrong password", user)
+                        .isInstanceOfSatisfying(
+                                Refused.class,
+                                refused -> assertThat(refused.loginFailed())
+                                        .as("is a failed login")
+                                        .isTrue());
+            }
+        }
+        assertThat(owner(user)).as("after wrong passwords").isNotNull();
     }
 
     @Test

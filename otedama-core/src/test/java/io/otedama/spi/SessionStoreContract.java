@@ -36,6 +36,11 @@ public abstract class SessionStoreContract {
         return List.of();
     }
 
+    /** Whether a second process must be refused; false for a store that pools may share, such as a database. */
+    protected boolean isExclusive() {
+        return true;
+    }
+
     @BeforeEach
     void openStore() throws Exception {
         store = open(directory, LIMIT);
@@ -148,9 +153,11 @@ public abstract class SessionStoreContract {
     }
 
     private void anotherProcessIsRefused() {
-        assertThatThrownBy(() -> open(directory, SessionStoreProcess.WORKERS))
-                .isInstanceOf(SessionStoreException.class)
-                .hasMessageContaining("in use");
+        if (isExclusive()) {
+            assertThatThrownBy(() -> open(directory, SessionStoreProcess.WORKERS))
+                    .isInstanceOf(SessionStoreException.class)
+                    .hasMessageContaining("in use");
+        }
     }
 
     @Test

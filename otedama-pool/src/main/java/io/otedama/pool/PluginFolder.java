@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.jar.JarFile;
 
 /**
- * Payout schemes and proofs of work of third parties: jars in the folder {@code plugins} beside the runnable jar are on the class path.
+ * Plug-ins of every kind: jars in the folder {@code plugins} beside the runnable jar are on the class path.
  * The runnable jar's manifest names this class, which is called before the main one.
  */
 public final class PluginFolder {

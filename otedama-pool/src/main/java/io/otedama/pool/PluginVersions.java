@@ -1,16 +1,14 @@
 package io.otedama.pool;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Providers;
 import io.otedama.payout.PayoutScheme;
+import io.otedama.plugin.ListenerPlugin;
+import io.otedama.plugin.LoginPlugin;
+import io.otedama.plugin.MetricsPlugin;
 import io.otedama.pool.input.Problems;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorkSource;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +18,13 @@ import java.util.Map;
  * container one day share rewards otherwise than the day before.
  */
 final class PluginVersions {
-    private static final String SERVICES = "META-INF/services/";
+    private static final List<Class<?>> KINDS = List.of(
+            PayoutScheme.class,
+            ProofOfWork.class,
+            ProofOfWorkSource.class,
+            LoginPlugin.class,
+            ListenerPlugin.class,
+            MetricsPlugin.class);
 
     private PluginVersions() {}
 
@@ -30,32 +34,17 @@ final class PluginVersions {
     static void requireOneOfEach(ClassLoader loader) {
         Problems problems = new Problems(key -> key);
         Map<String, String> jars = new HashMap<>();
-        for (Class<?> service : List.of(PayoutScheme.class, ProofOfWork.class, ProofOfWorkSource.class)) {
-            try {
-                for (URL file : Collections.list(loader.getResources(SERVICES + service.getName()))) {
-                    add(file, jars, problems);
+        for (Class<?> kind : KINDS) {
+            for (Providers.Entry entry : Providers.entries(kind, loader)) {
+                String first = jars.putIfAbsent(entry.className(), entry.jar());
+                if (first != null && !first.equals(entry.jar())) {
+                    problems.add(
+                            "plugins",
+                            entry.className() + " is in " + first + " and in " + entry.jar(),
+                            "Remove the jar that is out of date");
                 }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             }
         }
         problems.throwIfAny();
-    }
-
-    /** @param jars where each plug-in was found first */
-    private static void add(URL file, Map<String, String> jars, Problems problems) throws IOException {
-        String jar = file.toString().replaceFirst("^(jar:)?(file:)?", "").replaceFirst("!?/" + SERVICES + ".*", "");
-        try (InputStream in = file.openStream()) {
-            String names = new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceAll("#.*", "");
-            names.lines().map(String::strip).filter(name -> !name.isEmpty()).forEach(name -> {
-                String first = jars.putIfAbsent(name, jar);
-                if (first != null && !first.equals(jar)) {
-                    problems.add(
-                            "plugins",
-                            name + " is in " + first + " and in " + jar,
-                            "Remove the jar that is out of date");
-                }
-            });
-        }
     }
 }

@@ -1,4 +1,4 @@
-package io.otedama.pool.testkit;
+package io.otedama.testkit;
 
 import io.otedama.chain.Hash256;
 import io.otedama.event.PoolEvent;
