@@ -31,6 +31,7 @@
     <module>examples/plain-java</module>
     <module>examples/custom-payout</module>
     <module>examples/wasm-algorithm</module>
+    <module>examples/integrator</module>
     <module>benchmarks</module>
     <module>release</module>
   </modules>

@@ -88,6 +88,7 @@ class ModuleArchitectureTest {
             "io.otedama.pool.data.text",
             "io.otedama.pool.demo",
             "io.otedama.pool.drill",
+            "io.otedama.pool.embed",
             "io.otedama.pool.input",
             "io.otedama.pool.data.payout",
             "io.otedama.pool.run",

@@ -4,6 +4,7 @@ import io.otedama.chain.Network;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.replica.GroupKey;
 import io.otedama.pool.replica.ReplicaEngine;
+import io.otedama.pool.run.OpenPlugins;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pow.ProofOfWorks;
@@ -61,7 +62,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
         problems.attempt(PoolSettings::key, () -> PoolAssembly.stratum(settings).build());
     }
 
-    /** Addresses, wallets and merged coins. Returns the chain that the daemons are on; null when none has told, or they differ. */
+    /** Addresses, wallets, merged coins and plug-ins. Returns the chain that the daemons are on; null when none has told, or they differ. */
     @Nullable
     Network ofChain(List<NodeReport> reports) {
         Network network = commonChain(reports);
@@ -76,6 +77,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
                                 .map(NodeReport::age)
                                 .filter(Objects::nonNull)
                                 .toList());
+        OpenPlugins.check(settings.plugins(), network, problems, hints);
         return network;
     }
 

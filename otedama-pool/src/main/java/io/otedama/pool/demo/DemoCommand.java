@@ -123,9 +123,14 @@ public final class DemoCommand extends PoolCommand {
         requireWithin(problems, "pools", pools, 1, DemoFederation.MAX_POOLS);
         if (members != 1) {
             requireWithin(problems, "members", members, DemoMembers.LEAST, DemoMembers.MOST);
-            if (merged || pools > 1 || options.options().containsKey("data")) {
-                problems.add("members", "stands beside --pools, --merged or --data", "Leave those out");
+            if (merged
+                    || pools > 1
+                    || Stream.of("data", "login", "listeners", "metrics").anyMatch(options.options()::containsKey)) {
+                problems.add("members", "stands beside --pools, --merged, --data or a plug-in", "Leave those out");
             }
+        }
+        if (options.options().containsKey("login") && miners > 0) {
+            problems.add("login", "would not know the demo's own miners", "Add --miners 0, and connect yours");
         }
         if (merged && pools > 1) {
             problems.add("merged", "stands beside --pools", "Use one of the two");

@@ -32,8 +32,16 @@ public final class EnvironmentSettings {
     private final Map<String, Optional<Text>> values = new HashMap<>();
     private final Set<String> keys = new TreeSet<>();
 
-    /** A value to the letter: nothing in it refers to another variable. */
-    record Text(String value) {
+    /**
+     * A value of one line, in which commas may make a list.
+     *
+     * @param refers whether it may refer to variables; the value of a variable is taken to the letter
+     */
+    record Text(String value, boolean refers) {
+        Text piece(String piece) {
+            return new Text(piece, refers);
+        }
+
         @Override
         public String toString() {
             return value;
@@ -89,7 +97,7 @@ public final class EnvironmentSettings {
                 return null;
             }
         }
-        return value == null ? null : new Text(value);
+        return value == null ? null : new Text(value, false);
     }
 
     /** For a key that takes a list or a section: what stands in brackets is YAML there. Null after having noted a mistake. */
@@ -98,7 +106,7 @@ public final class EnvironmentSettings {
         if (!bare.startsWith("[") && !bare.startsWith("{")) {
             return text;
         }
-        String name = name(key);
+        String name = text.refers() ? key : name(key);
         return problems.attempt(
                 wrong -> name,
                 () -> YamlFile.read(Path.of(name), "value: " + bare).get("value"));

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -192,7 +193,9 @@ public final class Section {
                     "Write it in 'single quotes': in double quotes \\ begins a special sign");
             return null;
         }
-        return value instanceof EnvironmentSettings.Text ? text : environment.expand(key, text, problems);
+        return value instanceof EnvironmentSettings.Text line && !line.refers()
+                ? text
+                : environment.expand(key, text, problems);
     }
 
     /** A file or directory as people type it. */
@@ -223,6 +226,32 @@ public final class Section {
                 .mapToObj(i -> text(elementKey(name, i), list.get(i), "a list of texts"))
                 .filter(Objects::nonNull)
                 .toList();
+    }
+
+    /** A text, or those of a list with commas between, to be taken apart before {@link #piece} replaces references; empty when none is set. */
+    public String joined(String name, String expected) {
+        Object value = nested(name);
+        List<?> list = value instanceof List<?> several
+                ? several
+                : Stream.ofNullable(value).toList();
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < list.size(); i++) {
+            Object one = list.get(i);
+            if (one instanceof Map || one instanceof List) {
+                problems.add(
+                        value instanceof List ? elementKey(name, i) : key(name),
+                        "is " + kind(one),
+                        "Write " + expected);
+            } else if (one != null) {
+                texts.add(EnvironmentText.unquoted(one.toString().strip()));
+            }
+        }
+        return ODD_BLANK.matcher(String.join(",", texts)).replaceAll(" ");
+    }
+
+    /** As {@link #exact}, of a piece of what stands under that name. */
+    public @Nullable String piece(String name, String key, String piece) {
+        return exact(key, nested(name) instanceof EnvironmentSettings.Text text ? text.piece(piece) : piece, "a text");
     }
 
     /** A whole number, or {@code unset} when there is none. */
@@ -396,7 +425,7 @@ public final class Section {
         if (value instanceof EnvironmentSettings.Text text) {
             return Stream.of(EnvironmentText.unquoted(text.value().strip()).split(","))
                     .filter(one -> !one.isBlank())
-                    .map(EnvironmentSettings.Text::new)
+                    .map(text::piece)
                     .toList();
         }
         return value instanceof List<?> list ? list : List.of(value);
@@ -427,9 +456,11 @@ public final class Section {
     /** Reports every key that was never asked for. */
     public void end() {
         String empty = null;
+        Set<String> asked = FlatSettings.isRelaxed(values) ? new TreeSet<>(FlatSettings.RELAXED) : new HashSet<>();
+        asked.addAll(known);
         for (Map.Entry<?, ?> entry : values.entrySet()) {
             String name = String.valueOf(entry.getKey());
-            if (!known.contains(name)) {
+            if (!asked.contains(name)) {
                 wrong(name, "is not a setting", remedy(name, empty));
             } else if (entry.getValue() == null && sections.contains(name)) {
                 empty = name;

@@ -116,6 +116,17 @@ final class FollowerWork implements AutoCloseable {
         }
     }
 
+    /** Not ready, so that miners are sent to the one that leads; nothing is wrong either. */
+    static PoolHealth health(ComponentHealth member, TroubleTimes times) {
+        return new PoolHealth(
+                PoolState.NEW,
+                true,
+                true,
+                false,
+                List.of(member.detail()),
+                times.stamp(List.of(member), System.currentTimeMillis()));
+    }
+
     private boolean follows() {
         return member.role() == Role.FOLLOWS;
     }
@@ -159,17 +170,9 @@ final class FollowerWork implements AutoCloseable {
             return PoolState.NEW;
         }
 
-        /** Not ready, so that miners are sent to the one that leads; nothing is wrong either. */
         @Override
         public PoolHealth health() {
-            ComponentHealth health = member.get();
-            return new PoolHealth(
-                    state(),
-                    true,
-                    true,
-                    false,
-                    List.of(health.detail()),
-                    times.stamp(List.of(health), System.currentTimeMillis()));
+            return FollowerWork.health(member.get(), times);
         }
 
         @Override

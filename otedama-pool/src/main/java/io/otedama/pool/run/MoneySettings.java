@@ -9,6 +9,7 @@ import io.otedama.spi.TransactionPlan.FeePayer;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class MoneySettings {
         all.put("address", address(settings.address()));
         addPayout(all, settings.payout());
         addWallet(all, "", settings.wallet());
+        all.put("login", Objects.toString(settings.plugins().login(), "")); // its parameters may be secrets
         all.put(
                 "merged",
                 settings.merged().stream()

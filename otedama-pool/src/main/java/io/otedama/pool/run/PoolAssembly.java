@@ -16,7 +16,6 @@ import io.otedama.pool.store.CoinStore;
 import io.otedama.security.AddressRange;
 import io.otedama.session.PoissonVardiff;
 import io.otedama.spi.CoinNode;
-import io.otedama.spi.JournalSource;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.guard.FileGuardStore;
 import io.otedama.storage.journal.FileJournal;
@@ -40,8 +39,9 @@ import org.slf4j.LoggerFactory;
  * @param http its face to people and their tools
  * @param federation other pools, null: none
  * @param feedErrors what went wrong with the daemons
- * @param notifier tells people what happens, null: nobody asked for it
+ * @param plugins end with the pool
  * @param journal of the pool, null: in memory
+ *
  */
 public record PoolAssembly(
         Pool pool,
@@ -50,8 +50,8 @@ public record PoolAssembly(
         GatewayRun http,
         @Nullable FederationNotes federation,
         WorkFetchErrors feedErrors,
-        @Nullable Notifier notifier,
-        @Nullable JournalSource journal) {
+        OpenPlugins plugins,
+        @Nullable ShareJournal journal) {
     private static final Logger LOG = LoggerFactory.getLogger(PoolAssembly.class);
 
     /**
@@ -112,9 +112,11 @@ public record PoolAssembly(
     }
 
     private static PoolAssembly of(PoolSettings settings, @Nullable Feed feed, @Nullable ShareJournal journal) {
+        OpenPlugins plugins = new OpenPlugins(settings.plugins());
         try {
-            return assemble(settings, feed == null ? Feed.of(settings) : feed, journal);
+            return assemble(settings, feed == null ? Feed.of(settings) : feed, journal, plugins);
         } catch (RuntimeException e) {
+            plugins.close();
             if (journal != null) {
                 journal.close();
             }
@@ -140,37 +142,27 @@ public record PoolAssembly(
         return settings.templateProvider() == null ? core : new TemplateProviderNode(core, settings.templateProvider());
     }
 
-    private static PoolAssembly assemble(PoolSettings settings, Feed feed, @Nullable ShareJournal journal) {
-        CoinNode source = feed.source;
-
-        StratumServer server = server(settings);
-        PoolBuilder builder = Pool.builder()
-                .config(settings.engine())
-                .node(source)
-                .frontEnd(server)
-                .listener(new EventLog());
-        configure(builder, settings, journal);
-        FederationNotes federation = federation(settings, server);
-        if (federation != null) {
-            builder.relay(federation.federation());
-        }
-        GatewayRun http = http(settings, builder);
+    private static PoolAssembly assemble(
+            PoolSettings settings, Feed feed, @Nullable ShareJournal journal, OpenPlugins plugins) {
+        GatewayRun http = new GatewayRun(settings);
         try {
+            PoolBuilder builder =
+                    Pool.builder().config(settings.engine()).node(feed.source).listener(new EventLog());
+            plugins.addTo(builder, http.metrics()); // first: when one fails, no store is open yet
+            StratumServer server = server(settings);
+            configure(builder.frontEnd(server), settings, journal);
+            FederationNotes federation = federation(settings, server);
+            if (federation != null) {
+                builder.relay(federation.federation());
+            }
             Pool pool = builder.build();
-            return new PoolAssembly(
-                    pool, server, settings, http, federation, feed.errors, notifier(settings, pool, journal), journal);
+            plugins.belongTo(pool);
+            return new PoolAssembly(pool, server, settings, http, federation, feed.errors, plugins, journal);
         } catch (RuntimeException e) {
-            source.close();
+            http.close();
+            feed.source.close();
             throw e;
         }
-    }
-
-    private static GatewayRun http(PoolSettings settings, PoolBuilder builder) {
-        GatewayRun http = new GatewayRun(settings);
-        if (http.metrics() != null) {
-            builder.metrics(http.metrics());
-        }
-        return http;
     }
 
     private static @Nullable FederationNotes federation(PoolSettings settings, StratumServer server) {
@@ -186,7 +178,9 @@ public record PoolAssembly(
                 DataDirectory.federationNotes(federation.keyFile().resolveSibling("")));
     }
 
-    private static @Nullable Notifier notifier(PoolSettings settings, Pool pool, @Nullable ShareJournal journal) {
+    /** One that tells people what happens; null when nobody asked for it. */
+    @Nullable
+    Notifier newNotifier() {
         return journal == null || settings.data() == null || settings.news().isEmpty()
                 ? null
                 : new Notifier(pool, journal, settings.news(), DataDirectory.news(settings.data()));

@@ -1,5 +1,6 @@
 package io.otedama.pool.run;
 
+import io.otedama.PoolHealth;
 import io.otedama.error.PoolException;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
@@ -16,6 +17,7 @@ import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.Replica;
 import io.otedama.storage.replica.ReplicaConfig;
 import io.otedama.storage.replica.ReplicatedJournal;
+import io.otedama.watch.TroubleTimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +41,7 @@ public final class PoolMember implements AutoCloseable {
     private final FileJournal journal;
     private final Replica replica;
     private final Path data;
+    private final TroubleTimes times = new TroubleTimes();
 
     private PoolMember(PoolSettings settings, Path data, ReplicaConfig config, CommandOutput output, StopSignal stop) {
         this.settings = settings;
@@ -133,6 +136,11 @@ public final class PoolMember implements AutoCloseable {
         assembly.pool().addHealth(replica::health);
         leading.onNote(note -> BlockNotes.recover(assembly.pool(), note));
         return assembly;
+    }
+
+    /** Of this machine while it runs no pool. Any thread. */
+    public PoolHealth health() {
+        return FollowerWork.health(replica.health(), times);
     }
 
     /** Whether the others still follow this machine. */

@@ -4,6 +4,7 @@ import io.otedama.Pool;
 import io.otedama.PoolState;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.gateway.notify.Notifier;
 import io.otedama.gateway.remote.PoolReporter;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.Threads;
@@ -35,6 +36,7 @@ public final class PoolRun implements AutoCloseable {
     private final PoolAssembly assembly;
     private final CommandOutput output;
     private final StopSignal stop;
+    private final @Nullable Notifier notifier;
     private boolean brokenOff;
     private boolean lostLeadership;
     private @Nullable PostgresStore reports;
@@ -44,6 +46,7 @@ public final class PoolRun implements AutoCloseable {
         this.assembly = assembly;
         this.output = output;
         this.stop = stop;
+        this.notifier = assembly.newNotifier();
     }
 
     /** The other pools, if there are any. */
@@ -128,8 +131,8 @@ public final class PoolRun implements AutoCloseable {
     }
 
     private void startNews() {
-        if (assembly.notifier() != null) {
-            assembly.notifier().start();
+        if (notifier != null) {
+            notifier.start();
         }
     }
 
@@ -186,13 +189,14 @@ public final class PoolRun implements AutoCloseable {
                 && !stop.isRequested()
                 && assembly.leadershipEnd().isDone();
         assembly.http().close();
-        if (assembly.notifier() != null) {
-            assembly.notifier().close();
+        if (notifier != null) {
+            notifier.close();
         }
         if (assembly.federation() != null) {
             assembly.federation().close();
         }
         pool().close();
+        assembly.plugins().close(); // waits for them where the pool has ended on another thread
         if (reporter != null && reports != null) {
             reporter.close(); // tells that the pool has ended
             reports.close();

@@ -4,6 +4,7 @@ import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.pool.input.EmptyKeys;
 import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.FlatSettings;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
@@ -120,6 +121,27 @@ public final class PoolOptions extends SharedOptions {
             description = "How long to wait for the first work from a daemon. Default 60.")
     private @Nullable String startTimeout;
 
+    /** Of an application; null for a command. */
+    private @Nullable Map<?, ?> hosted;
+
+    private PluginSettings.OfHost host = PluginSettings.OfHost.NONE;
+    private Map<String, String> processVariables = System.getenv();
+
+    /**
+     * What an application gives in place of options.
+     *
+     * @param settings as {@link FlatSettings} takes them; they count when there is no file
+     */
+    public static PoolOptions ofHost(
+            @Nullable Path file, Map<?, ?> settings, Map<String, String> variables, PluginSettings.OfHost host) {
+        PoolOptions options = new PoolOptions();
+        options.config = file;
+        options.hosted = file == null ? settings : null;
+        options.processVariables = variables;
+        options.host = host;
+        return options;
+    }
+
     /** A file alone. */
     public static PoolOptions ofFile(Path file) {
         PoolOptions options = new PoolOptions();
@@ -133,10 +155,11 @@ public final class PoolOptions extends SharedOptions {
      * @throws io.otedama.error.ConfigurationException with every mistake
      */
     public PoolSettings load(EnvironmentText environment) {
-        Map<String, Object> document = YamlFile.document(config);
+        Problems problems = new Problems(this::written);
+        Map<String, Object> document =
+                hosted == null ? YamlFile.document(config) : FlatSettings.document(hosted, problems);
         ReadableSecrets.warn(config, document);
         document.putAll(options());
-        Problems problems = new Problems(this::written);
         if (cookie != null && nodes == null) {
             problems.add("cookie", "stands alone", "Say with --node whose cookie it is");
         }
@@ -144,8 +167,9 @@ public final class PoolOptions extends SharedOptions {
             NodeReader.newerChains(config, problems);
         }
         EnvironmentSettings variables = variables();
-        PoolSettings settings =
-                new SettingsReader(new Section("", document, problems, environment.with(variables)), problems).read();
+        PoolSettings settings = new SettingsReader(
+                        new Section("", document, problems, environment.with(variables)), problems)
+                .read(host);
         variables.doubts().forEach(doubt -> LOG.warn("the environment has {}", doubt));
         List<String> empty = EmptyKeys.of(document);
         if (!empty.isEmpty()) {
@@ -180,7 +204,7 @@ public final class PoolOptions extends SharedOptions {
     }
 
     private EnvironmentSettings variables() {
-        return new EnvironmentSettings(System.getenv(), options().keySet());
+        return new EnvironmentSettings(processVariables, options().keySet());
     }
 
     /** A key of the settings as the user wrote it. */
@@ -191,7 +215,9 @@ public final class PoolOptions extends SharedOptions {
 
     private String inFileOrOption(String key) {
         String root = root(key);
-        if (config != null && !root.equals("cookie") && !options().containsKey(root)) {
+        if ((config != null || hosted != null)
+                && !root.equals("cookie")
+                && !options().containsKey(root)) {
             return key;
         }
         return super.written(!root.equals("tls") ? key : key.equals("tls.key") ? "tlsKey" : "tlsCertificate");

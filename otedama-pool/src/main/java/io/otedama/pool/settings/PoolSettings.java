@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param federation other pools, null: none
  * @param replica the machines that run this pool together; null: this one alone
  * @param news who hears of blocks, payments and trouble
+ * @param plugins login, listeners and metrics of third parties
  */
 public record PoolSettings(
         PoolConfig engine,
@@ -72,7 +73,8 @@ public record PoolSettings(
 
         @Nullable FederationSettings federation,
         @Nullable ReplicaSettings replica,
-        List<NotifyTarget> news) {
+        List<NotifyTarget> news,
+        PluginSettings plugins) {
 
     static final String DEFAULT_LISTEN = "127.0.0.1:3333";
 
@@ -105,7 +107,8 @@ public record PoolSettings(
                 StratumLimits.defaults(),
                 null,
                 null,
-                List.of());
+                List.of(),
+                PluginSettings.NONE);
     }
 
     /**

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 final class ReadableSecrets {
     private static final Logger LOG = LoggerFactory.getLogger(PoolOptions.class);
     private static final Pattern OF_SECRETS = Pattern.compile("password|passphrase|secret");
-    private static final Pattern IN_URL = Pattern.compile("://[^/@:]*:(?!\\$\\{[^}]*}@)[^/]+@|[?&]password=(?!\\$\\{)");
+    private static final Pattern IN_URL =
+            Pattern.compile("://[^/@:]*:(?!\\$\\{[^}]*}@)[^/]+@|(?:password|passphrase|secret)=(?!['\"]?\\$\\{)");
 
     private ReadableSecrets() {}
 

@@ -51,6 +51,10 @@ public record SettingsReader(
      * @throws io.otedama.error.ConfigurationException with every mistake
      */
     public PoolSettings read() {
+        return read(PluginSettings.OfHost.NONE);
+    }
+
+    PoolSettings read(PluginSettings.OfHost host) {
         chains(); // first: addresses may be of one
         Map<String, @Nullable Object> read = new HashMap<>();
         List<NodeEndpoint> nodes = NodeReader.nodes(root);
@@ -62,6 +66,7 @@ public record SettingsReader(
         read.put("merged", MergedSettings.read(root, problems));
 
         readPlaces(read);
+        read.put("plugins", PluginSettings.read(root, problems, host));
         PoolSettings settings = ListenAddresses.apart(root.record(PoolSettings.defaults(), Map.of(), read), problems);
         problems.addFurther(settings.problemsAsWritten());
         problems.throwIfAny();

@@ -4,6 +4,7 @@ import io.otedama.payout.PayoutSchemes;
 import java.lang.reflect.Field;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
  */
 @SuppressWarnings("UnusedVariable") // options are read by the names of their fields
 public class SharedOptions {
-    private static final Pattern PAYOUT_PARAMETER = Pattern.compile("payout\\.[^.]+\\.(.+)");
+    private static final Pattern PARAMETER = Pattern.compile("(?:payout|login|listeners|metrics)\\.[^.]+\\.(.+)");
 
     @Option(
             names = "--listen",
@@ -71,6 +72,24 @@ public class SharedOptions {
     private @Nullable String payout;
 
     @Option(
+            names = "--login",
+            paramLabel = "NAME[:key=value,...]",
+            description = "A plug-in that decides who may mine.")
+    private @Nullable String login;
+
+    @Option(
+            names = "--listener",
+            paramLabel = "NAME[:key=value,...]",
+            description = "A plug-in that hears what happens. Repeatable.")
+    private @Nullable List<String> listeners;
+
+    @Option(
+            names = "--metrics",
+            paramLabel = "NAME[:key=value,...]",
+            description = "A plug-in that gets every number, beside /metrics. Repeatable.")
+    private @Nullable List<String> metrics;
+
+    @Option(
             names = "--data",
             paramLabel = "DIR",
             description = "Keeps everything here. Default: nothing outlives the process; with --payout: otedama-data.")
@@ -118,13 +137,13 @@ public class SharedOptions {
         return fields;
     }
 
-    /** The option for a key such as {@code difficulty.start}; the key itself where there is none. A parameter of payout terms stands behind it. */
+    /** The option for a key such as {@code difficulty.start}; the key itself where there is none. A parameter of a scheme or a plug-in stands behind it. */
     public String written(String key) {
         Field field = fields().get(root(key));
         if (field == null) {
             return key;
         }
-        Matcher parameter = PAYOUT_PARAMETER.matcher(key);
+        Matcher parameter = PARAMETER.matcher(key);
         return field.getAnnotation(Option.class).names()[0] + (parameter.matches() ? " " + parameter.group(1) : "");
     }
 

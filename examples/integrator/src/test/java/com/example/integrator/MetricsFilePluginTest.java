@@ -1,0 +1,63 @@
+package com.example.integrator;
+
+import io.otedama.plugin.MetricsPlugin;
+import io.otedama.plugin.MetricsPluginContract;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.io.TempDir;
+
+class MetricsFilePluginTest extends MetricsPluginContract {
+    @TempDir
+    Path directory;
+
+    @Override
+    protected MetricsPlugin plugin() {
+        return new MetricsFilePlugin();
+    }
+
+    @Override
+    protected Map<String, String> parameters() {
+        return Map.of("file", directory.resolve("pool.metrics").toString());
+    }
+
+    /** Whose file is read back. */
+    MetricsFile written() {
+        return (MetricsFile) part();
+    }
+
+    private String line(String name) {
+        try {
+            written().write();
+            Properties lines = new Properties();
+            lines.load(new StringReader(Files.readString(directory.resolve("pool.metrics"))));
+            return lines.getProperty(name, "NaN");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    protected long countOf(String name) {
+        return Long.parseLong(line(name));
+    }
+
+    @Override
+    protected long recordsOf(String name) {
+        return countOf(name + ".count");
+    }
+
+    @Override
+    protected long maxNsOf(String name) {
+        return countOf(name + ".maxNs");
+    }
+
+    @Override
+    protected double valueOf(String name) {
+        return Double.parseDouble(line(name));
+    }
+}

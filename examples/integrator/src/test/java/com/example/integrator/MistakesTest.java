@@ -1,0 +1,158 @@
+package com.example.integrator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.event.PoolEvent;
+import io.otedama.event.PoolListener;
+import io.otedama.plugin.ListenerPlugin;
+import io.otedama.plugin.LoginPlugin;
+import io.otedama.plugin.MetricsPlugin;
+import io.otedama.plugin.PluginParameters;
+import io.otedama.spi.Admission;
+import io.otedama.spi.MetricsSink;
+import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.Owner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.DoubleSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/** The contracts find mistakes that are put into these plug-ins on purpose. */
+class MistakesTest {
+    /** Names of the tests of a class that fail. */
+    static List<String> failures(Class<?> test) {
+        SummaryGeneratingListener summary = new SummaryGeneratingListener();
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(DiscoverySelectors.selectClass(test))
+                                .build(),
+                        summary);
+        return summary.getSummary().getFailures().stream()
+                .map(failure -> failure.getTestIdentifier().getDisplayName().replaceFirst("\\(.*", ""))
+                .toList();
+    }
+
+    @Test
+    void aLoginThatWaitsTakesAnEmptyPasswordAndForgetsTheScript() {
+        assertThat(failures(CarelessLogin.class))
+                .contains(
+                        "aLoginWaitsForNothing",
+                        "aPasswordThatCountsIsTheOnlyOne",
+                        "anAccountThatIsAnAddressHasItsOneSpellingAndItsScript")
+                .doesNotContain("everySpellingOfAnAccountHasTheSameOwner", "itCanBeOpenedAgainAndLeavesNoThread");
+    }
+
+    @Test
+    void aListenerThatNeverWritesItsLastEventAndTakesNamesForFormats() {
+        assertThat(failures(CarelessListener.class))
+                .containsExactlyInAnyOrder(
+                        "theLastBlockBeforeThePoolEndsIsNotLost", "itTakesEveryKindOfEventWithAnyText");
+    }
+
+    @Test
+    void metricsThatCountIn32BitsAndThrowForAMissingParameter() {
+        assertThat(failures(CarelessMetrics.class))
+                .containsExactlyInAnyOrder(
+                        "rule29_countersHave64Bits", "parametersThatAreMissingOrWrongAreNotedAndNotThrown");
+    }
+
+    static class CarelessLogin extends CustomersPluginTest {
+        @Override
+        protected LoginPlugin plugin() {
+            return new CustomersPlugin() {
+                @Override
+                public Opener configure(PluginParameters parameters) {
+                    Opener right = super.configure(parameters);
+                    return chain -> careless(right.open(chain));
+                }
+            };
+        }
+
+        private MinerAuthenticator careless(MinerAuthenticator right) {
+            return (user, password) -> {
+                LockSupport.parkNanos(1); // as if it asked the database
+                Admission answer = right.admit(user, password.isEmpty() ? password(user) : password);
+                return answer instanceof Admission.Admitted admitted
+                        ? Admission.admitted(Owner.of(admitted.owner().account()))
+                        : answer;
+            };
+        }
+    }
+
+    static class CarelessListener extends BlockTablePluginTest {
+        @Override
+        protected ListenerPlugin plugin() {
+            return new BlockTablePlugin() {
+                @Override
+                public Callable<PoolListener> configure(PluginParameters parameters) {
+                    Callable<PoolListener> right = super.configure(parameters);
+                    return () -> careless(right.call());
+                }
+            };
+        }
+
+        private static PoolListener careless(PoolListener right) {
+            AtomicReference<PoolEvent> waiting = new AtomicReference<>();
+            return event -> {
+                Optional.ofNullable(waiting.getAndSet(event)).ifPresent(right::onEvent);
+                var unused = String.format(event.toString());
+            };
+        }
+    }
+
+    static class CarelessMetrics extends MetricsFilePluginTest {
+        private MetricsFile right;
+
+        @Override
+        protected MetricsPlugin plugin() {
+            return new MetricsFilePlugin() {
+                @Override
+                public Callable<MetricsSink> configure(PluginParameters parameters) {
+                    Path file = Path.of(parameters.text("file", null));
+                    return () -> {
+                        right = new MetricsFile(file, 10);
+                        return new Narrow(right);
+                    };
+                }
+            };
+        }
+
+        @Override
+        MetricsFile written() {
+            return right;
+        }
+    }
+
+    private record Narrow(MetricsFile right) implements MetricsSink, AutoCloseable {
+        @Override
+        public Counter counter(String name, String description) {
+            Counter counter = right.counter(name, description);
+            return amount -> counter.add((int) amount);
+        }
+
+        @Override
+        public LatencyRecorder latency(String name, String description) {
+            return right.latency(name, description);
+        }
+
+        @Override
+        public Gauge gauge(String name, String description, DoubleSupplier value) {
+            return right.gauge(name, description, value);
+        }
+
+        @Override
+        public void close() throws IOException {
+            right.close();
+        }
+    }
+}

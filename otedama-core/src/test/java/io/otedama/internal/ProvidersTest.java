@@ -1,0 +1,123 @@
+package io.otedama.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.otedama.error.ConfigurationException;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each mistake names its jar. Any interface serves as a kind of plug-in. */
+class ProvidersTest {
+    @TempDir
+    Path directory;
+
+    /** A jar that offers one class. */
+    private URL jar(String name, Class<?> offered, UnaryOperator<byte[]> change) throws IOException {
+        Path jar = directory.resolve(name);
+        String file = offered.getName().replace('.', '/') + ".class";
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar));
+                InputStream in = offered.getResourceAsStream("/" + file)) {
+            zip.putNextEntry(new ZipEntry("META-INF/services/" + Supplier.class.getName()));
+            zip.write(("# ours\r\n" + offered.getName() + " \r\n").getBytes(StandardCharsets.UTF_8));
+            byte[] bytes = change.apply(in.readAllBytes());
+            if (bytes != null) {
+                zip.putNextEntry(new ZipEntry(file));
+                zip.write(bytes);
+            }
+        }
+        return jar.toUri().toURL();
+    }
+
+    @SuppressWarnings("rawtypes")
+    private String mistake(String wanted, URL second) throws IOException {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {jar("good.jar", Good.class, bytes -> bytes), second}, null)) {
+            return catchThrowableOfType(
+                            ConfigurationException.class,
+                            () -> Providers.named(
+                                    "key",
+                                    wanted,
+                                    Providers.load(Supplier.class, loader, "key"),
+                                    (Supplier one) -> (String) one.get(),
+                                    known -> new ConfigurationException("key", "none", known)))
+                    .getMessage()
+                    .replace(directory + File.separator, "");
+        }
+    }
+
+    @Test
+    void aMissingClass() throws IOException {
+        assertThat(mistake("good", jar("my plug-in+1.jar", Twin.class, bytes -> null)))
+                .contains("Twin in my plug-in+1.jar cannot be loaded")
+                .doesNotContain("good.jar");
+    }
+
+    @Test
+    void aClassForANewerJava() throws IOException {
+        URL newer = jar(
+                "newer.jar",
+                Twin.class,
+                bytes -> ByteBuffer.wrap(bytes).putShort(6, (short) 999).array());
+        assertThat(mistake("good", newer)).contains("Twin in newer.jar cannot be loaded", "Build its jar for Java");
+    }
+
+    @Test
+    void aConstructorThatThrows() throws IOException {
+        assertThat(mistake("good", jar("throws.jar", Throws.class, bytes -> bytes)))
+                .contains("Throws in throws.jar cannot be loaded", "no licence");
+    }
+
+    @Test
+    void aMissingLibrary() throws IOException {
+        assertThat(mistake("good", jar("alone.jar", NeedsMore.class, bytes -> bytes)))
+                .contains("NeedsMore in alone.jar does not tell its name", "ProvidersTest$Twin", "libraries");
+    }
+
+    @Test
+    void twoOfOneNameAndANameOfNone() throws IOException {
+        URL twin = jar("twin.jar", Twin.class, bytes -> bytes);
+        assertThat(mistake("good", twin)).contains("Good in good.jar and ", "Twin in twin.jar are called 'good'");
+        assertThat(mistake("other", twin)).contains("good (good.jar), good (twin.jar)");
+    }
+
+    public static class Good implements Supplier<String> {
+        @Override
+        public String get() {
+            return "good";
+        }
+    }
+
+    public static class Twin implements Supplier<String> {
+        @Override
+        public String get() {
+            return "good";
+        }
+    }
+
+    public static class Throws extends Good {
+        public Throws() {
+            throw new IllegalStateException("no licence");
+        }
+    }
+
+    public static class NeedsMore extends Good {
+        @Override
+        public String get() {
+            return new Twin().get();
+        }
+    }
+}

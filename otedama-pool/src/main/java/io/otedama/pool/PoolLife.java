@@ -1,0 +1,141 @@
+package io.otedama.pool;
+
+import io.otedama.PoolSnapshot;
+import io.otedama.PoolState;
+import io.otedama.chain.Amount;
+import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
+import io.otedama.pool.check.EarlierDataCheck;
+import io.otedama.pool.check.StartCheck;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.ExitCode;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.run.PoolAssembly;
+import io.otedama.pool.run.PoolMember;
+import io.otedama.pool.run.PoolRun;
+import io.otedama.pool.settings.PoolOptions;
+import io.otedama.pool.settings.PoolSettings;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What {@code run} does once it has its settings: runs a pool until it is stopped, or one each time this machine leads. One thread runs it. */
+public final class PoolLife {
+    private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+
+    private final PoolSettings settings;
+    private final PoolOptions options;
+    private final EnvironmentText environment;
+    private final CommandOutput output;
+    private final StopSignal stop;
+    private volatile @Nullable PoolRun current;
+    private volatile @Nullable PoolMember member;
+
+    /**
+     * Assembles the pool, unless this machine is one of a group.
+     *
+     * @param options from which the settings came
+     */
+    public PoolLife(
+            PoolSettings settings,
+            PoolOptions options,
+            EnvironmentText environment,
+            CommandOutput output,
+            StopSignal stop) {
+        this.settings = settings;
+        this.options = options;
+        this.environment = environment;
+        this.output = output;
+        this.stop = stop;
+        LOG.info("nodes {}, rewards to {}", settings.nodes(), settings.address());
+        if (settings.replica() == null || settings.data() == null) {
+            EarlierDataCheck.warnWithoutBooks(settings);
+            current = new PoolRun(PoolAssembly.of(settings), output, stop);
+        }
+    }
+
+    /** Null while another machine leads, or none. Any thread. */
+    public @Nullable PoolRun current() {
+        return current;
+    }
+
+    /** Null until this machine follows a group. Any thread. */
+    public @Nullable PoolMember member() {
+        return member;
+    }
+
+    /**
+     * Returns the exit code.
+     *
+     * @param begun told when miners can connect, or this machine follows a group; perhaps again
+     */
+    public int run(Runnable begun) throws InterruptedException {
+        PoolRun alone = current;
+        return alone == null ? lead(begun) : live(alone, begun);
+    }
+
+    /** Runs the pool whenever this machine leads. One that fails here ends this life, and another machine leads. */
+    private int lead(Runnable begun) throws InterruptedException {
+        try (PoolMember joined = PoolMember.open(
+                settings,
+                Objects.requireNonNull(settings.replica()),
+                Objects.requireNonNull(settings.data()),
+                output,
+                stop)) {
+            member = joined;
+            while (joined != null) {
+                current = null;
+                begun.run();
+                PoolAssembly pool = joined.awaitLeadership(() -> StartCheck.require(settings, options::written));
+                if (pool == null) {
+                    break;
+                }
+                PoolRun run = new PoolRun(pool, output, stop);
+                current = run;
+                try {
+                    int code = live(run, begun);
+                    if (!run.hasLostLeadership()) {
+                        return code;
+                    }
+                } catch (PoolException e) {
+                    if (joined.leads()) {
+                        throw e;
+                    }
+                    LOG.info("another machine leads before the pool has started here: {}", e.getMessage());
+                }
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    private int live(PoolRun run, Runnable begun) {
+        try (run;
+                MembersWatch members = new MembersWatch(
+                        options.file(), () -> options.load(environment).federation())) {
+            if (run.start()) {
+                begun.run();
+                members.start(run.federation(), settings.federation());
+                new StartReport(settings, options::written).tell(run);
+                run.ending().join();
+                report(run);
+            }
+        } catch (ConfigurationException e) {
+            throw Problems.renamed(e, key -> options.written(PoolSettings.key(key)));
+        }
+        return run.exitCode();
+    }
+
+    private static void report(PoolRun run) {
+        if (run.pool().state() == PoolState.RUNNING) {
+            PoolSnapshot last = run.pool().snapshot();
+            LOG.info(
+                    "stopping after {} shares and {} blocks, earned {}",
+                    last.creditedShares(),
+                    last.blocks().size(),
+                    Amount.toCoins(last.earned()));
+        }
+    }
+}

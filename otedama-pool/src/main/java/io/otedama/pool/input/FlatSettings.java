@@ -1,0 +1,106 @@
+package io.otedama.pool.input;
+
+import io.otedama.pool.input.EnvironmentSettings.Text;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Settings as a program or a properties file has them, made into what {@link YamlFile} gives. Letter case, hyphens and underscores in a key do
+ * not count.
+ *
+ * <pre>
+ *   nodes[0].url=…   payments.max-fee=100   zmq=A,B     --&gt;     {nodes: [{url: …}], payments: {maxFee: 100}, zmq: [A, B]}
+ * </pre>
+ */
+public final class FlatSettings {
+    private static final Pattern PART = Pattern.compile("\\[[^]]*]|[^.\\[]+");
+
+    /** Longer digits in brackets are a key, such as an address. */
+    private static final Pattern INDEX = Pattern.compile("\\[(0|[1-9]\\d{0,3})]");
+
+    static final Comparator<String> RELAXED =
+            Comparator.comparing(key -> key.replace("-", "").replace("_", ""), String.CASE_INSENSITIVE_ORDER);
+
+    private FlatSettings() {}
+
+    /** @param settings whose keys may be paths, and whose values maps, collections, or what has a text */
+    public static Map<String, Object> document(Map<?, ?> settings, Problems problems) {
+        Map<String, Object> root = new TreeMap<>(RELAXED);
+        settings.forEach((key, value) -> add(root, String.valueOf(key), value, problems));
+        root.replaceAll((key, value) -> withLists(key, value, problems));
+        return root;
+    }
+
+    /** Whether a section was made here. */
+    static boolean isRelaxed(Map<?, ?> section) {
+        return section instanceof SortedMap<?, ?> sorted && RELAXED.equals(sorted.comparator());
+    }
+
+    private static void add(Map<String, Object> root, String key, @Nullable Object value, Problems problems) {
+        if (value instanceof Map<?, ?> section) {
+            section.forEach((name, inner) -> add(root, key + "." + name, inner, problems));
+        } else if (value instanceof Collection<?> list && !list.isEmpty()) {
+            int index = 0;
+            for (Object element : list) {
+                add(root, key + "[" + index++ + "]", element, problems);
+            }
+        } else if (value != null
+                && !put(root, key, value instanceof Collection ? List.of() : new Text(text(value), true))) {
+            problems.add(key, "is given twice, or both as a value and as a section", "Give it once");
+        }
+    }
+
+    private static String text(Object value) {
+        boolean isNumber = value instanceof Number number && Double.isFinite(number.doubleValue());
+        return isNumber ? new BigDecimal(value.toString()).stripTrailingZeros().toPlainString() : value.toString();
+    }
+
+    @SuppressWarnings("unchecked") // every map in the tree is made here
+    private static boolean put(Map<String, Object> root, String key, Object value) {
+        List<String> parts = PART.matcher(key)
+                .results()
+                .map(MatchResult::group)
+                .map(part -> INDEX.matcher(part).matches() ? part : part.replaceAll("^\\[|]$", ""))
+                .toList();
+        Map<String, Object> section = root;
+        for (String part : parts.subList(0, Math.max(parts.size() - 1, 0))) {
+            if (!(section.computeIfAbsent(part, unused -> new TreeMap<>(RELAXED)) instanceof Map<?, ?> inner)) {
+                return false;
+            }
+            section = (Map<String, Object>) inner;
+        }
+        return section.putIfAbsent(parts.isEmpty() ? key : parts.get(parts.size() - 1), value) == null;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Object withLists(String key, Object value, Problems problems) {
+        if (!(value instanceof Map)) {
+            return value;
+        }
+        Map<String, Object> section = (Map<String, Object>) value;
+        section.replaceAll((name, inner) -> withLists(key + (name.startsWith("[") ? "" : ".") + name, inner, problems));
+        if (section.keySet().stream().noneMatch(INDEX.asMatchPredicate())) {
+            return section;
+        }
+        List<Object> list = new ArrayList<>();
+        while (section.containsKey("[" + list.size() + "]")) {
+            list.add(section.remove("[" + list.size() + "]"));
+        }
+        if (!section.isEmpty()) {
+            problems.add(
+                    key + "[" + list.size() + "]",
+                    "is missing before " + section.keySet().iterator().next(),
+                    "Number all elements from 0 on");
+        }
+        return list;
+    }
+}

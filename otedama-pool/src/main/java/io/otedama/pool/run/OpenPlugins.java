@@ -1,0 +1,173 @@
+package io.otedama.pool.run;
+
+import io.otedama.Pool;
+import io.otedama.PoolBuilder;
+import io.otedama.chain.Network;
+import io.otedama.error.ErrorHandler;
+import io.otedama.error.PoolException;
+import io.otedama.event.PoolListener;
+import io.otedama.host.HostMetrics;
+import io.otedama.host.LoggedErrors;
+import io.otedama.internal.Providers;
+import io.otedama.internal.SafeClose;
+import io.otedama.metrics.TeeMetrics;
+import io.otedama.plugin.LoginPlugin;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.PluginChoice;
+import io.otedama.pool.settings.PluginSettings;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.MetricsSink;
+import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.PoolComponent;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.net.BindException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The plug-ins of one life of a pool. What one throws is told with its jar and without its secrets. Any thread. */
+public final class OpenPlugins implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OpenPlugins.class);
+
+    private final PluginSettings settings;
+    private final ErrorHandler errors = new LoggedErrors();
+    private final List<AutoCloseable> closing = new ArrayList<>();
+    private final List<Supplier<@Nullable ComponentHealth>> health = new ArrayList<>();
+    private @Nullable Pool pool;
+
+    OpenPlugins(PluginSettings settings) {
+        this.settings = settings;
+    }
+
+    /**
+     * Opens and closes each.
+     *
+     * @param chain null when no daemon has told it: then the login stays closed
+     * @param hints for a port that is taken, perhaps by the pool that this one is to follow
+     */
+    public static void check(PluginSettings settings, @Nullable Network chain, Problems problems, Problems hints) {
+        try (OpenPlugins plugins = new OpenPlugins(settings)) {
+            PluginChoice<LoginPlugin.Opener> login = settings.login();
+            if (login != null && chain != null) {
+                plugins.check(login, () -> login.opener().open(chain), problems, hints);
+            }
+            settings.listeners().forEach(one -> plugins.check(one, one.opener(), problems, hints));
+            settings.metrics().forEach(one -> plugins.check(one, one.opener(), problems, hints));
+        }
+    }
+
+    private void check(PluginChoice<?> choice, Callable<?> opener, Problems problems, Problems hints) {
+        try {
+            keep(choice, opener);
+        } catch (Exception | LinkageError e) {
+            boolean taken = e instanceof BindException || e.getCause() instanceof BindException;
+            (taken ? hints : problems).add(choice.key(), choice.failure("cannot be opened", e), remedy(e));
+        }
+    }
+
+    private static String remedy(Throwable thrown) {
+        return thrown instanceof LinkageError
+                ? Providers.remedy(thrown)
+                : "Look at its parameters, and at what they lead to";
+    }
+
+    /**
+     * Opens listeners and metrics now, and the login when the pool knows its chain.
+     *
+     * @param own of {@code /metrics}; null without HTTP
+     * @throws PoolException when one cannot be opened
+     */
+    void addTo(PoolBuilder builder, @Nullable MetricsSink own) {
+        PluginChoice<LoginPlugin.Opener> login = settings.login();
+        Optional.ofNullable(settings.host().login()).ifPresent(builder::authenticator);
+        if (login != null) {
+            builder.authenticatorByChain(chain ->
+                    open(login, MinerAuthenticator.class, () -> login.opener().open(chain)));
+        }
+        settings.host().listeners().forEach(builder::listener);
+        settings.listeners().forEach(one -> builder.listener(open(one, PoolListener.class, one.opener())));
+
+        List<MetricsSink> sinks = new ArrayList<>(Stream.ofNullable(own).toList());
+        settings.host().metrics().forEach(sink -> sinks.add(new HostMetrics(sink, errors)));
+        for (PluginChoice<Callable<MetricsSink>> one : settings.metrics()) {
+            sinks.add(new HostMetrics(
+                    open(one, MetricsSink.class, one.opener()),
+                    (where, e, fatal) -> errors.onError(where, thrown(one, e), fatal)));
+        }
+        sinks.stream().reduce(TeeMetrics::new).ifPresent(builder::metrics);
+    }
+
+    /** Shows their health in this pool's, and closes them when it has ended. */
+    synchronized void belongTo(Pool owner) {
+        pool = owner;
+        health.forEach(owner::addHealth);
+        var unused = owner.termination().thenRun(this::close);
+    }
+
+    /** No mistake in the settings: a database that is away may be back at the next start. */
+    private <T> T open(PluginChoice<?> choice, Class<T> kind, Callable<T> opener) {
+        try {
+            T part = keep(choice, opener);
+            LOG.info("{} is {}", choice.key(), choice.origin());
+            return named(choice, kind, part);
+        } catch (Exception | LinkageError e) {
+            throw new PoolException(choice.key() + ": " + choice.failure("cannot be opened", e) + ". " + remedy(e));
+        }
+    }
+
+    private synchronized <T> T keep(PluginChoice<?> choice, Callable<T> opener) throws Exception {
+        T part = Objects.requireNonNull(opener.call(), "it has answered null");
+        if (part instanceof AutoCloseable closeable) {
+            closing.add(0, named(choice, AutoCloseable.class, closeable));
+        }
+        if (part instanceof PoolComponent component) {
+            component.start();
+            Supplier<@Nullable ComponentHealth> shown = () -> health(choice, component);
+            if (pool == null) {
+                health.add(shown);
+            } else {
+                pool.addHealth(shown);
+            }
+        }
+        return part;
+    }
+
+    private static ComponentHealth health(PluginChoice<?> choice, PoolComponent component) {
+        try {
+            ComponentHealth told = component.health();
+            return told.saying(told.status(), choice.parameters().hide(told.detail()));
+        } catch (RuntimeException | LinkageError e) {
+            return ComponentHealth.degraded(choice.key(), choice.failure("does not tell its health", e));
+        }
+    }
+
+    /** Counters and recorders that a sink returns are not wrapped: a call of this allocates. */
+    private static <T> T named(PluginChoice<?> choice, Class<T> kind, T part) {
+        return kind.cast(Proxy.newProxyInstance(
+                OpenPlugins.class.getClassLoader(), new Class<?>[] {kind}, (proxy, method, arguments) -> {
+                    try {
+                        return method.getName().equals("toString") ? choice.key() : method.invoke(part, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw thrown(choice, e.getTargetException());
+                    }
+                }));
+    }
+
+    private static PoolException thrown(PluginChoice<?> choice, Throwable e) {
+        return new PoolException(choice.key() + ": " + choice.failure("has thrown", e));
+    }
+
+    @Override
+    public synchronized void close() {
+        closing.forEach(SafeClose::closeInTime);
+        closing.clear();
+    }
+}

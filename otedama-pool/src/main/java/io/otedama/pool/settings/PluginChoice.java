@@ -1,0 +1,143 @@
+package io.otedama.pool.settings;
+
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Providers;
+import io.otedama.plugin.Plugin;
+import io.otedama.plugin.PluginParameters;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.Section;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A plug-in that the settings name, configured and not open yet. Shows no secret.
+ *
+ * @param key such as {@code login.customers}
+ * @param origin its class and jar
+ * @param opener what {@link Plugin#configure} gave
+ */
+public record PluginChoice<O>(String key, String origin, O opener, PluginParameters parameters) {
+    private static final Logger LOG = LoggerFactory.getLogger(PluginChoice.class);
+    private static final int MAX_CAUSES = 4;
+
+    /** What stands between two commas; one in a quoted value ends nothing. */
+    private static final Pattern PIECE = Pattern.compile("[^,=]*=\\s*(?:\"[^\"]*\"|'[^']*')\\s*(?=,|$)|[^,]+");
+
+    private static final Pattern FORM = Pattern.compile(
+            "(?:(?<name>[\\w-]+)\\s*(?::\\s*|$))?(?:(?<key>[\\w.-]+)\\s*=\\s*(?<value>.*))?", Pattern.DOTALL);
+
+    private static final String WRITE =
+            "Write NAME:key=value,key=value, and a value with a comma in quotes or as ${NAME}";
+
+    /** A name with its parameters, as they are written. */
+    private record Written(String name, Map<String, String> given) {}
+
+    /** Those of one key, each written as {@code payout} is: {@code NAME:key=value,key=value}. Every mistake is noted. */
+    static <O, P extends Plugin<O>> List<PluginChoice<O>> read(
+            Section root, String setting, Class<P> kind, Problems problems) {
+        List<PluginChoice<O>> chosen = new ArrayList<>();
+        String before = "";
+        for (Written one : written(root, setting)) {
+            // behind a parameter, an unknown name may be the rest of a password
+            String shown = before.isEmpty() ? "'" + one.name + "'" : "what follows the parameters of " + before;
+            PluginChoice<O> choice =
+                    problems.attempt(key -> key, () -> configure(setting, one, find(setting, kind, one.name, shown)));
+            before = one.given.isEmpty() && before.isEmpty() ? "" : choice == null ? setting : one.name;
+            if (choice != null) {
+                chosen.add(choice);
+            }
+        }
+        return chosen;
+    }
+
+    /** YAML parts a list in brackets at the commas between parameters too, so all elements are read as one text. */
+    private static List<Written> written(Section root, String setting) {
+        List<Written> all = new ArrayList<>();
+        Matcher pieces = PIECE.matcher(root.joined(setting, "texts such as NAME:key=value"));
+        while (pieces.find()) {
+            Matcher piece = FORM.matcher(pieces.group().strip());
+            if (!piece.matches() || (all.isEmpty() && piece.group("name") == null)) {
+                root.wrong(setting, "has a part that is neither NAME nor key=value", WRITE);
+                return List.of();
+            }
+            if (piece.group("name") != null) {
+                all.add(new Written(
+                        piece.group("name").toLowerCase(Locale.ROOT), new TreeMap<>(String.CASE_INSENSITIVE_ORDER)));
+            }
+            Written last = all.get(all.size() - 1);
+            String key = piece.group("key");
+            if (key != null) {
+                String place = setting + "." + last.name + "." + key;
+                String value = root.piece(setting, place, EnvironmentText.unquoted(piece.group("value")));
+                if (last.given.put(key, value == null ? "" : value) != null) {
+                    root.wrong(place, "is given twice", "Give it once");
+                }
+            }
+        }
+        return all;
+    }
+
+    private static <P extends Plugin<?>> P find(String setting, Class<P> kind, String name, String shown) {
+        List<P> all = Providers.load(kind, Thread.currentThread().getContextClassLoader(), setting);
+        return Providers.named(
+                setting,
+                name,
+                all,
+                Plugin::name,
+                known -> new ConfigurationException(
+                        setting,
+                        "no " + kind.getSimpleName() + " is called " + shown,
+                        (known.isEmpty() ? "There is none" : "There are " + known) + "; " + Providers.REMEDY + ". "
+                                + WRITE));
+    }
+
+    private static <O> PluginChoice<O> configure(String setting, Written written, Plugin<O> plugin) {
+        String key = setting + "." + written.name;
+        String origin = Providers.describe(plugin);
+        PluginParameters parameters = new PluginParameters(key, written.given);
+        O opener;
+        try {
+            opener = Objects.requireNonNull(plugin.configure(parameters), "configure has answered null");
+        } catch (RuntimeException | LinkageError e) {
+            throw new ConfigurationException(
+                    key, failure(origin + " cannot be configured", e, parameters), Providers.remedy(e));
+        }
+        if (!parameters.problems().isEmpty()) {
+            throw new ConfigurationException(parameters.problems().stream()
+                    .map(p -> new ConfigProblem(p.key(), p.problem() + " (" + origin + ")", p.remedy()))
+                    .toList());
+        }
+        return new PluginChoice<>(key, origin, opener, parameters);
+    }
+
+    /** Says which plug-in has thrown what, without the texts of its parameters. The exception itself must go nowhere: it may have them. */
+    public String failure(String what, Throwable thrown) {
+        return failure(origin + " " + what, thrown, parameters);
+    }
+
+    private static String failure(String what, Throwable thrown, PluginParameters parameters) {
+        LOG.debug("{} at {}", what, List.of(thrown.getStackTrace()));
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .map(e ->
+                        e.getClass().getName() + (e.getMessage() == null ? "" : ": " + parameters.hide(e.getMessage())))
+                .collect(Collectors.joining(", because of ", what + ": ", ""));
+    }
+
+    @Override
+    public String toString() {
+        return key;
+    }
+}

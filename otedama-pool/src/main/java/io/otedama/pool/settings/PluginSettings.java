@@ -1,0 +1,45 @@
+package io.otedama.pool.settings;
+
+import io.otedama.event.PoolListener;
+import io.otedama.plugin.ListenerPlugin;
+import io.otedama.plugin.LoginPlugin;
+import io.otedama.plugin.MetricsPlugin;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.Section;
+import io.otedama.spi.MetricsSink;
+import io.otedama.spi.MinerAuthenticator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What third parties add to a pool.
+ *
+ * @param login null: the pool's own rule, or the host's
+ */
+public record PluginSettings(
+        @Nullable PluginChoice<LoginPlugin.Opener> login,
+        List<PluginChoice<Callable<PoolListener>>> listeners,
+        List<PluginChoice<Callable<MetricsSink>>> metrics,
+        OfHost host) {
+    static final PluginSettings NONE = new PluginSettings(null, List.of(), List.of(), OfHost.NONE);
+
+    /** What an application has made itself. It stays the application's, and may outlive a pool. */
+    public record OfHost(@Nullable MinerAuthenticator login, List<PoolListener> listeners, List<MetricsSink> metrics) {
+        static final OfHost NONE = new OfHost(null, List.of(), List.of());
+    }
+
+    static PluginSettings read(Section root, Problems problems, OfHost host) {
+        List<PluginChoice<LoginPlugin.Opener>> logins = PluginChoice.read(root, "login", LoginPlugin.class, problems);
+        if (logins.size() > 1) {
+            root.wrong("login", "names " + logins.size() + " plug-ins", "Name one");
+        } else if (root.has("login") && host.login() != null) {
+            root.wrong("login", "stands beside the application's own MinerAuthenticator", "Use one of the two");
+        }
+        return new PluginSettings(
+                logins.isEmpty() ? null : logins.get(0),
+                PluginChoice.read(root, "listeners", ListenerPlugin.class, problems),
+                PluginChoice.read(root, "metrics", MetricsPlugin.class, problems),
+                host);
+    }
+}

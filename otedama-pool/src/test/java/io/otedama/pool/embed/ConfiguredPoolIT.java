@@ -1,0 +1,224 @@
+package io.otedama.pool.embed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.PoolState;
+import io.otedama.WorkerSnapshot;
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.event.PoolEvent;
+import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.testkit.CommandRun;
+import io.otedama.pool.testkit.FreePort;
+import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.pool.testkit.StepMiner;
+import io.otedama.pool.testkit.TestPlugins;
+import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.spi.Admission;
+import io.otedama.spi.MinerAuthenticator;
+import io.otedama.spi.Owner;
+import io.otedama.storage.journal.FileJournal;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConfiguredPoolIT {
+    private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+
+    private final RegtestChain chain = RegtestChain.builder().bits(0x2000ffff).build();
+    private final RegtestServer node = RegtestServer.start(chain);
+
+    @TempDir
+    Path directory;
+
+    @AfterEach
+    void closeNode() {
+        node.close();
+    }
+
+    private Map<String, Object> settings(Map<String, ?> more) {
+        Map<String, Object> all = new HashMap<>(Map.of(
+                "nodes",
+                node.url(),
+                "address",
+                ADDRESS,
+                "listen",
+                "127.0.0.1:0",
+                "http",
+                "off",
+                "data",
+                directory.resolve("data")));
+        all.putAll(more);
+        return all;
+    }
+
+    private static void mineOne(ConfiguredPool pool, String user) throws Exception {
+        try (StepMiner miner = new StepMiner(pool.stratumAddress().getPort(), new Sha256dProofOfWork(), user, "test")) {
+            miner.mine(1);
+        }
+    }
+
+    @Test
+    void aHostAddsItsListenerLoginAndMetrics() throws Exception {
+        List<PoolEvent> events = new CopyOnWriteArrayList<>();
+        InMemoryMetrics metrics = new InMemoryMetrics();
+        Properties settings = new Properties();
+        settings.putAll(settings(Map.of("difficulty", 0.00000001, "coinbase-tag", "/${TAG}/", "sv2", "")));
+        ConfiguredPool pool = ConfiguredPool.from(settings)
+                .environment(Map.of("TAG", "mine"))
+                .listener(events::add)
+                .metrics(metrics)
+                .authenticator((user, password) -> Admission.admitted(Owner.of("one-account")))
+                .build();
+        try (pool) {
+            assertThat(pool.health().state()).isEqualTo(PoolState.NEW);
+            pool.start();
+            assertThat(pool.health().ready()).isTrue();
+            assertThat(pool.httpUrl()).isEmpty();
+            assertThatThrownBy(pool::start).isInstanceOf(IllegalStateException.class);
+            mineOne(pool, "anybody");
+            assertThat(pool.pool().snapshot().workers())
+                    .extracting(WorkerSnapshot::account)
+                    .containsExactly("one-account");
+        }
+        assertThat(pool.termination()).isCompletedWithValue(PoolState.STOPPED);
+        assertThat(pool.health().live()).isFalse();
+        assertThat(events).hasAtLeastOneElementOfType(PoolEvent.BlockFound.class);
+        assertThat(metrics.snapshot().counters()).containsEntry("shares.accepted", 1L);
+    }
+
+    @Test
+    void everyMistakeIsListedByItsKey() {
+        Map<String, Object> wrong = Map.of(
+                "Limits.max_connections",
+                "many",
+                "limits.idle-milis",
+                1,
+                "guard.exempt",
+                "10.0.0.0/8, nowhere",
+                "zmq[1]",
+                "tcp://127.0.0.1:1",
+                "difficulty",
+                8,
+                "difficulty.start",
+                4,
+                "notify",
+                List.of(Map.of("form", "pigeon", "to", "https://127.0.0.1:1")),
+                "login",
+                "customers:url=u");
+        ConfiguredPool.Builder builder =
+                ConfiguredPool.from(settings(wrong)).authenticator(MinerAuthenticator.everybody());
+        ConfigurationException all = catchThrowableOfType(ConfigurationException.class, builder::build);
+        assertThat(all.problems())
+                .extracting(problem -> problem.key().replace("difficulty.start", "difficulty"))
+                .containsExactlyInAnyOrder(
+                        "limits.maxConnections",
+                        "limits.idle-milis",
+                        "guard.exempt",
+                        "zmq[0]",
+                        "difficulty",
+                        "notify[0].form",
+                        "login");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aPoolThatNeverRanLeavesItsDirectoryFree() {
+        ConfiguredPool.from(settings(Map.of())).build().close();
+        ConfiguredPool ofAnotherChain = ConfiguredPool.from(
+                        settings(Map.of("address", "ltc1qw508d6qejxtdg4y5r3zarvary0c5xw7kgmn4n9")))
+                .build();
+        assertThat(catchThrowableOfType(ConfigurationException.class, ofAnotherChain::start)
+                        .problems())
+                .extracting(ConfigProblem::key)
+                .containsExactly("address");
+        assertThat(ofAnotherChain.termination()).isCompletedWithValue(PoolState.FAILED);
+
+        ConfiguredPool waiting = ConfiguredPool.from(
+                        settings(Map.of("nodes", "http://u:p@127.0.0.1:" + FreePort.find())))
+                .build();
+        CompletableFuture<Void> start = CompletableFuture.runAsync(waiting::start);
+        await().until(() -> waiting.health().state() == PoolState.STARTING);
+        waiting.close();
+        assertThatThrownBy(start::join).hasMessageContaining("closed while it started");
+        assertThat(FileJournal.isInUse(DataDirectory.journal(directory.resolve("data"))))
+                .isFalse();
+    }
+
+    @Test
+    void aMachineOfAGroupOpensItsPluginsWhenItLeads() throws Exception {
+        TestPlugins.CALLS.clear();
+        assertThat(CommandRun.of(
+                                "replica",
+                                "found",
+                                "--data",
+                                directory.resolve("data").toString())
+                        .exitCode())
+                .isZero();
+        Map<String, ?> group = Map.of("name", "a", "members", "a@127.0.0.1:" + FreePort.find(), "votes", false);
+        try (ConfiguredPool pool = ConfiguredPool.from(
+                        settings(Map.of("replica", group, "login", "customers:url=u", "listeners", "block-table")))
+                .build()) {
+            assertThatThrownBy(pool::pool).hasMessageContaining("does not lead");
+            assertThat(TestPlugins.CALLS).noneMatch(call -> call.contains("opens"));
+            pool.start();
+            assertThat(pool.health().live()).isTrue();
+            await().until(() -> pool.health().ready());
+            mineOne(pool, "alice");
+        }
+        assertThat(TestPlugins.CALLS)
+                .containsSubsequence("block-table hears BlockFound", "customers closes", "block-table closes");
+    }
+
+    /** Without the libraries that the module calls optional. */
+    @Test
+    void itNeedsNoLogbackPrintsNothingAndKeepsItsProcessAlive() throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("pool.yaml"),
+                "{nodes: '%s', address: %s, listen: '127.0.0.1:0', http: '127.0.0.1:0', data: '%s'}"
+                        .formatted(node.url(), ADDRESS, directory.resolve("data")));
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !entry.matches(".*(logback|ratis)-[^/]*"))
+                .collect(Collectors.joining(File.pathSeparator));
+        try (PoolProcess host = PoolProcess.startProgram(List.of(
+                PoolProcess.JAVA,
+                "-XX:TieredStopAtLevel=1",
+                "-Dslf4j.internal.verbosity=error",
+                "-cp",
+                classPath,
+                Host.class.getName(),
+                file.toString()))) {
+            int port = Integer.parseInt(host.awaitLine(line -> true));
+            try (StepMiner miner = new StepMiner(port, new Sha256dProofOfWork())) {
+                miner.mine(1);
+            }
+            assertThat(host.out()).hasSize(1);
+            assertThat(host.err().lines()).allMatch(line -> line.startsWith("WARNING: "), "of a newer Java itself");
+        }
+    }
+
+    static final class Host {
+        public static void main(String[] args) {
+            ConfiguredPool pool = ConfiguredPool.from(Path.of(args[0])).build();
+            pool.start();
+            System.out.println(pool.stratumAddress().getPort());
+        }
+    }
+}

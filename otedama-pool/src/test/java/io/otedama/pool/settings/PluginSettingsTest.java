@@ -1,0 +1,114 @@
+package io.otedama.pool.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.otedama.error.ConfigProblem;
+import io.otedama.error.ConfigurationException;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.testkit.TestPlugins;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PluginSettingsTest {
+    private static final String SECRET = "hunter2";
+    private static final String GOOD =
+            "nodes: http://u:p@127.0.0.1:1\naddress: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080\n";
+
+    @TempDir
+    Path directory;
+
+    private PoolSettings read(String yaml, Map<String, String> variables) throws IOException {
+        TestPlugins.CALLS.clear();
+        Path file = Files.writeString(directory.resolve("pool.yaml"), GOOD + yaml);
+        return PoolOptions.ofHost(file, Map.of(), variables, PluginSettings.OfHost.NONE)
+                .load(new EnvironmentText(variables::get));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "listeners:\n  - block-table:url=a,every=5\n  - block-table\n",
+                "listeners: [block-table:url=a,every=5, block-table]",
+                "listeners: block-table:url=a,every=5,block-table",
+                "listeners:\n  - 'Block-Table: URL = a , Every=05,'\n  - \"block-table:\"\n",
+                "listeners: block-table:url=${URL},every=${FIVE}, block-table"
+            })
+    void theWaysToWriteAListMeanTheSame(String yaml) throws IOException {
+        assertThat(read(yaml, Map.of("URL", "a", "FIVE", "5")).plugins().listeners())
+                .hasSize(2);
+        assertThat(TestPlugins.CALLS).containsExactly("block-table has a x 5", "block-table has  x 10");
+    }
+
+    @Test
+    void aValueKeepsItsSignsAndInQuotesOrFromAVariableItsCommas() throws IOException {
+        PoolSettings settings =
+                read("login: customers:url='db://h1,h2/x?a=1&b=2',password=${PW}", Map.of("PW", "a,every=3 ${B}"));
+        assertThat(TestPlugins.CALLS).containsExactly("customers has db://h1,h2/x?a=1&b=2 a,every=3 ${B} 10");
+        assertThat(settings.toString()).contains("login.customers").doesNotContain("h1", "every=3");
+
+        read("login: nobody", Map.of("OTEDAMA_LOGIN", "customers:url=u,password=${PW}"));
+        assertThat(TestPlugins.CALLS).containsExactly("customers has u ${PW} 10");
+    }
+
+    @Test
+    void everyMistakeIsListedAtOnceWithItsJar() {
+        ConfigurationException wrong = catchThrowableOfType(
+                ConfigurationException.class,
+                () -> read(
+                        "login: customers:every=0,pasword=" + SECRET
+                                + "\nlisteners: blocks\nmetrics: metrics-file:fail=soon,file=a,file=b",
+                        Map.of()));
+        assertThat(wrong.problems())
+                .extracting(ConfigProblem::key)
+                .containsExactly(
+                        "login.customers.url",
+                        "login.customers.every",
+                        "login.customers.pasword",
+                        "listeners",
+                        "metrics.metrics-file.file",
+                        "metrics.metrics-file.fail");
+        assertThat(wrong)
+                .hasMessageContaining("no ListenerPlugin is called 'blocks'. There are block-table (")
+                .hasMessageContaining("is missing (" + TestPlugins.Login.class.getName() + " in ")
+                .hasMessageNotContaining(SECRET);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "login: customers:url=db://u:hunter2@h,fail=configure",
+                "login: customers:url=a,password=hunter2,fail=configure",
+                "login: customers:url=db://u:hunter2@h,password=hunter2,fail=configure",
+                "login: customers:url=a,password=my,hunter2",
+                "login: customers:url=a,every=hunter2",
+                "login: customers password=hunter2",
+                "login: password=hunter2",
+                "login: customers:hunter2",
+                "login: {name: customers, password: hunter2}",
+                "login: [customers:url=hunter2, customers:url=b]",
+                "listeners: [block-table:password=my,very,hunter2]",
+                "listeners:\n  - block-table: password=hunter2",
+                "metrics: nothing:password=my,hunter2"
+            })
+    void noMistakeShowsASecret(String yaml) {
+        ConfigurationException wrong = catchThrowableOfType(ConfigurationException.class, () -> read(yaml, Map.of()));
+        assertThat(wrong).hasMessageNotContaining(SECRET).hasNoCause();
+    }
+
+    @Test
+    void aPasswordInAFileThatEverybodyReadsIsNoticed() throws IOException {
+        Path file = Files.createFile(directory.resolve("open.yaml"));
+        assertThat(file.toFile().setReadable(true, false)).isTrue();
+        assertThat(ReadableSecrets.areIn(file, Map.of("login", "customers:password=" + SECRET)))
+                .isTrue();
+        assertThat(ReadableSecrets.areIn(file, Map.of("login", "customers:password=${PW}")))
+                .isFalse();
+    }
+}
