@@ -197,13 +197,9 @@ final class ArchiveColumns {
         private final ByteBuffer share = ByteBuffer.allocate(ShareRecord.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putLong(0, SHARE);
-        private final RecordView other = new RecordView();
         private final int recordsAt;
         private long run;
         private long sequence;
-
-        private ByteBuffer bytes = share;
-        private int offset;
 
         /**
          * @param block what {@link ArchiveColumns#take} gave
@@ -222,20 +218,18 @@ final class ArchiveColumns {
             run = Column.number(columns[RUNS]);
         }
 
-        /** Moves to the next one; the caller knows how many there are. */
-        void next() {
+        /** Points {@code record} at the next one; the caller knows how many there are. */
+        void next(RecordView record) {
             sequence++;
             if (run > 0) {
                 run--;
                 nextShare();
-                bytes = share;
-                offset = 0;
+                record.wrap(share, 0);
             } else {
                 run = Column.number(columns[RUNS]);
                 ByteBuffer records = columns[RECORDS];
-                bytes = all;
-                offset = recordsAt + records.position();
-                records.position(records.position() + other.wrap(all, offset).length());
+                record.wrap(all, recordsAt + records.position());
+                records.position(records.position() + record.length());
             }
         }
 
@@ -287,20 +281,6 @@ final class ArchiveColumns {
                 share.putInt(BITS_AT, (int) Column.number(changed));
             }
             share.putInt(FLAGS_AT, (changes & FLAGS) != 0 ? (int) Column.number(changed) : 0);
-        }
-
-        long sequence() {
-            return sequence;
-        }
-
-        /** What the current record lies in. */
-        ByteBuffer bytes() {
-            return bytes;
-        }
-
-        /** Of the current record in {@link #bytes()}. */
-        int offset() {
-            return offset;
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.storage.journal;
 
+import io.otedama.spi.RecordView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -13,6 +14,7 @@ final class ArchiveReader implements RecordFile {
     private final JournalFile file;
     private final String name;
     private final ArchiveHeader header;
+    private final RecordView record = new RecordView();
     private final ByteBuffer block =
             ByteBuffer.allocate(ArchiveWriter.BLOCK_HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private ArchiveColumns.@Nullable Reader records;
@@ -72,7 +74,7 @@ final class ArchiveReader implements RecordFile {
             now = readBlock(true);
         }
         try {
-            now.next();
+            now.next(record);
         } catch (RuntimeException e) { // whatever bytes can do that nobody has written
             throw damaged("record " + next + " cannot be put together: " + e);
         }
@@ -164,27 +166,14 @@ final class ArchiveReader implements RecordFile {
         return new JournalDamagedException(name, blockOffset, what);
     }
 
-    private ArchiveColumns.Reader current() {
-        ArchiveColumns.Reader now = records;
-        if (now == null) {
-            throw new IllegalStateException("before the first record");
-        }
-        return now;
-    }
-
     @Override
     public long sequence() {
-        return current().sequence();
+        return next - 1;
     }
 
     @Override
-    public ByteBuffer bytes() {
-        return current().bytes();
-    }
-
-    @Override
-    public int recordOffset() {
-        return current().offset();
+    public RecordView record() {
+        return record;
     }
 
     @Override

@@ -14,7 +14,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +50,7 @@ public final class FileJournal implements ShareJournal {
     private final GroupCommit commit;
     private final SegmentArchiver archiver;
     private final boolean dropsOldRecords;
-    private final @Nullable BackgroundForce background;
+    private final @Nullable ScheduledExecutorService background;
     private boolean closed;
     private volatile long retained = 1;
 
@@ -109,12 +110,9 @@ public final class FileJournal implements ShareJournal {
         mark = recovered.mark();
         commit = new GroupCommit(disk, durability, recovered, trouble);
         archiver = new SegmentArchiver(disk, chain, this);
-        if (durability instanceof Durability.EveryInterval interval) {
-            background = new BackgroundForce(interval.window(), this::forceKept);
-            background.start();
-        } else {
-            background = null;
-        }
+        background = durability instanceof Durability.EveryInterval interval
+                ? repeat(interval.window(), this::forceKept)
+                : null;
     }
 
     /** Where it is, for who copies it. */
@@ -251,46 +249,23 @@ public final class FileJournal implements ShareJournal {
     void abandon() {
         archiver.close();
         if (background != null) {
-            background.close();
+            Threads.finish(background, Long.MAX_VALUE); // an interrupt would close the file
         }
     }
 
-    /** Calls a task in even distances on a thread of its own, until it is stopped. */
-    static final class BackgroundForce implements AutoCloseable {
-        private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(FileJournal.class));
-        private final long windowNanos;
-        private final Runnable task;
-        private final Thread thread = Threads.of("otedama-journal-force", this::run);
-        private volatile boolean stopped;
-
-        BackgroundForce(Duration window, Runnable task) {
-            this.windowNanos = window.toNanos();
-            this.task = task;
-        }
-
-        void start() {
-            thread.start();
-        }
-
-        private void run() {
-            while (!stopped) {
-                LockSupport.parkNanos(this, windowNanos);
-                try {
-                    task.run();
-                } catch (RuntimeException
-                        | Error e) { // without this thread a power loss could cost hours instead of moments
-                    log.error(
-                            "force", "the journal was not forced to the disk, tried again soon: " + e.getMessage(), e);
-                }
+    /** Calls {@code force} in even distances on a thread of its own, whatever it throws. */
+    static ScheduledExecutorService repeat(Duration window, Runnable force) {
+        RepeatLog log = new RepeatLog(LoggerFactory.getLogger(FileJournal.class));
+        Runnable guarded = () -> {
+            try {
+                force.run();
+            } catch (RuntimeException
+                    | Error e) { // without this thread a power loss could cost hours instead of moments
+                log.error("force", "the journal was not forced to the disk, tried again soon: " + e.getMessage(), e);
             }
-        }
-
-        /** Returns when the thread has ended. */
-        @Override
-        public void close() {
-            stopped = true;
-            LockSupport.unpark(thread);
-            Threads.awaitEnd(thread);
-        }
+        };
+        ScheduledExecutorService thread = Threads.scheduler("otedama-journal-force");
+        var unused = thread.scheduleWithFixedDelay(guarded, window.toNanos(), window.toNanos(), TimeUnit.NANOSECONDS);
+        return thread;
     }
 }

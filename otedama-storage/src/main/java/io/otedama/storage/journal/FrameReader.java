@@ -1,5 +1,6 @@
 package io.otedama.storage.journal;
 
+import io.otedama.spi.RecordView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -20,6 +21,7 @@ final class FrameReader implements RecordFile {
     private final JournalFile file;
     private final FrameFormat format;
     private final long first;
+    private final RecordView record = new RecordView();
     private ByteBuffer block = allocate(FIRST_BLOCK_BYTES);
     private ByteBuffer view = block.duplicate();
     private long blockOffset = SegmentHeader.BYTES;
@@ -131,13 +133,8 @@ final class FrameReader implements RecordFile {
     }
 
     @Override
-    public ByteBuffer bytes() {
-        return block;
-    }
-
-    @Override
-    public int recordOffset() {
-        return at + FrameFormat.PREFIX_BYTES;
+    public RecordView record() {
+        return record.wrap(block, at + FrameFormat.PREFIX_BYTES);
     }
 
     @Override

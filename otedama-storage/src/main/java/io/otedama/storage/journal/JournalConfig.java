@@ -1,9 +1,7 @@
 package io.otedama.storage.journal;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
-import java.util.ArrayList;
-import java.util.List;
+import io.otedama.internal.ConfigChecks;
 
 /**
  * Settings of a {@link FileJournal}.
@@ -24,12 +22,10 @@ public record JournalConfig(
      * @throws ConfigurationException listing everything that is out of range
      */
     public JournalConfig {
-        List<ConfigProblem> problems = new ArrayList<>();
-        check(problems, "journal segment size", segmentBytes, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES);
-        check(problems, "journal preallocation", preallocationBytes, MIN_PREALLOCATION_BYTES, MAX_PREALLOCATION_BYTES);
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        ConfigChecks checks = new ConfigChecks("journal ");
+        check(checks, "segment size", segmentBytes, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES);
+        check(checks, "preallocation", preallocationBytes, MIN_PREALLOCATION_BYTES, MAX_PREALLOCATION_BYTES);
+        checks.throwIfAny();
     }
 
     /** Without whole hashes. */
@@ -37,11 +33,9 @@ public record JournalConfig(
         this(segmentBytes, preallocationBytes, durability, retention, false);
     }
 
-    private static void check(List<ConfigProblem> problems, String key, long found, long min, long max) {
-        if (found < min || found > max) {
-            problems.add(
-                    new ConfigProblem(key, found + " bytes are out of range", "Use " + min + " to " + max + " bytes."));
-        }
+    private static void check(ConfigChecks checks, String key, long found, long min, long max) {
+        String remedy = "Use " + min + " to " + max + " bytes.";
+        checks.require(found >= min && found <= max, key, found + " bytes are out of range", remedy);
     }
 
     /** Segments of 64 MiB in steps of 4 MiB, a force per batch, everything kept. */

@@ -1,8 +1,8 @@
 package io.otedama.storage.journal;
 
+import io.otedama.spi.RecordView;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 
 /** The records of one file of the journal in order, whatever its form. Not thread-safe. */
@@ -48,11 +48,8 @@ interface RecordFile extends Closeable {
 
     long sequence();
 
-    /** What the current record lies in. */
-    ByteBuffer bytes();
-
-    /** Of the current record in {@link #bytes()}. */
-    int recordOffset();
+    /** The current one; valid until the next move. */
+    RecordView record();
 
     /** Where the current record begins, or what it is packed in, from the beginning of the file. */
     long offset();

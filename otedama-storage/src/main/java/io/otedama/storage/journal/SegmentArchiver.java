@@ -1,6 +1,7 @@
 package io.otedama.storage.journal;
 
 import io.otedama.internal.BackgroundPause;
+import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.RecordType;
@@ -8,7 +9,6 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
@@ -109,7 +109,8 @@ final class SegmentArchiver implements AutoCloseable {
             archive.finish();
         }
         try (RecordFile archive = new ArchiveReader(disk.open(unfinished, false), disk.describe(unfinished))) {
-            forEach(segment, kept, last, next -> compare(archive, next));
+            ByteBuffer readBack = LittleEndian.bytes(RecordView.MAX_BYTES);
+            forEach(segment, kept, last, next -> compare(archive, next, readBack));
         }
         synchronized (lock) {
             if (stopped || !chain.replace(segment, unfinished)) {
@@ -128,14 +129,14 @@ final class SegmentArchiver implements AutoCloseable {
     /** Puts each record into {@link #record} as its archive has it, until it is stopped. */
     private void forEach(Segment segment, Segment kept, long last, Step step) throws IOException {
         BackgroundPause courtesy = new BackgroundPause();
-        record = ByteBuffer.allocate(RecordView.MAX_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        record = LittleEndian.bytes(RecordView.MAX_BYTES);
         try (RecordFile records = RecordFile.open(disk, segment)) {
             for (long next = segment.first(); next <= last && !stopped; next++) {
                 if (!records.next() || records.sequence() != next) {
                     throw new JournalDamagedException(
                             disk.describe(segment.name()), records.offset(), "record " + next + " cannot be read");
                 }
-                view.wrap(records.bytes(), records.recordOffset()).copyTo(record, 0, next);
+                records.record().copyTo(record, 0, next);
                 view.wrap(record, 0);
                 if (kept.cutsHashes() && view.type() == RecordType.SHARE) {
                     view.cutHash();
@@ -146,11 +147,14 @@ final class SegmentArchiver implements AutoCloseable {
         }
     }
 
-    private void compare(RecordFile archive, long next) throws IOException {
+    private void compare(RecordFile archive, long next, ByteBuffer readBack) throws IOException {
         int length = view.length();
-        if (!archive.next()
-                || archive.sequence() != next
-                || !record.slice(0, length).equals(archive.bytes().slice(archive.recordOffset(), length))) {
+        boolean isThere =
+                archive.next() && archive.sequence() == next && archive.record().length() == length;
+        if (isThere) {
+            archive.record().copyTo(readBack, 0, archive.record().sequence());
+        }
+        if (!isThere || !record.slice(0, length).equals(readBack.slice(0, length))) {
             throw new JournalDamagedException(
                     disk.describe(Segment.archive(next).name()),
                     archive.offset(),

@@ -74,7 +74,7 @@ final class SegmentCursor implements JournalCursor {
         if (!advance(records, next)) {
             records = openMoved(records);
         }
-        record.wrap(records.bytes(), records.recordOffset());
+        record.wrap(records.record());
         next++;
         return true;
     }

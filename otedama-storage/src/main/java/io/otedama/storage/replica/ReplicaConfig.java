@@ -1,10 +1,9 @@
 package io.otedama.storage.replica;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.security.TlsFiles;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,36 +64,29 @@ public record ReplicaConfig(
      */
     public ReplicaConfig {
         members = List.copyOf(members);
-        List<ConfigProblem> problems = new ArrayList<>();
+        ConfigChecks checks = new ConfigChecks("");
         Set<String> names = new HashSet<>();
         Set<String> addresses = new HashSet<>();
         for (Member member : members) {
-            if (!NAME.matcher(member.name()).matches()) {
-                problems.add(new ConfigProblem(
-                        "replica member",
-                        "'" + member.name() + "' is no name",
-                        "Use up to 32 letters, digits, _ and -."));
-            }
-            if (member.port() < 1 || member.port() > MAX_PORT) {
-                problems.add(new ConfigProblem(
-                        "replica member " + member.name(), "port " + member.port() + " is none", "Use 1 to 65535."));
-            }
-            boolean isNew = names.add(member.name());
+            String name = member.name();
+            checks.require(
+                    NAME.matcher(name).matches(),
+                    "replica member",
+                    "'" + name + "' is no name",
+                    "Use up to 32 letters, digits, _ and -.");
+            boolean isPort = member.port() >= 1 && member.port() <= MAX_PORT;
+            checks.require(isPort, "replica member " + name, "port " + member.port() + " is none", "Use 1 to 65535.");
+            boolean isNew = names.add(name);
             isNew &= addresses.add(member.address());
-            if (!isNew) {
-                problems.add(new ConfigProblem(
-                        "replica member " + member.name(),
-                        "is there twice",
-                        "Give each a name and address of its own."));
-            }
+            checks.require(
+                    isNew, "replica member " + name, "is there twice", "Give each a name and address of its own.");
         }
-        if (!names.contains(self)) {
-            problems.add(new ConfigProblem(
-                    "replica", "this machine, '" + self + "', is not among the members " + names, "Name it there."));
-        }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        checks.require(
+                        names.contains(self),
+                        "replica",
+                        "this machine, '" + self + "', is not among the members " + names,
+                        "Name it there.")
+                .throwIfAny();
     }
 
     Member own() {
