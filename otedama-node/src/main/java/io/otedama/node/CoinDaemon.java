@@ -133,18 +133,19 @@ final class CoinDaemon implements AutoCloseable {
      * @throws NodeException when the node does not answer or is on another chain
      */
     String submit(byte[] rawBlock, Duration timeout, Runnable beforeEnd) {
-        if (!ours) {
-            recognise(rpc.genesisUrgently(), null);
-        }
-        return verifiedCall(urgent -> urgent.submitBlock(rawBlock, timeout, beforeEnd));
+        return submitting(urgent -> urgent.submitBlock(rawBlock, timeout, beforeEnd));
     }
 
     /** As {@link #submit}, of a proof for a block of a merged chain that this node has made. */
     boolean submitAux(Hash256 block, byte[] proof) {
+        return submitting(urgent -> urgent.submitAuxBlock(block, proof));
+    }
+
+    private <T> T submitting(Function<CoinRpc, T> call) {
         if (!ours) {
             recognise(rpc.genesisUrgently(), null);
         }
-        return verifiedCall(urgent -> urgent.submitAuxBlock(block, proof));
+        return verifiedCall(call);
     }
 
     /** As {@link #ask}, about a block that is being submitted: not held back either. */

@@ -3,11 +3,11 @@ package io.otedama.node;
 import io.otedama.chain.Chains;
 import io.otedama.chain.Network;
 import io.otedama.chain.SavedText;
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Backoff;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
@@ -192,21 +192,24 @@ public final class CoreNodeBuilder {
     }
 
     private void check() {
-        List<ConfigProblem> problems = new ArrayList<>();
-        checkEndpoints(problems);
+        ConfigChecks checks = new ConfigChecks("");
+        boolean isCount = !endpoints.isEmpty() && endpoints.size() <= MAX_NODES;
+        checks.require(
+                isCount, "node", endpoints.size() + " nodes are configured", "Name 1 to " + MAX_NODES + " nodes");
+        Set<String> names = new HashSet<>();
+        for (NodeEndpoint endpoint : endpoints) {
+            String name = endpoint.name();
+            checks.require(names.add(name), "node", name + " is listed twice", "Remove one of them");
+        }
         for (String address : zmqAddresses) {
-            if (!isZmqAddress(address)) {
-                String shown = LOGIN.matcher(address).replaceFirst("…@");
-                problems.add(new ConfigProblem(
-                        "zmq", "not an address to connect to: " + shown, "Write it as tcp://127.0.0.1:28332"));
-            }
+            String problem =
+                    "not an address to connect to: " + LOGIN.matcher(address).replaceFirst("…@");
+            checks.require(isZmqAddress(address), "zmq", problem, "Write it as tcp://127.0.0.1:28332");
         }
-        checkDuration(problems, "pollInterval", timing.poll());
-        checkDuration(problems, "stuckAfter", timing.stuckAfter());
-        checkDuration(problems, "returnAfter", timing.returnAfter());
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        checkDuration(checks, "pollInterval", timing.poll());
+        checkDuration(checks, "stuckAfter", timing.stuckAfter());
+        checkDuration(checks, "returnAfter", timing.returnAfter());
+        checks.throwIfAny();
     }
 
     private static boolean isZmqAddress(String text) {
@@ -215,22 +218,8 @@ public final class CoreNodeBuilder {
         return address.matches() && !openBracket && Integer.parseInt(address.group(1)) <= MAX_PORT;
     }
 
-    private void checkEndpoints(List<ConfigProblem> problems) {
-        if (endpoints.isEmpty() || endpoints.size() > MAX_NODES) {
-            problems.add(new ConfigProblem(
-                    "node", endpoints.size() + " nodes are configured", "Name 1 to " + MAX_NODES + " nodes"));
-        }
-        Set<String> names = new HashSet<>();
-        for (NodeEndpoint endpoint : endpoints) {
-            if (!names.add(endpoint.name())) {
-                problems.add(new ConfigProblem("node", endpoint.name() + " is listed twice", "Remove one of them"));
-            }
-        }
-    }
-
-    private static void checkDuration(List<ConfigProblem> problems, String key, Duration value) {
-        if (value.compareTo(SHORTEST) < 0) {
-            problems.add(new ConfigProblem(key, value + " is too short", "At least " + SHORTEST.toMillis() + " ms"));
-        }
+    private static void checkDuration(ConfigChecks checks, String key, Duration value) {
+        String remedy = "At least " + SHORTEST.toMillis() + " ms";
+        checks.require(value.compareTo(SHORTEST) >= 0, key, value + " is too short", remedy);
     }
 }

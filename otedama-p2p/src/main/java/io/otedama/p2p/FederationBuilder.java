@@ -2,6 +2,7 @@ package io.otedama.p2p;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.p2p.link.Member;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.link.TlsIdentity;
@@ -96,16 +97,12 @@ public final class FederationBuilder {
 
     /** Every mistake but those of the key's file, which is not touched. */
     public List<ConfigProblem> problems() {
-        List<ConfigProblem> problems = new ArrayList<>();
-        parseMembers(problems);
+        ConfigChecks checks = new ConfigChecks("federation.");
+        parseMembers(checks);
         int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
-        if (nameBytes > MAX_NAME_BYTES) {
-            problems.add(new ConfigProblem(
-                    "federation.name",
-                    "has " + nameBytes + " bytes",
-                    "Use at most " + MAX_NAME_BYTES + ", the same in all pools"));
-        }
-        return problems;
+        String remedy = "Use at most " + MAX_NAME_BYTES + ", the same in all pools";
+        checks.require(nameBytes <= MAX_NAME_BYTES, "name", "has " + nameBytes + " bytes", remedy);
+        return checks.problems();
     }
 
     /**
@@ -130,37 +127,28 @@ public final class FederationBuilder {
 
     /** Without this pool itself, which may stand in a list that all share. */
     List<Member> membersBeside(MemberKey own) {
-        List<ConfigProblem> problems = new ArrayList<>();
-        List<Member> parsed = parseMembers(problems);
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        ConfigChecks checks = new ConfigChecks("federation.");
+        List<Member> parsed = parseMembers(checks);
+        checks.throwIfAny();
         return parsed.stream().filter(member -> !member.key().equals(own)).toList();
     }
 
-    private List<Member> parseMembers(List<ConfigProblem> problems) {
+    private List<Member> parseMembers(ConfigChecks checks) {
         List<Member> parsed = new ArrayList<>();
         Set<MemberKey> keys = new HashSet<>();
         for (String member : members) {
             try {
                 Member next = Member.parse(member);
-                if (!keys.add(next.key())) {
-                    problems.add(new ConfigProblem(
-                            "federation.members",
-                            "names the key of '" + member + "' twice",
-                            "Write each pool once, with one address"));
-                }
+                String twice = "names the key of '" + member + "' twice";
+                checks.require(keys.add(next.key()), "members", twice, "Write each pool once, with one address");
                 parsed.add(next);
             } catch (IllegalArgumentException e) {
-                problems.add(new ConfigProblem(
-                        "federation.members", "has '" + member + "'", String.valueOf(e.getMessage())));
+                checks.add("members", "has '" + member + "'", String.valueOf(e.getMessage()));
             }
         }
 
-        if (members.size() > MAX_MEMBERS) {
-            problems.add(new ConfigProblem(
-                    "federation.members", "has " + members.size() + " pools", "Use at most " + MAX_MEMBERS));
-        }
+        int count = members.size();
+        checks.require(count <= MAX_MEMBERS, "members", "has " + count + " pools", "Use at most " + MAX_MEMBERS);
         return parsed;
     }
 }

@@ -19,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -83,19 +82,14 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
 
     @Override
     public void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
-        long waiting = waitingBytes.addAndGet(rawBlock.length);
-        try {
-            if (waiting > MAX_WAITING_BYTES) {
-                throw new RejectedExecutionException();
+        Runnable judging = () -> {
+            try {
+                then.accept(judge(rawBlock, hash, parent));
+            } finally {
+                waitingBytes.addAndGet(-rawBlock.length);
             }
-            thread.execute(() -> {
-                try {
-                    then.accept(judge(rawBlock, hash, parent));
-                } finally {
-                    waitingBytes.addAndGet(-rawBlock.length);
-                }
-            });
-        } catch (RejectedExecutionException e) {
+        };
+        if (waitingBytes.addAndGet(rawBlock.length) > MAX_WAITING_BYTES || !Threads.offer(thread, judging)) {
             waitingBytes.addAndGet(-rawBlock.length);
             then.accept(new Answer.Silence("too many blocks wait for the nodes"));
         }
@@ -178,9 +172,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
 
     /** Questions have threads of their own: a new block waits neither for them nor behind them. Who gets {@code busy} asks again. */
     private static <T> void ask(Executor thread, Supplier<T> question, T busy, Consumer<T> then) {
-        try {
-            thread.execute(() -> then.accept(question.get()));
-        } catch (RejectedExecutionException e) {
+        if (!Threads.offer(thread, () -> then.accept(question.get()))) {
             then.accept(busy);
         }
     }

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,16 +60,12 @@ final class WorkQueue implements Executor, AutoCloseable {
     /** For the pool itself; does nothing after the end. */
     @Override
     public void execute(Runnable task) {
-        try {
-            thread.execute(() -> {
-                for (Runnable first = urgent.poll(); first != null; first = urgent.poll()) {
-                    run(first);
-                }
-                run(task);
-            });
-        } catch (RejectedExecutionException e) {
-            // it is closed: nobody waits for this
-        }
+        var unused = Threads.offer(thread, () -> {
+            for (Runnable first = urgent.poll(); first != null; first = urgent.poll()) {
+                run(first);
+            }
+            run(task);
+        });
     }
 
     /** Whatever it throws: what waits behind it has its turn. */

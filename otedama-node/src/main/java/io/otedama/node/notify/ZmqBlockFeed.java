@@ -2,6 +2,7 @@ package io.otedama.node.notify;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.internal.LittleEndian;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -122,9 +123,7 @@ final class ZmqBlockFeed {
             }
             return null;
         }
-        byte[] s = rest[1];
-        int number = (s[0] & 0xff) | (s[1] & 0xff) << 8 | (s[2] & 0xff) << 16 | s[3] << 24;
-        if (sequence.isGap(number)) {
+        if (sequence.isGap((int) LittleEndian.INTS.get(rest[1], 0))) {
             LOG.info("{} lost block notifications or the node restarted; asking the node", address);
             return TipHint.resync(address);
         }

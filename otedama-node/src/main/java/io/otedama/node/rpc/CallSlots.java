@@ -53,21 +53,15 @@ final class CallSlots {
         }
     }
 
-    /** Leave for one call, to be given back. */
-    @FunctionalInterface
-    interface Slot {
-        void close();
-    }
-
     /**
      * Waits for room.
      *
      * @param guest not of those that fetch work
      * @param givenUp ends the wait early
-     * @return null when there was none in time
+     * @return gives the room back; null when there was none in time
      */
     @Nullable
-    Slot take(Kind kind, boolean guest, long timeoutNs, BooleanSupplier givenUp) throws InterruptedException {
+    Runnable take(Kind kind, boolean guest, long timeoutNs, BooleanSupplier givenUp) throws InterruptedException {
         List<Semaphore> needed = switch (kind) {
             case URGENT -> List.of();
             case PATIENT -> List.of(patient);

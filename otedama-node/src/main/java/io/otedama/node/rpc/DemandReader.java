@@ -83,12 +83,7 @@ final class DemandReader {
             return false;
         }
         if (value.isArray()) {
-            for (JsonNode part : value) {
-                if (says(part, path)) {
-                    return true;
-                }
-            }
-            return false;
+            return value.valueStream().anyMatch(part -> says(part, path));
         }
         if (value.isObject()) {
             return value.properties().stream().anyMatch(part -> says(part.getValue(), path + "." + part.getKey()));

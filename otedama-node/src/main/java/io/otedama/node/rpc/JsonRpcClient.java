@@ -181,7 +181,7 @@ public final class JsonRpcClient implements AutoCloseable {
         HttpEntity body = call.body.apply(id);
         Answer answer;
         retries.onCall();
-        CallSlots.Slot slot = slot(call);
+        Runnable release = slot(call);
         try {
             answer = exchangeOrRepeat(call, login, body);
         } catch (IOException e) {
@@ -189,7 +189,7 @@ public final class JsonRpcClient implements AutoCloseable {
                     ? new BrokenOffException("the connection to " + name() + " was closed during " + call.method, e)
                     : Outage.of(name(), e, call.method, call.timeout);
         } finally {
-            slot.close();
+            release.run();
         }
         if (answer.status() == HttpStatus.SC_UNAUTHORIZED) {
             throw new UnauthorizedException(name());
@@ -197,9 +197,9 @@ public final class JsonRpcClient implements AutoCloseable {
         return RpcMessage.result(name(), call.method, id, answer);
     }
 
-    private CallSlots.Slot slot(Call call) {
+    private Runnable slot(Call call) {
         Duration patience = guest ? call.timeout : limits.connectTimeout();
-        CallSlots.Slot slot = null;
+        Runnable slot = null;
         try {
             slot = slots.take(call.kind, guest, patience.toNanos(), () -> closed);
         } catch (InterruptedException e) {

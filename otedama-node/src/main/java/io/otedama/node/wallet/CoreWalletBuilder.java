@@ -1,15 +1,13 @@
 package io.otedama.node.wallet;
 
 import io.otedama.chain.Network;
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.spi.PoolClock;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -84,20 +82,17 @@ public final class CoreWalletBuilder {
      * @throws ConfigurationException listing every mistake
      */
     public CoreWallet build() {
-        List<ConfigProblem> problems = new ArrayList<>();
-        if (endpoint == null) {
-            problems.add(new ConfigProblem(
-                    "wallet", "no daemon is named", "Give http://user:password@host:port/wallet/NAME"));
-        }
-        if (network == null) {
-            problems.add(new ConfigProblem("wallet", "no network is named", "Give the one that the pool mines"));
-        }
-        if (timeout.compareTo(SHORTEST) < 0) {
-            problems.add(new ConfigProblem(
-                    "wallet timeout", timeout + " is too short", "At least " + SHORTEST.toMillis() + " ms"));
-        }
-        if (endpoint == null || network == null || !problems.isEmpty()) {
-            throw new ConfigurationException(problems);
+        String least = "At least " + SHORTEST.toMillis() + " ms";
+        ConfigChecks checks = new ConfigChecks("")
+                .require(
+                        endpoint != null,
+                        "wallet",
+                        "no daemon is named",
+                        "Give http://user:password@host:port/wallet/NAME")
+                .require(network != null, "wallet", "no network is named", "Give the one that the pool mines")
+                .require(timeout.compareTo(SHORTEST) >= 0, "wallet timeout", timeout + " is too short", least);
+        if (endpoint == null || network == null || !checks.problems().isEmpty()) {
+            throw new ConfigurationException(checks.problems());
         }
         RpcLimits limits = new RpcLimits(RpcLimits.CONNECT_TIMEOUT, timeout, RpcLimits.MAX_RESPONSE_BYTES);
         return new CoreWallet(endpoint, network, passphrase, lockNotes, limits, clock);

@@ -102,7 +102,7 @@ final class Addresses {
     }
 
     private boolean isNews(AddressRecord record) {
-        AddressRecord shelved = shelf.find(record.key());
+        AddressRecord shelved = shelf.find(record.id());
         return shelved == null || shelved.number() < record.number();
     }
 
@@ -183,7 +183,7 @@ final class Addresses {
         static final int MAX_RECORDS = 128;
 
         private final Set<MemberKey> members;
-        private final Map<MemberKey, AddressRecord> ofMembers = new HashMap<>();
+        private final Map<NodeId, AddressRecord> ofMembers = new HashMap<>();
         private final TreeMap<NodeId, AddressRecord> nearest;
 
         StoredAddresses(NodeId own, Set<MemberKey> members) {
@@ -193,39 +193,26 @@ final class Addresses {
 
         /** Keeps it instead of an older one. */
         void put(AddressRecord record) {
-            AddressRecord known = find(record.key());
+            AddressRecord known = find(record.id());
             if (known != null && known.number() >= record.number()) {
                 return;
             }
             if (members.contains(record.key())) {
-                ofMembers.put(record.key(), record);
+                ofMembers.put(record.id(), record);
                 return;
             }
+            ofMembers.remove(record.id()); // it may have been a member
+
             nearest.put(record.id(), record);
             if (nearest.size() > MAX_RECORDS) {
                 nearest.pollLastEntry();
             }
         }
 
-        @Nullable
-        AddressRecord find(MemberKey key) {
-            AddressRecord member = ofMembers.get(key);
-            return member == null ? nearest.get(NodeId.of(key)) : member;
-        }
-
         /** The record of the pool at exactly this place, or null. */
         @Nullable
         AddressRecord find(NodeId place) {
-            AddressRecord near = nearest.get(place);
-            if (near != null) {
-                return near;
-            }
-            for (AddressRecord record : ofMembers.values()) {
-                if (record.id().equals(place)) {
-                    return record;
-                }
-            }
-            return null;
+            return ofMembers.getOrDefault(place, nearest.get(place));
         }
 
         void expire(long calendarMs) {

@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
+import io.otedama.internal.ByteArrays;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,9 +70,7 @@ public record ServiceOffer(
 
     /** The chain and the federation that an offer is for: it is worth nothing in another one. */
     public static Hash256 scope(Hash256 genesis, String federation) {
-        ByteBuf both = Unpooled.buffer();
-        both.writeBytes(genesis.toBytes()).writeBytes(federation.getBytes(StandardCharsets.UTF_8));
-        return Sha256d.of(ByteBufUtil.getBytes(both));
+        return Sha256d.of(ByteArrays.concat(genesis.toBytes(), federation.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** To be signed. */
