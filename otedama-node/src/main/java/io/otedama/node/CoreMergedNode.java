@@ -43,6 +43,9 @@ public final class CoreMergedNode implements MergedNode {
     /** Blocks whose daemon is remembered; no chain has as many within the time that one can still be solved. */
     private static final int REMEMBERED = 4096;
 
+    /** So many blocks lower, a daemon that stands in may be on a living branch: its work is better than none. */
+    private static final int STAND_IN_BLOCKS = 6;
+
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(CoreMergedNode.class);
 
@@ -51,7 +54,7 @@ public final class CoreMergedNode implements MergedNode {
     private final PoolClock clock;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<Hash256, CoinDaemon> makers = Collections.synchronizedMap(RecentMap.byAge(REMEMBERED));
-    private final MergedTip tip = new MergedTip();
+    private final WorkTip tip;
 
     /** The version of each daemon, since it last failed. */
     private final Map<CoinDaemon, DaemonAge> ages = new ConcurrentHashMap<>();
@@ -63,7 +66,9 @@ public final class CoreMergedNode implements MergedNode {
         this.clock = clock;
         this.daemons = daemons;
         this.active = daemons.all().get(0);
-        this.chain = new RpcChainView(daemons, () -> new FeedState(active, tip.hash(), height, 0, ""));
+        this.tip = new WorkTip(daemons.all());
+        this.chain = new RpcChainView(
+                daemons, () -> new FeedState(active, tip.offer().previousBlock(), height, 0, ""));
     }
 
     @Override
@@ -103,7 +108,7 @@ public final class CoreMergedNode implements MergedNode {
         for (CoinDaemon daemon : inTurn) {
             try {
                 MergedWork work = daemon.ask(rpc -> rpc.auxBlock(address));
-                tip.follow(daemon, new TipComparison.Offer(work.height(), work.previousBlock()));
+                follow(daemon, new WorkTip.Offer(work.height(), work.previousBlock()));
                 makers.put(work.hash(), daemon);
                 active = daemon;
                 height = work.height();
@@ -119,6 +124,34 @@ public final class CoreMergedNode implements MergedNode {
         }
         throw new NodeException(
                 outages.stream().map(e -> String.valueOf(e.getMessage())).collect(Collectors.joining("; ")));
+    }
+
+    /**
+     * The tip says which branch counts. It moves with the work; but while a daemon only stands in for another, work on a
+     * branch with less work behind it leaves the tip where it is.
+     *
+     * @throws NodeException when the work is old
+     */
+    private synchronized void follow(CoinDaemon daemon, WorkTip.Offer offered) {
+        WorkTip.Offer before = tip.offer();
+        boolean standsIn = daemon != tip.source();
+        if (offered.equals(before)) {
+            tip.lookUp(daemon);
+        } else if (isNewer(daemon, offered, standsIn)) {
+            tip.moveTo(daemon, offered);
+            tip.lookUp(daemon);
+        } else if (before.height() - offered.height() >= (standsIn ? STAND_IN_BLOCKS : 0)) {
+            throw new NodeException(offered.ignored(daemon, before.height()));
+        }
+    }
+
+    private boolean isNewer(CoinDaemon daemon, WorkTip.Offer offered, boolean standsIn) {
+        try {
+            return tip.judge(daemon, offered, standsIn) != WorkTip.Verdict.STALE;
+        } catch (NodeException e) {
+            LOG.debug("{}", e.getMessage()); // asked again with the next work
+            return false;
+        }
     }
 
     private @Nullable DaemonAge ageOf(CoinDaemon daemon) {

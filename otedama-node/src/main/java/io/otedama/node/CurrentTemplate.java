@@ -5,32 +5,26 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.NodeException;
-import io.otedama.node.rpc.HeaderState;
 import io.otedama.spi.PoolClock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The work that miners have, who gave it, and what may take its place. Feed thread. */
 final class CurrentTemplate {
-    private static final Logger LOG = LoggerFactory.getLogger(TemplateFeed.class);
-    private static final HeaderState UNKNOWN_TIP = new HeaderState(0, 0);
 
-    private final List<CoinDaemon> daemons;
+    private final WorkTip tip;
     private final NodeTiming timing;
     private final PoolClock clock;
 
     private @Nullable BlockTemplate template;
-    private @Nullable CoinDaemon source;
-    private HeaderState tip = UNKNOWN_TIP; // that the template builds on
+
     private long sinceNs;
     private @Nullable BlockTemplate rival; // older work that is offered in its place, null: none is
     private long rivalSinceNs;
 
     CurrentTemplate(List<CoinDaemon> daemons, NodeTiming timing, PoolClock clock) {
-        this.daemons = daemons;
+        this.tip = new WorkTip(daemons);
         this.timing = timing;
         this.clock = clock;
     }
@@ -40,14 +34,9 @@ final class CurrentTemplate {
      *
      * @throws NodeException when the node must be asked and does not answer, or contradicts itself
      */
-    TipComparison.Verdict judge(CoinDaemon daemon, BlockTemplate offered) {
-        TipComparison.Present present = new TipComparison.Present(
-                template == null ? null : TipComparison.Offer.of(template),
-                tip.chainWork(),
-                mayGoBack(daemon),
-                isOrphaned(daemon));
-        TipComparison.Verdict verdict = TipComparison.judge(daemon, present, TipComparison.Offer.of(offered));
-        if (verdict != TipComparison.Verdict.STALE) {
+    WorkTip.Verdict judge(CoinDaemon daemon, BlockTemplate offered) {
+        WorkTip.Verdict verdict = tip.judge(daemon, WorkTip.Offer.of(offered), isOrphaned(daemon));
+        if (verdict != WorkTip.Verdict.STALE) {
             rival = null;
         } else {
             rivalSinceNs = rival == null ? clock.nanoTime() : rivalSinceNs;
@@ -61,20 +50,9 @@ final class CurrentTemplate {
         return rival != null;
     }
 
-    /** Whether a chain with less work than ours is to be believed: only of the node that gave us ours, and when no other has as much. */
-    private boolean mayGoBack(CoinDaemon daemon) {
-        return daemon == source
-                && daemons.stream()
-                        .filter(other -> other != daemon && other.probe().isUsable())
-                        .map(other -> other.probe().state())
-                        .noneMatch(state -> state != null
-                                && state.chainWork().signum() > 0
-                                && state.chainWork().compareTo(tip.chainWork()) >= 0);
-    }
-
     /** Who gave us our tip has been away for so long that nobody may ever hear of it. */
     boolean isOrphaned(CoinDaemon other) {
-        CoinDaemon giver = source;
+        CoinDaemon giver = tip.source();
         return template != null
                 && rival != null
                 && rival.height() == template.height()
@@ -104,7 +82,7 @@ final class CurrentTemplate {
     /** This goes to the miners now. */
     void replace(BlockTemplate next, CoinDaemon giver) {
         template = next;
-        source = giver;
+        tip.moveTo(giver, WorkTip.Offer.of(next));
         sinceNs = clock.nanoTime();
     }
 
@@ -127,21 +105,13 @@ final class CurrentTemplate {
             return null;
         }
         replace(next.template(), daemon);
-        tip = next.tip();
+        tip.moveTo(daemon, WorkTip.Offer.of(next.template()), next.tip());
         return next.template();
     }
 
     /** Asks what the work builds on, after the miners have it. */
-    void lookUpTip(CoinDaemon daemon, BlockTemplate current, boolean isNew) {
-        if (!isNew && !tip.equals(UNKNOWN_TIP)) {
-            return;
-        }
-        tip = UNKNOWN_TIP;
-        try {
-            tip = daemon.ask(rpc -> rpc.header(current.previousBlock())).orElse(UNKNOWN_TIP);
-        } catch (NodeException e) {
-            LOG.debug("{}", e.getMessage()); // asked again with the next template
-        }
+    void lookUpTip(CoinDaemon daemon) {
+        tip.lookUp(daemon);
     }
 
     /**

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   hints (ZMQ, long poll, watch, refresh) -> PendingHint --+
- *   nothing for poll -> getbestblockhash differs ---------+-> DaemonSelector -> getblocktemplate -> TipComparison
+ *   nothing for poll -> getbestblockhash differs ---------+-> DaemonSelector -> getblocktemplate -> WorkTip
  *   template older than refresh --------------------------+        ^                |                  |
  *                                                                  +--- failed: next node              v
  *                                                                             listeners <- TemplateUpdate, or nothing
@@ -207,7 +207,7 @@ final class TemplateFeed implements TemplateSource {
     private void fetch(CoinDaemon daemon, boolean forced) {
         NodeTemplate answer = askForWork(daemon, network());
         BlockTemplate template = answer.template();
-        TipComparison.Verdict verdict = present.judge(daemon, template);
+        WorkTip.Verdict verdict = present.judge(daemon, template);
         if (daemon != active) {
             LOG.info("work comes from {} now, height {}", daemon, template.height());
         }
@@ -217,18 +217,18 @@ final class TemplateFeed implements TemplateSource {
         lost = false;
         daemon.succeeded();
         longPoll.follow(daemon.longPoll(template.previousBlock()));
-        if (verdict == TipComparison.Verdict.STALE) {
+        if (verdict == WorkTip.Verdict.STALE) {
             staleOffer(daemon, template);
             return;
         }
-        boolean newTip = verdict != TipComparison.Verdict.SAME_TIP;
+        boolean newTip = verdict != WorkTip.Verdict.SAME_TIP;
         boolean news = newTip || forced || present.isWorthReplacing(template);
         state = new FeedState(daemon, template.previousBlock(), template.height(), fetchedNs, "");
         if (news) {
             present.replace(template, daemon);
-            deliver(new TemplateUpdate(template, verdict == TipComparison.Verdict.REORG, daemon.name()));
+            deliver(new TemplateUpdate(template, verdict == WorkTip.Verdict.REORG, daemon.name()));
         }
-        present.lookUpTip(daemon, template, newTip);
+        present.lookUpTip(daemon);
     }
 
     /**
@@ -257,7 +257,7 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private void staleOffer(CoinDaemon daemon, BlockTemplate offered) {
-        String trouble = TipComparison.Offer.of(offered).ignored(daemon, state.height());
+        String trouble = WorkTip.Offer.of(offered).ignored(daemon, state.height());
         if (!state.trouble().equals(trouble)) {
             LOG.warn("{}", trouble);
         }

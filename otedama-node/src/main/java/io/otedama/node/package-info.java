@@ -9,7 +9,7 @@
  *   TemplateFeed          RpcBlockSubmitter       RpcChainView           NodeHealth
  *    | PendingHint &lt;- notify |                        |                     |
  *    | DaemonSelector        | never held back        |                     |
- *    | TipComparison         |                        |                     |
+ *    | WorkTip               |                        |                     |
  *    +---------------+-------+------------------------+                     |
  *                CoinDaemon, one per node  &lt;---- DaemonWatch (Probe) -------+
  *                    |  DaemonGroup: all of one chain, and which is furthest; also behind CoreMergedNode

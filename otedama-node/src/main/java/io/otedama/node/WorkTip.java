@@ -5,13 +5,17 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.node.rpc.HeaderState;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Is a template newer than the work we have? Heights alone do not say: a node that restarted, is behind or sits on a
+ * The block that miners build on, of the pool's own chain or a merged one, and the daemon that named it. One thread at a
+ * time, but for {@link #offer}.
+ *
+ * <p>Is a template newer than the work we have? Heights alone do not say: a node that restarted, is behind or sits on a
  * fork offers old work in good faith.
  *
  * <pre>
@@ -30,8 +34,9 @@ import org.slf4j.LoggerFactory;
  * never, unless the node that gave us our tip has itself gone back and no other node has as much. A chain loses work only
  * because somebody, or a rule that not all nodes have, calls blocks invalid.
  */
-final class TipComparison {
-    private static final Logger LOG = LoggerFactory.getLogger(TipComparison.class);
+final class WorkTip {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkTip.class);
+    private static final HeaderState UNKNOWN = new HeaderState(0, 0);
 
     /** What a template means for the work we have. */
     enum Verdict {
@@ -41,8 +46,10 @@ final class TipComparison {
         STALE
     }
 
-    /** Where work stands in its chain, be it the pool's own or a merged one. */
+    /** Where work stands in its chain. */
     record Offer(int height, Hash256 previousBlock) {
+        static final Offer NONE = new Offer(0, Hash256.ZERO);
+
         static Offer of(BlockTemplate template) {
             return new Offer(template.height(), template.previousBlock());
         }
@@ -54,26 +61,64 @@ final class TipComparison {
         }
     }
 
-    /**
-     * The work we have.
-     *
-     * @param offer the newest that was delivered, null at first
-     * @param chainWork up to its previous block, 0 when nobody told
-     * @param mayGoBack less work is to be believed
-     * @param orphaned the node that gave it has been away for long
-     */
-    record Present(@Nullable Offer offer, BigInteger chainWork, boolean mayGoBack, boolean orphaned) {}
+    private final List<CoinDaemon> daemons;
+    private volatile Offer present = Offer.NONE;
+    private @Nullable CoinDaemon source;
+    private HeaderState header = UNKNOWN;
 
-    private TipComparison() {}
+    WorkTip(List<CoinDaemon> daemons) {
+        this.daemons = daemons;
+    }
+
+    /** The newest that was taken, {@link Offer#NONE} at first. */
+    Offer offer() {
+        return present;
+    }
+
+    @Nullable
+    CoinDaemon source() {
+        return source;
+    }
+
+    /** When the block was made, seconds since 1970; 0 when nobody has told. */
+    long time() {
+        return header.time();
+    }
+
+    /** Miners get this work now. */
+    void moveTo(CoinDaemon giver, Offer taken) {
+        moveTo(giver, taken, taken.equals(present) ? header : UNKNOWN);
+    }
+
+    /** @param known what the giver says of the block that it builds on */
+    void moveTo(CoinDaemon giver, Offer taken, HeaderState known) {
+        source = giver;
+        header = known;
+        present = taken;
+    }
+
+    /** Asks for the block's header unless that is known. After the miners have their work: they do not wait for it. */
+    void lookUp(CoinDaemon daemon) {
+        try {
+            if (header.equals(UNKNOWN)) {
+                header = headerBelow(daemon, present);
+            }
+        } catch (NodeException e) {
+            LOG.debug("{}", e.getMessage()); // asked again with the next work
+        }
+    }
+
+    private static HeaderState headerBelow(CoinDaemon daemon, Offer work) {
+        return daemon.ask(rpc -> rpc.header(work.previousBlock())).orElse(UNKNOWN);
+    }
 
     /**
      * @param daemon who offers the template; asked when the tip changed
-     * @param work that we have
+     * @param orphaned the node that gave our work counts as gone
      * @throws NodeException when the node must be asked and does not answer, or contradicts itself
      */
-    static Verdict judge(CoinDaemon daemon, Present work, Offer offered) {
-        Offer present = work.offer();
-        if (present == null) {
+    Verdict judge(CoinDaemon daemon, Offer offered, boolean orphaned) {
+        if (source == null) {
             return Verdict.NEW_TIP;
         }
         if (present.previousBlock().equals(offered.previousBlock())) {
@@ -86,8 +131,8 @@ final class TipComparison {
         Optional<HeaderState> old = daemon.ask(rpc -> rpc.header(present.previousBlock()));
         if (old.isEmpty() || !old.get().inBestChain()) {
             daemon.verify(); // a node that does not build on our tip may be another node altogether
-            int more = compareWork(daemon, offered, work.chainWork());
-            if (more < 0 && !work.mayGoBack()) {
+            int more = compareWork(daemon, offered, header.chainWork());
+            if (more < 0 && !mayGoBack(daemon)) {
                 return Verdict.STALE;
             }
             if (more > 0 && offered.height() <= present.height()) {
@@ -100,32 +145,36 @@ final class TipComparison {
             }
             return old.isPresent() && !old.get().inBestChain() ? Verdict.REORG : Verdict.NEW_TIP;
         }
-        boolean taken =
-                old.isPresent() ? !old.get().inBestChain() : work.orphaned() && offered.height() == present.height();
+        boolean taken = old.isPresent() ? !old.get().inBestChain() : orphaned && offered.height() == present.height();
         if (!taken) {
             return Verdict.STALE;
         }
-        return isSettledOn(daemon, present, offered) ? Verdict.REORG : Verdict.STALE;
+        return isSettledOn(daemon, offered) ? Verdict.REORG : Verdict.STALE;
+    }
+
+    /** Whether a chain with less work than ours is to be believed: only of the node that gave us ours, and when no other has as much. */
+    private boolean mayGoBack(CoinDaemon daemon) {
+        return daemon == source
+                && daemons.stream()
+                        .filter(other -> other != daemon && other.probe().isUsable())
+                        .map(other -> other.probe().state())
+                        .noneMatch(state -> state != null
+                                && state.chainWork().signum() > 0
+                                && state.chainWork().compareTo(header.chainWork()) >= 0);
     }
 
     /** Negative when the chain of the template has less work than ours, 0 also when nobody tells. */
     private static int compareWork(CoinDaemon daemon, Offer offered, BigInteger ours) {
-        BigInteger theirs = ours.signum() == 0 ? ours : workOf(daemon, offered);
+        BigInteger theirs =
+                ours.signum() == 0 ? ours : headerBelow(daemon, offered).chainWork();
         return theirs.signum() == 0 ? 0 : theirs.compareTo(ours);
-    }
-
-    /** Up to the previous block; 0 when the node does not tell. */
-    static BigInteger workOf(CoinDaemon daemon, Offer offered) {
-        return daemon.ask(rpc -> rpc.header(offered.previousBlock()))
-                .map(HeaderState::chainWork)
-                .orElse(BigInteger.ZERO);
     }
 
     /**
      * The answers come one after the other while the node goes on: what was true of our old tip when it gave the template
      * may be over. Only when its tip is the same before and after, they are all about the same moment.
      */
-    private static boolean isSettledOn(CoinDaemon daemon, Offer present, Offer offered) {
+    private boolean isSettledOn(CoinDaemon daemon, Offer offered) {
         boolean notYet = offered.height() < present.height() && daemon.ask(rpc -> rpc.isCatchingUp());
         return !notYet && daemon.ask(rpc -> rpc.bestBlock()).equals(offered.previousBlock());
     }
