@@ -12,14 +12,14 @@ import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.wire.HeaderMessage;
 import io.otedama.p2p.wire.HeaderMessage.AskForHeaders;
 import io.otedama.p2p.wire.HeaderMessage.Headers;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.AskForBlock;
-import io.otedama.p2p.wire.Message.AskForTransactions;
-import io.otedama.p2p.wire.Message.CompactBlock;
-import io.otedama.p2p.wire.Message.Tip;
-import io.otedama.p2p.wire.Message.Transactions;
-import io.otedama.p2p.wire.Message.Verdict;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.AskForBlock;
+import io.otedama.p2p.wire.LinkMessage.AskForTransactions;
+import io.otedama.p2p.wire.LinkMessage.CompactBlock;
+import io.otedama.p2p.wire.LinkMessage.Tip;
+import io.otedama.p2p.wire.LinkMessage.Transactions;
+import io.otedama.p2p.wire.LinkMessage.Verdict;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.p2p.wire.MessageCodec;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.TokenBucket;
@@ -129,7 +129,7 @@ final class BlockExchange {
     }
 
     /** What a member says about blocks; all else is passed over. */
-    void onMessage(Link from, Message message) {
+    void onMessage(Link from, LinkMessage message) {
         if (message instanceof Tip m && relays) {
             fetch.onTip(from, m);
         } else if (message instanceof CompactBlock m) {

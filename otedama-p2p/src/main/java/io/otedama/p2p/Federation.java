@@ -11,9 +11,9 @@ import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
 import io.otedama.p2p.link.MemberCall;
 import io.otedama.p2p.link.TlsIdentity;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.Merged;
-import io.otedama.p2p.wire.Message.Tip;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.Merged;
+import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.p2p.wire.ServiceOffer;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.BlockRelay;
@@ -343,7 +343,7 @@ public final class Federation implements BlockRelay {
         }
 
         @Override
-        public void onMessage(Link link, Message message) {
+        public void onMessage(Link link, LinkMessage message) {
             if (message instanceof Tip tip) {
                 tips.onTip(link.member(), tip);
             }
@@ -367,7 +367,7 @@ public final class Federation implements BlockRelay {
             }
         }
 
-        private void dispatch(Link link, Message message) {
+        private void dispatch(Link link, LinkMessage message) {
             WorkQueue.run(() -> others.onMessage(link, message));
             if (message instanceof Merged merged) {
                 along(chain -> chain.onMessage(link, merged));

@@ -3,7 +3,7 @@ package io.otedama.p2p;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.p2p.wire.GossipMessage;
-import io.otedama.p2p.wire.Message.Tip;
+import io.otedama.p2p.wire.LinkMessage.Tip;
 import java.io.ByteArrayOutputStream;
 import java.util.Objects;
 import java.util.SortedMap;

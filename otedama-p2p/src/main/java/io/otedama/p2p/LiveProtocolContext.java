@@ -4,8 +4,8 @@ import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.ProtocolContext;
+import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LookupMessage;
-import io.otedama.p2p.wire.Message;
 import java.security.SecureRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +41,7 @@ final class LiveProtocolContext implements ProtocolContext {
     }
 
     @Override
-    public void send(Contact to, Message message) {
+    public void send(Contact to, LinkMessage message) {
         Link link = links.to(to.key());
         if (link != null) {
             link.send(message);

@@ -15,9 +15,9 @@ import io.otedama.p2p.service.OwnOffer;
 import io.otedama.p2p.wire.GossipMessage;
 import io.otedama.p2p.wire.GossipMessage.News;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.CompactBlock;
-import io.otedama.p2p.wire.Message.Tip;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.CompactBlock;
+import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.p2p.wire.ServiceOffer;
 import io.otedama.p2p.wire.SignedRecord;
 import io.otedama.security.RepeatLog;
@@ -91,7 +91,7 @@ final class MemberMessages implements BlockExchange.Spreading {
         }
     }
 
-    void onMessage(Link from, Message message) {
+    void onMessage(Link from, LinkMessage message) {
         if (message instanceof News news) {
             onNews(from, news);
         } else if (message instanceof TipProof proof) {

@@ -7,9 +7,9 @@ import io.otedama.chain.Target;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.Merged;
-import io.otedama.p2p.wire.Message.Tip;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.Merged;
+import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.MergedNode;
 import io.otedama.spi.MergedWork;
@@ -54,12 +54,12 @@ final class MergedExchange implements AutoCloseable {
         }
 
         @Override
-        public void send(Message message) {
+        public void send(LinkMessage message) {
             link.send(new Merged(chain, message));
         }
 
         @Override
-        public void sendPacked(Message message) {
+        public void sendPacked(LinkMessage message) {
             link.sendPacked(new Merged(chain, message));
         }
 

@@ -7,7 +7,7 @@ import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.wire.GossipMessage;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
-import io.otedama.p2p.wire.Message.Tip;
+import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.security.TokenBucket;
 import java.math.BigInteger;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package io.otedama.p2p;
 import io.otedama.chain.Hash256;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.wire.GossipMessage;
-import io.otedama.p2p.wire.Message.Tip;
+import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.spi.RelayHost;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -13,14 +13,14 @@ import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.AskForBlock;
-import io.otedama.p2p.wire.Message.AskForTransactions;
-import io.otedama.p2p.wire.Message.CompactBlock;
-import io.otedama.p2p.wire.Message.Tip;
-import io.otedama.p2p.wire.Message.Transactions;
-import io.otedama.p2p.wire.Message.Verdict;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.AskForBlock;
+import io.otedama.p2p.wire.LinkMessage.AskForTransactions;
+import io.otedama.p2p.wire.LinkMessage.CompactBlock;
+import io.otedama.p2p.wire.LinkMessage.Tip;
+import io.otedama.p2p.wire.LinkMessage.Transactions;
+import io.otedama.p2p.wire.LinkMessage.Verdict;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.p2p.wire.MessageCodec;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.SubmitResult;
@@ -49,7 +49,7 @@ class BlockExchangeTest {
 
     private static final class ScriptedLink implements Link {
         private final MemberKey key;
-        private final List<Message> sent = new ArrayList<>();
+        private final List<LinkMessage> sent = new ArrayList<>();
         private String closed = "";
 
         private ScriptedLink(String digits) {
@@ -62,7 +62,7 @@ class BlockExchangeTest {
         }
 
         @Override
-        public void send(Message message) {
+        public void send(LinkMessage message) {
             sent.add(message);
         }
 
@@ -71,7 +71,7 @@ class BlockExchangeTest {
             closed = reason;
         }
 
-        private <T extends Message> T last(Class<T> type) {
+        private <T extends LinkMessage> T last(Class<T> type) {
             assertThat(sent).isNotEmpty();
             assertThat(sent.get(sent.size() - 1)).isInstanceOf(type);
             return type.cast(sent.get(sent.size() - 1));
@@ -125,7 +125,7 @@ class BlockExchangeTest {
         return new FoundBlock(height, header.hash(), header.toBytes(), coinbase, false, transactions, new byte[0]);
     }
 
-    private static int wireBytes(Message message) {
+    private static int wireBytes(LinkMessage message) {
         ByteBuf out = Unpooled.buffer();
         MessageCodec.write(message, out);
         return out.readableBytes();
@@ -257,9 +257,9 @@ class BlockExchangeTest {
 
     private int answerQuestions(Map<Hash256, FoundBlock> theirs, int refusedEach) {
         int asked = 0;
-        for (List<Message> questions = List.copyOf(sender.sent); !questions.isEmpty(); ) {
+        for (List<LinkMessage> questions = List.copyOf(sender.sent); !questions.isEmpty(); ) {
             sender.sent.clear();
-            for (Message message : questions) {
+            for (LinkMessage message : questions) {
                 if (message instanceof AskForBlock question) {
                     boolean refused = ++asked % refusedEach == 0;
                     byte[] raw =

@@ -10,10 +10,10 @@ import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.wire.HeaderMessage;
 import io.otedama.p2p.wire.HeaderMessage.Headers;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.AskForBlock;
-import io.otedama.p2p.wire.Message.Tip;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.AskForBlock;
+import io.otedama.p2p.wire.LinkMessage.Tip;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ class CatchupTest {
     private final Pool ahead = new Pool();
     private final Wire toAhead = new Wire("0a", ahead);
     private final Wire toBehind = new Wire("0b", behind);
-    private UnaryOperator<Message> onTheWay = message -> message;
+    private UnaryOperator<LinkMessage> onTheWay = message -> message;
     private long nowNs;
 
     /** One end, and its node. */
@@ -51,7 +51,7 @@ class CatchupTest {
     private final class Wire implements Link {
         private final MemberKey key;
         private final Pool to;
-        private final List<Message> sent = new ArrayList<>();
+        private final List<LinkMessage> sent = new ArrayList<>();
         private String closed = "";
 
         private Wire(String digits, Pool to) {
@@ -65,13 +65,13 @@ class CatchupTest {
         }
 
         @Override
-        public void send(Message message) {
+        public void send(LinkMessage message) {
             sent.add(message);
-            Message arrives = onTheWay.apply(message);
+            LinkMessage arrives = onTheWay.apply(message);
             mail.add(() -> deliver(arrives));
         }
 
-        private void deliver(Message message) {
+        private void deliver(LinkMessage message) {
             Link back = to == ahead ? toBehind : toAhead;
             if (message instanceof HeaderMessage m) {
                 to.exchange.onHeaders(back, m);

@@ -8,13 +8,13 @@ import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.wire.HeaderMessage.AskForHeaders;
 import io.otedama.p2p.wire.HeaderMessage.Headers;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.AskForBlock;
-import io.otedama.p2p.wire.Message.AskForTransactions;
-import io.otedama.p2p.wire.Message.CompactBlock;
-import io.otedama.p2p.wire.Message.Tip;
-import io.otedama.p2p.wire.Message.Transactions;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.AskForBlock;
+import io.otedama.p2p.wire.LinkMessage.AskForTransactions;
+import io.otedama.p2p.wire.LinkMessage.CompactBlock;
+import io.otedama.p2p.wire.LinkMessage.Tip;
+import io.otedama.p2p.wire.LinkMessage.Transactions;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.testkit.FakeNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class ClosedExchangeTest {
     private static final Hash256 BLOCK = Hash256.ofDisplay("11".repeat(Hash256.BYTES));
 
-    private final List<Message> sent = new ArrayList<>();
+    private final List<LinkMessage> sent = new ArrayList<>();
     private long nowNs;
 
     private final Link member = new Link() {
@@ -38,7 +38,7 @@ class ClosedExchangeTest {
         }
 
         @Override
-        public void send(Message message) {
+        public void send(LinkMessage message) {
             sent.add(message);
         }
 

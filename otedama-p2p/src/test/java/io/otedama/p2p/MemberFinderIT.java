@@ -12,7 +12,7 @@ import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.link.TlsIdentity;
-import io.otedama.p2p.wire.Message;
+import io.otedama.p2p.wire.LinkMessage;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ class MemberFinderIT {
         }
 
         @Override
-        public void onMessage(Link link, Message message) {}
+        public void onMessage(Link link, LinkMessage message) {}
 
         @Override
         public void onClosed(Link link) {}

@@ -10,7 +10,7 @@ import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.link.TlsIdentity;
 import io.otedama.p2p.wire.GossipMessage.News;
-import io.otedama.p2p.wire.Message;
+import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.ServiceOffer;
 import io.otedama.p2p.wire.SignedRecord;
 import io.otedama.spi.RelayHost;
@@ -45,7 +45,7 @@ class MemberMessagesTest {
         public void after(long delayMs, Runnable task) {}
 
         @Override
-        public void send(Contact to, Message message) {
+        public void send(Contact to, LinkMessage message) {
             if (message instanceof News news) {
                 offered.add(ServiceOffer.of(news.record().body()));
             }
@@ -59,7 +59,7 @@ class MemberMessagesTest {
         }
 
         @Override
-        public void send(Message message) {}
+        public void send(LinkMessage message) {}
 
         @Override
         public void close(String reason) {}

@@ -10,9 +10,9 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Vectors;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.CompactBlock;
-import io.otedama.p2p.wire.Message.Merged;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.CompactBlock;
+import io.otedama.p2p.wire.LinkMessage.Merged;
 import io.otedama.p2p.wire.MessageCodec;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ChainView;
@@ -96,7 +96,7 @@ class MergedExchangeTest {
 
     /** What is said goes to a pool, or to nobody. */
     private class Line implements Link {
-        final List<Message> said = new CopyOnWriteArrayList<>();
+        final List<LinkMessage> said = new CopyOnWriteArrayList<>();
         private final boolean readsMerged;
 
         private Line(boolean readsMerged) {
@@ -114,7 +114,7 @@ class MergedExchangeTest {
         }
 
         @Override
-        public void send(Message message) {
+        public void send(LinkMessage message) {
             ByteBuf bytes = Unpooled.buffer();
             MessageCodec.write(message, bytes);
             said.add(Objects.requireNonNull(MessageCodec.read(bytes)));
@@ -137,7 +137,7 @@ class MergedExchangeTest {
         }
 
         @Override
-        public void send(Message message) {
+        public void send(LinkMessage message) {
             super.send(message);
             Merged last = (Merged) said.get(said.size() - 1);
             work.execute(() -> to.onMessage(back, last));

@@ -10,10 +10,10 @@ import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.HeaderMessage;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.AskForBlock;
-import io.otedama.p2p.wire.Message.Tip;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.AskForBlock;
+import io.otedama.p2p.wire.LinkMessage.Tip;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.spi.SubmitResult;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
@@ -148,7 +148,7 @@ class SplitChainTest {
             }
         }
 
-        private void hear(Link back, Message message) {
+        private void hear(Link back, LinkMessage message) {
             if (message instanceof Tip m) {
                 watch.onTip(back.member(), m);
                 proofs.onTip(back, m);
@@ -169,7 +169,7 @@ class SplitChainTest {
     private final class Wire implements Link {
         private final MemberKey key;
         private final Pool to;
-        private final List<Message> sent = new ArrayList<>();
+        private final List<LinkMessage> sent = new ArrayList<>();
         private String closed = "";
 
         private Wire(MemberKey key, Pool to) {
@@ -183,7 +183,7 @@ class SplitChainTest {
         }
 
         @Override
-        public void send(Message message) {
+        public void send(LinkMessage message) {
             sent.add(message);
             mail.add(() -> to.hear(to == left ? right.wire : left.wire, message));
         }

@@ -9,8 +9,8 @@ import io.otedama.chain.Network;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.Tip;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.spi.RelayHost;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ class TipProofsTest {
     private static final MemberKey OTHER = new MemberKey("0a".repeat(32));
 
     private final Map<Hash256, byte[]> known = new HashMap<>();
-    private final List<Message> sent = new ArrayList<>();
+    private final List<LinkMessage> sent = new ArrayList<>();
     private final List<String> alarms = new ArrayList<>();
     private String closed = "";
     private boolean isBusy;
@@ -44,7 +44,7 @@ class TipProofsTest {
         }
 
         @Override
-        public void send(Message message) {
+        public void send(LinkMessage message) {
             sent.add(message);
         }
 

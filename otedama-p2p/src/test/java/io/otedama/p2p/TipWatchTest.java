@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
 import io.otedama.p2p.link.MemberKey;
-import io.otedama.p2p.wire.Message.Tip;
+import io.otedama.p2p.wire.LinkMessage.Tip;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,7 @@ import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.wire.GossipMessage;
 import io.otedama.p2p.wire.GossipMessage.Have;
 import io.otedama.p2p.wire.GossipMessage.Want;
-import io.otedama.p2p.wire.Message;
+import io.otedama.p2p.wire.LinkMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -132,7 +132,7 @@ public final class Gossip {
      *
      * @param from who has given it, or null
      */
-    public void spread(Hash256 id, Message content, int size, @Nullable MemberKey from) {
+    public void spread(Hash256 id, LinkMessage content, int size, @Nullable MemberKey from) {
         if (seen.contains(id)) {
             return;
         }
@@ -147,13 +147,13 @@ public final class Gossip {
     }
 
     /** As {@link #spread}, of what all have been sent already: it is kept for those that it did not reach. */
-    public void sent(Hash256 id, Message content, int size) {
+    public void sent(Hash256 id, LinkMessage content, int size) {
         if (!seen.contains(id)) {
             keep(id, content, size);
         }
     }
 
-    private void keep(Hash256 id, Message content, int size) {
+    private void keep(Hash256 id, LinkMessage content, int size) {
         drop(id);
         kept.add(id, content, size, world.nowMs(), ROUNDS);
         if (!rounds) {

@@ -2,7 +2,7 @@ package io.otedama.p2p.gossip;
 
 import io.otedama.chain.Hash256;
 import io.otedama.p2p.link.MemberKey;
-import io.otedama.p2p.wire.Message;
+import io.otedama.p2p.wire.LinkMessage;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -28,13 +28,13 @@ final class RecentMessages {
 
     /** One content. */
     static final class Item {
-        final Message content;
+        final LinkMessage content;
         private final int size;
         private final long sinceMs;
         private final Map<MemberKey, Integer> given = new HashMap<>();
         private int rounds;
 
-        private Item(Message content, int size, long nowMs, int rounds) {
+        private Item(LinkMessage content, int size, long nowMs, int rounds) {
             this.content = content;
             this.size = size;
             this.sinceMs = nowMs;
@@ -49,7 +49,7 @@ final class RecentMessages {
     /**
      * @param rounds how often it is announced again
      */
-    void add(Hash256 id, Message content, int size, long nowMs, int rounds) {
+    void add(Hash256 id, LinkMessage content, int size, long nowMs, int rounds) {
         items.put(id, new Item(content, size, nowMs, rounds));
         bytes += size;
         Iterator<Item> oldest = items.values().iterator();

@@ -1,9 +1,9 @@
 package io.otedama.p2p.link;
 
 import io.otedama.chain.Network;
+import io.otedama.p2p.wire.LinkMessage.Hello;
+import io.otedama.p2p.wire.LinkMessage.Remark;
 import io.otedama.p2p.wire.LookupMessage.Visit;
-import io.otedama.p2p.wire.Message.Hello;
-import io.otedama.p2p.wire.Message.Remark;
 import io.otedama.p2p.wire.Packed;
 import io.otedama.security.RepeatLog;
 import org.jspecify.annotations.Nullable;

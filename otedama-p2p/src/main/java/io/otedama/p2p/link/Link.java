@@ -1,6 +1,6 @@
 package io.otedama.p2p.link;
 
-import io.otedama.p2p.wire.Message;
+import io.otedama.p2p.wire.LinkMessage;
 
 /** A member that can be talked to at this moment. Any thread. */
 public interface Link {
@@ -8,17 +8,17 @@ public interface Link {
     MemberKey member();
 
     /** Never waits. A member that does not read what it is sent is dropped. */
-    void send(Message message);
+    void send(LinkMessage message);
 
     /**
      * As {@link #send}, but in fewer bytes when that pays and the member can read it. Takes time on this thread, some 20 ms for a
      * megabyte: not for a block that others wait for.
      */
-    default void sendPacked(Message message) {
+    default void sendPacked(LinkMessage message) {
         send(message);
     }
 
-    /** Whether the member reads {@link Message.Merged}: older ones must not be sent any. */
+    /** Whether the member reads {@link LinkMessage.Merged}: older ones must not be sent any. */
     default boolean readsMerged() {
         return false;
     }

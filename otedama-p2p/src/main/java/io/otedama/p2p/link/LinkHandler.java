@@ -8,13 +8,13 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.Hello;
+import io.otedama.p2p.wire.LinkMessage.Ping;
+import io.otedama.p2p.wire.LinkMessage.Pong;
+import io.otedama.p2p.wire.LinkMessage.Remark;
 import io.otedama.p2p.wire.LookupMessage;
 import io.otedama.p2p.wire.LookupMessage.Visit;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.Hello;
-import io.otedama.p2p.wire.Message.Ping;
-import io.otedama.p2p.wire.Message.Pong;
-import io.otedama.p2p.wire.Message.Remark;
 import io.otedama.p2p.wire.MessageCodec;
 import io.otedama.p2p.wire.Packed;
 import io.otedama.security.RepeatLog;
@@ -160,7 +160,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         if (key == null || !context.channel().isActive()) {
             return; // it was refused, and had said more before it could hear so
         }
-        Message message = MessageCodec.read(open ? Packed.unpack(frame) : frame);
+        LinkMessage message = MessageCodec.read(open ? Packed.unpack(frame) : frame);
         if (replaced) {
             if (message instanceof Pong pong && pong.id() == ~pingId) {
                 links.openLinks().onTwins(this);
@@ -265,7 +265,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     }
 
     @Override
-    public void send(Message message) {
+    public void send(LinkMessage message) {
         Channel to = channel;
         if (to == null || !to.isActive()) {
             return;
@@ -278,7 +278,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     }
 
     @Override
-    public void sendPacked(Message message) {
+    public void sendPacked(LinkMessage message) {
         Hello other = hello;
         send(other != null && Greeting.readsPacked(other) ? Packed.of(message) : message);
     }

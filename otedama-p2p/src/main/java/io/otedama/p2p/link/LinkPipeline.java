@@ -15,8 +15,8 @@ import io.netty.handler.codec.MessageToByteEncoder;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.CompactBlock;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.CompactBlock;
 import io.otedama.p2p.wire.MessageCodec;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
 
     /** Messages count as waiting from the moment that they are sent, not only when the event loop has made bytes of them. */
     private static final MessageSizeEstimator SIZES =
-            () -> sent -> sent instanceof Message message ? message.sizeBytes() : BYTES.size(sent);
+            () -> sent -> sent instanceof LinkMessage message ? message.sizeBytes() : BYTES.size(sent);
 
     private final Links links;
     private final @Nullable MemberKey dialled;
@@ -97,9 +97,9 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
     }
 
     /** A message behind its length. */
-    private static final class FrameEncoder extends MessageToByteEncoder<Message> {
+    private static final class FrameEncoder extends MessageToByteEncoder<LinkMessage> {
         @Override
-        protected void encode(ChannelHandlerContext context, Message message, ByteBuf out) {
+        protected void encode(ChannelHandlerContext context, LinkMessage message, ByteBuf out) {
             int start = out.writerIndex();
             out.writeInt(0);
             MessageCodec.write(message, out);
@@ -121,7 +121,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
         @Override
         public void write(ChannelHandlerContext context, Object written, ChannelPromise promise) {
             urgent |= written instanceof CompactBlock
-                    || (written instanceof Message message && message.sizeBytes() >= RECORD_BYTES);
+                    || (written instanceof LinkMessage message && message.sizeBytes() >= RECORD_BYTES);
             var unused = context.write(written, promise);
         }
 

@@ -2,8 +2,8 @@ package io.otedama.p2p.link;
 
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.Hello;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.Hello;
 import io.otedama.p2p.wire.MessageCodec;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class MemberCall {
         if (!key.equals(member.key())) {
             return "wrong key: the pool there has the key " + key;
         }
-        Message first;
+        LinkMessage first;
         try {
             DataInputStream in = new DataInputStream(socket.getInputStream());
             byte[] frame = new byte[Math.max(0, Math.min(in.readInt(), StrangerLinks.MAX_FRAME_BYTES))];

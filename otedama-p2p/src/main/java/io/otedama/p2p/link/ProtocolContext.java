@@ -1,6 +1,6 @@
 package io.otedama.p2p.link;
 
-import io.otedama.p2p.wire.Message;
+import io.otedama.p2p.wire.LinkMessage;
 import java.util.random.RandomGenerator;
 
 /**
@@ -17,5 +17,5 @@ public interface ProtocolContext {
     void after(long delayMs, Runnable task);
 
     /** Never waits. What cannot be delivered is lost without a word. */
-    void send(Contact to, Message message);
+    void send(Contact to, LinkMessage message);
 }

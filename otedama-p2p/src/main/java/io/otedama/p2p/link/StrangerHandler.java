@@ -6,11 +6,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.timeout.IdleStateEvent;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.Hello;
+import io.otedama.p2p.wire.LinkMessage.Remark;
 import io.otedama.p2p.wire.LookupMessage;
 import io.otedama.p2p.wire.LookupMessage.Visit;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.Hello;
-import io.otedama.p2p.wire.Message.Remark;
 import io.otedama.p2p.wire.MessageCodec;
 import java.util.concurrent.TimeUnit;
 
@@ -65,7 +65,7 @@ final class StrangerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         var unused = channel.close();
     }
 
-    void send(Message message) {
+    void send(LinkMessage message) {
         unanswered += message instanceof LookupMessage.Find ? 1 : 0;
         var unused = channel.isWritable() ? channel.writeAndFlush(message, channel.voidPromise()) : channel.close();
     }
@@ -79,13 +79,13 @@ final class StrangerHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-        Message message = channel.isActive() ? MessageCodec.read(frame) : null;
+        LinkMessage message = channel.isActive() ? MessageCodec.read(frame) : null;
         if (message != null) {
             hear(message);
         }
     }
 
-    void hear(Message message) {
+    void hear(LinkMessage message) {
         if (message instanceof Visit visit) {
             greet(visit);
         } else if (greeted && message instanceof LookupMessage lookup) {

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** How news spreads from pool to pool. */
 @SuppressWarnings("ArrayRecordComponent") // read once, never compared
-public sealed interface GossipMessage extends Message {
+public sealed interface GossipMessage extends LinkMessage {
     /** Of one message. */
     int MAX_IDS = 256;
 
@@ -33,7 +33,7 @@ public sealed interface GossipMessage extends Message {
     record Want(List<Hash256> ids) implements GossipMessage {}
 
     /**
-     * Shows that a {@link Message.Tip} has been worked for.
+     * Shows that a {@link LinkMessage.Tip} has been worked for.
      *
      * @param height of the last header
      * @param headers one behind the other, 80 bytes each, the tip's last

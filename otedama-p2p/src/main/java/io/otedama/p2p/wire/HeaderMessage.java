@@ -4,7 +4,7 @@ import io.otedama.chain.Hash256;
 
 /** How a pool that is far behind learns which blocks it lacks. */
 @SuppressWarnings("ArrayRecordComponent") // read once, never compared
-public sealed interface HeaderMessage extends Message {
+public sealed interface HeaderMessage extends LinkMessage {
     /** Of one message. A check of scrypt takes half a millisecond. */
     int MAX_HEADERS = 128;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Question and answer by which a pool finds where another one is. */
-public sealed interface LookupMessage extends Message {
+public sealed interface LookupMessage extends LinkMessage {
     /** Of an answer: a whole bucket, the one asked for, and the sender's own. */
     int MAX_RECORDS = 22;
 

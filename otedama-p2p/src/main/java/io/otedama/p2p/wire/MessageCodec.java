@@ -10,21 +10,21 @@ import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.GossipMessage.Want;
 import io.otedama.p2p.wire.HeaderMessage.AskForHeaders;
 import io.otedama.p2p.wire.HeaderMessage.Headers;
+import io.otedama.p2p.wire.LinkMessage.AskForBlock;
+import io.otedama.p2p.wire.LinkMessage.AskForTransactions;
+import io.otedama.p2p.wire.LinkMessage.CompactBlock;
+import io.otedama.p2p.wire.LinkMessage.Hello;
+import io.otedama.p2p.wire.LinkMessage.Merged;
+import io.otedama.p2p.wire.LinkMessage.Ping;
+import io.otedama.p2p.wire.LinkMessage.Pong;
+import io.otedama.p2p.wire.LinkMessage.Remark;
+import io.otedama.p2p.wire.LinkMessage.Tip;
+import io.otedama.p2p.wire.LinkMessage.Transactions;
+import io.otedama.p2p.wire.LinkMessage.Verdict;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.p2p.wire.LookupMessage.Find;
 import io.otedama.p2p.wire.LookupMessage.Found;
 import io.otedama.p2p.wire.LookupMessage.Visit;
-import io.otedama.p2p.wire.Message.AskForBlock;
-import io.otedama.p2p.wire.Message.AskForTransactions;
-import io.otedama.p2p.wire.Message.CompactBlock;
-import io.otedama.p2p.wire.Message.Hello;
-import io.otedama.p2p.wire.Message.Merged;
-import io.otedama.p2p.wire.Message.Ping;
-import io.otedama.p2p.wire.Message.Pong;
-import io.otedama.p2p.wire.Message.Remark;
-import io.otedama.p2p.wire.Message.Tip;
-import io.otedama.p2p.wire.Message.Transactions;
-import io.otedama.p2p.wire.Message.Verdict;
-import io.otedama.p2p.wire.Message.WholeBlock;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +68,7 @@ public final class MessageCodec {
     private MessageCodec() {}
 
     /** Appends type and body. */
-    public static void write(Message message, ByteBuf out) {
+    public static void write(LinkMessage message, ByteBuf out) {
         if (message instanceof Hello m) {
             out.writeByte(0).writeShort(m.version());
             write(m.genesis(), out);
@@ -145,7 +145,7 @@ public final class MessageCodec {
         }
     }
 
-    private static void writeBlock(Message message, ByteBuf out) {
+    private static void writeBlock(LinkMessage message, ByteBuf out) {
         if (message instanceof CompactBlock m) {
             out.writeByte(2)
                     .writeInt(m.height())
@@ -194,7 +194,7 @@ public final class MessageCodec {
      * @return null for a type that is not known
      * @throws CorruptedFrameException when the body is not what the type promises
      */
-    public static @Nullable Message read(ByteBuf in) {
+    public static @Nullable LinkMessage read(ByteBuf in) {
         try {
             return message(in);
         } catch (IndexOutOfBoundsException e) {
@@ -202,7 +202,7 @@ public final class MessageCodec {
         }
     }
 
-    private static @Nullable Message message(ByteBuf in) {
+    private static @Nullable LinkMessage message(ByteBuf in) {
         int type = in.readUnsignedByte();
         return switch (type) {
             case 0 -> new Hello(in.readUnsignedShort(), hash(in), in.readLong(), text(in), text(in));
@@ -230,10 +230,10 @@ public final class MessageCodec {
         };
     }
 
-    private static @Nullable Message merged(ByteBuf in) {
+    private static @Nullable LinkMessage merged(ByteBuf in) {
         Hash256 chain = hash(in);
         boolean nested = in.getUnsignedByte(in.readerIndex()) == MERGED;
-        Message message = nested ? null : message(in);
+        LinkMessage message = nested ? null : message(in);
         return message == null ? null : new Merged(chain, message);
     }
 

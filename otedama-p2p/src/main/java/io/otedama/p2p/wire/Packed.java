@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.wire.Message.AskForTransactions;
-import io.otedama.p2p.wire.Message.Merged;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage.AskForTransactions;
+import io.otedama.p2p.wire.LinkMessage.Merged;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import java.util.Arrays;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
@@ -22,7 +22,7 @@ import java.util.zip.Inflater;
  * @param body as zlib packs it
  */
 @SuppressWarnings("ArrayRecordComponent") // read once, never compared
-public record Packed(int type, int size, byte[] body) implements Message {
+public record Packed(int type, int size, byte[] body) implements LinkMessage {
     /** A smaller message is one packet anyway. */
     static final int MIN_BYTES = 1_400;
 
@@ -43,8 +43,8 @@ public record Packed(int type, int size, byte[] body) implements Message {
     }
 
     /** The same in fewer bytes, or the message itself when that does not pay. Takes some 20 ms for a megabyte. */
-    public static Message of(Message message) {
-        Message content = message instanceof Merged merged ? merged.message() : message;
+    public static LinkMessage of(LinkMessage message) {
+        LinkMessage content = message instanceof Merged merged ? merged.message() : message;
         if (!(content instanceof AskForTransactions || content instanceof WholeBlock)
                 || message.sizeBytes() < MIN_BYTES) {
             return message;

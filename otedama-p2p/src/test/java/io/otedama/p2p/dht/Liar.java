@@ -6,9 +6,9 @@ import io.otedama.chain.Hex;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.sim.SimulatedPool;
+import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LookupMessage.Find;
 import io.otedama.p2p.wire.LookupMessage.Found;
-import io.otedama.p2p.wire.Message;
 import io.otedama.p2p.wire.SignedRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class Liar {
         pool.start((from, message) -> answer(pool, own, kind, from, message));
     }
 
-    private void answer(SimulatedPool self, SignedRecord own, int kind, Contact from, Message message) {
+    private void answer(SimulatedPool self, SignedRecord own, int kind, Contact from, LinkMessage message) {
         if (kind == 0 || !(message instanceof Find find)) {
             return;
         }

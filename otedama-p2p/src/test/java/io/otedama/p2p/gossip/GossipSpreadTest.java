@@ -14,7 +14,7 @@ import io.otedama.p2p.sim.Simulation;
 import io.otedama.p2p.wire.GossipMessage;
 import io.otedama.p2p.wire.GossipMessage.Have;
 import io.otedama.p2p.wire.GossipMessage.News;
-import io.otedama.p2p.wire.Message;
+import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.SignedRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,7 +69,7 @@ class GossipSpreadTest {
             gossip.join(new Contact(other.pool.key(), "", 0));
         }
 
-        private void hear(Contact from, Message message) {
+        private void hear(Contact from, LinkMessage message) {
             if (manner != Manner.HONEST) {
                 disturb(message);
             } else if (message instanceof News news) {
@@ -93,7 +93,7 @@ class GossipSpreadTest {
             }
         }
 
-        private void disturb(Message message) {
+        private void disturb(LinkMessage message) {
             Hash256 id = message instanceof News news
                     ? news.id()
                     : message instanceof Have have && !have.ids().isEmpty()
@@ -102,7 +102,7 @@ class GossipSpreadTest {
             if (manner == Manner.SILENT || id == null || !heardOf.add(id) || heardOf.size() > CONTENTS) {
                 return;
             }
-            Message answer = manner == Manner.LIAR ? new Have(List.of(id, anything(pool.random()))) : forged();
+            LinkMessage answer = manner == Manner.LIAR ? new Have(List.of(id, anything(pool.random()))) : forged();
             links.forEach(link -> pool.send(link, answer));
         }
 

@@ -9,8 +9,8 @@ import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;
 import io.otedama.p2p.wire.GossipMessage.Have;
 import io.otedama.p2p.wire.GossipMessage.Want;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.Ping;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.Ping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,7 +25,7 @@ class GossipTest {
         private final Simulation world;
         private final Gossip gossip;
         private final List<MemberKey> others = new ArrayList<>();
-        private final List<Message> sent = new ArrayList<>();
+        private final List<LinkMessage> sent = new ArrayList<>();
 
         private Rig(Simulation world, int others) {
             this.world = world;

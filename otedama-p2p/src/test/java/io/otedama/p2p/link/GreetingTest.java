@@ -3,7 +3,7 @@ package io.otedama.p2p.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Network;
-import io.otedama.p2p.wire.Message.Hello;
+import io.otedama.p2p.wire.LinkMessage.Hello;
 import org.junit.jupiter.api.Test;
 
 class GreetingTest {

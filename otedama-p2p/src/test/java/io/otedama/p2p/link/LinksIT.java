@@ -20,9 +20,9 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.Tip;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.Tip;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.p2p.wire.MessageCodec;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +53,7 @@ class LinksIT {
     /** One end, and what it hears. */
     private final class End implements LinkListener {
         private final TlsIdentity identity;
-        private final BlockingQueue<Message> heard = new LinkedBlockingQueue<>(100);
+        private final BlockingQueue<LinkMessage> heard = new LinkedBlockingQueue<>(100);
         private final BlockingQueue<Link> lost = new LinkedBlockingQueue<>(100);
         private Function<Member, InetSocketAddress> lookUp = Member::address;
         private Links links;
@@ -81,7 +81,7 @@ class LinksIT {
         public void onOpen(Link link) {}
 
         @Override
-        public void onMessage(Link link, Message message) {
+        public void onMessage(Link link, LinkMessage message) {
             heard.add(message);
         }
 
@@ -205,7 +205,7 @@ class LinksIT {
         int port = pool.listen(REGTEST, somewhere(new End()));
         TlsIdentity stranger = TlsIdentity.create();
         ByteBuf words = Unpooled.buffer();
-        for (Message message : List.of(REGTEST.hello(1), new Tip(5, Hash256.ZERO))) {
+        for (LinkMessage message : List.of(REGTEST.hello(1), new Tip(5, Hash256.ZERO))) {
             ByteBuf body = Unpooled.buffer();
             MessageCodec.write(message, body);
             words.writeInt(body.readableBytes()).writeBytes(body);

@@ -6,10 +6,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.CompactBlock;
-import io.otedama.p2p.wire.Message.Ping;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.CompactBlock;
+import io.otedama.p2p.wire.LinkMessage.Ping;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ class SharedFlushTest {
         return records;
     }
 
-    private void write(Message message) {
+    private void write(LinkMessage message) {
         var unused = from.pipeline().writeAndFlush(message); // the channel's own method ends the turn
     }
 

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LookupMessage;
 import io.otedama.p2p.wire.LookupMessage.Find;
 import io.otedama.p2p.wire.LookupMessage.Found;
-import io.otedama.p2p.wire.Message;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ class StrangerLinksIT {
         }
 
         @Override
-        public void onMessage(Link link, Message message) {}
+        public void onMessage(Link link, LinkMessage message) {}
 
         @Override
         public void onClosed(Link link) {}

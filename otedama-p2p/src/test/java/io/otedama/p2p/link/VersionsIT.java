@@ -21,9 +21,9 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.p2p.wire.Message;
-import io.otedama.p2p.wire.Message.Tip;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.Tip;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.p2p.wire.MessageCodec;
 import io.otedama.p2p.wire.Packed;
 import java.net.InetSocketAddress;
@@ -50,7 +50,7 @@ class VersionsIT {
     private static final WholeBlock BLOCK = new WholeBlock(Hash256.ZERO, compressible());
 
     private final TlsIdentity identity = TlsIdentity.create();
-    private final BlockingQueue<Message> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<LinkMessage> heard = new LinkedBlockingQueue<>();
     private final BlockingQueue<Link> opened = new LinkedBlockingQueue<>();
     private final MultiThreadIoEventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private Links links = linksWith();
@@ -71,7 +71,7 @@ class VersionsIT {
                     }
 
                     @Override
-                    public void onMessage(Link link, Message message) {
+                    public void onMessage(Link link, LinkMessage message) {
                         heard.add(message);
                     }
 

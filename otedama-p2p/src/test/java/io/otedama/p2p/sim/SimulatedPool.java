@@ -5,7 +5,7 @@ import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.link.Signer;
-import io.otedama.p2p.wire.Message;
+import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.SignedRecord;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
@@ -23,7 +23,7 @@ public final class SimulatedPool implements ProtocolContext, Signer {
     private final RandomGenerator random;
     private Contact contact;
     private int life; // of tasks planned in an earlier one nothing is left
-    private @Nullable BiConsumer<Contact, Message> protocol;
+    private @Nullable BiConsumer<Contact, LinkMessage> protocol;
 
     SimulatedPool(Simulation world, byte[] seed, String host, RandomGenerator random) {
         this.world = world;
@@ -34,7 +34,7 @@ public final class SimulatedPool implements ProtocolContext, Signer {
     }
 
     /** Begins a life; the protocol hears what is sent to this pool. */
-    public void start(BiConsumer<Contact, Message> messages) {
+    public void start(BiConsumer<Contact, LinkMessage> messages) {
         life++;
         protocol = messages;
     }
@@ -90,11 +90,11 @@ public final class SimulatedPool implements ProtocolContext, Signer {
     }
 
     @Override
-    public void send(Contact to, Message message) {
+    public void send(Contact to, LinkMessage message) {
         world.deliver(this, to, message);
     }
 
-    void hear(Contact from, Message message) {
+    void hear(Contact from, LinkMessage message) {
         if (protocol != null) {
             protocol.accept(from, message);
         }

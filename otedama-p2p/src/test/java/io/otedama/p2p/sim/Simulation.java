@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.MemberKey;
-import io.otedama.p2p.wire.Message;
+import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.MessageCodec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -163,7 +163,7 @@ public final class Simulation {
         return true;
     }
 
-    void deliver(SimulatedPool from, Contact to, Message message) {
+    void deliver(SimulatedPool from, Contact to, LinkMessage message) {
         messages++;
         if (measured) {
             ByteBuf frame = Unpooled.buffer();

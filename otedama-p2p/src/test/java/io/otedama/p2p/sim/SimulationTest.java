@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.p2p.link.Contact;
-import io.otedama.p2p.wire.Message.Ping;
-import io.otedama.p2p.wire.Message.Pong;
+import io.otedama.p2p.wire.LinkMessage.Ping;
+import io.otedama.p2p.wire.LinkMessage.Pong;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -34,7 +34,7 @@ class GossipCodecTest {
             "pplns",
             List.of("stratum+tcp://pool.example:3333", "stratum2+tcp://[2001:db8::1]:3336/9bXiEd8boQVhq7WddEcERUL5"));
 
-    static List<Message> messages() {
+    static List<LinkMessage> messages() {
         return List.of(
                 new News(TlsIdentity.create().sign(SignedRecord.SERVICE, OFFER.toBody())),
                 new Have(List.of(HASH, Hash256.ZERO)),
@@ -44,10 +44,10 @@ class GossipCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void whatIsWrittenIsRead(Message message) {
+    void whatIsWrittenIsRead(LinkMessage message) {
         ByteBuf bytes = Unpooled.buffer();
         MessageCodec.write(message, bytes);
-        Message read = MessageCodec.read(bytes.duplicate());
+        LinkMessage read = MessageCodec.read(bytes.duplicate());
         ByteBuf again = Unpooled.buffer();
         MessageCodec.write(read, again);
         assertThat(read).hasSameClassAs(message);

@@ -22,7 +22,7 @@ class LookupCodecTest {
     private static final Hash256 PLACE = Hash256.ofDisplay("0123456789abcdef".repeat(4));
     private static final SignedRecord RECORD = TlsIdentity.create().sign(SignedRecord.ADDRESS, new byte[] {1, 2, 3});
 
-    static List<Message> messages() {
+    static List<LinkMessage> messages() {
         return List.of(
                 new Find(-5, PLACE, RECORD),
                 new Find(5, PLACE, null),
@@ -31,7 +31,7 @@ class LookupCodecTest {
                 new Visit(1, PLACE, "small pools"));
     }
 
-    private static ByteBuf bytes(Message message) {
+    private static ByteBuf bytes(LinkMessage message) {
         ByteBuf bytes = Unpooled.buffer();
         MessageCodec.write(message, bytes);
         return bytes;
@@ -39,7 +39,7 @@ class LookupCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void whatIsWrittenIsRead(Message message) {
+    void whatIsWrittenIsRead(LinkMessage message) {
         ByteBuf bytes = bytes(message);
         assertThat(MessageCodec.read(bytes)).isEqualTo(message);
         assertThat(bytes.isReadable()).isFalse();
@@ -84,7 +84,8 @@ class LookupCodecTest {
                 bytes[1 + random.nextInt(bytes.length - 1)] = (byte) random.nextInt(256);
             }
             try {
-                Message read = MessageCodec.read(Unpooled.wrappedBuffer(bytes, 0, 1 + random.nextInt(bytes.length)));
+                LinkMessage read =
+                        MessageCodec.read(Unpooled.wrappedBuffer(bytes, 0, 1 + random.nextInt(bytes.length)));
                 if (i % 500 == 0 && read instanceof Found found) {
                     found.records().forEach(SignedRecord::isSigned);
                 }

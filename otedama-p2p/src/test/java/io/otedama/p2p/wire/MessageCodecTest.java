@@ -7,17 +7,17 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.wire.Message.AskForBlock;
-import io.otedama.p2p.wire.Message.AskForTransactions;
-import io.otedama.p2p.wire.Message.CompactBlock;
-import io.otedama.p2p.wire.Message.Hello;
-import io.otedama.p2p.wire.Message.Merged;
-import io.otedama.p2p.wire.Message.Ping;
-import io.otedama.p2p.wire.Message.Pong;
-import io.otedama.p2p.wire.Message.Tip;
-import io.otedama.p2p.wire.Message.Transactions;
-import io.otedama.p2p.wire.Message.Verdict;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage.AskForBlock;
+import io.otedama.p2p.wire.LinkMessage.AskForTransactions;
+import io.otedama.p2p.wire.LinkMessage.CompactBlock;
+import io.otedama.p2p.wire.LinkMessage.Hello;
+import io.otedama.p2p.wire.LinkMessage.Merged;
+import io.otedama.p2p.wire.LinkMessage.Ping;
+import io.otedama.p2p.wire.LinkMessage.Pong;
+import io.otedama.p2p.wire.LinkMessage.Tip;
+import io.otedama.p2p.wire.LinkMessage.Transactions;
+import io.otedama.p2p.wire.LinkMessage.Verdict;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.spi.SubmitResult;
 import java.util.List;
 import java.util.Random;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MessageCodecTest {
     private static final Hash256 HASH = Hash256.ofDisplay("0123456789abcdef".repeat(4));
 
-    static List<Message> messages() {
+    static List<LinkMessage> messages() {
         return List.of(
                 new Hello(1, HASH, -5, "small pools", "Otedama Ü"),
                 new Tip(900_000, HASH),
@@ -53,7 +53,7 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void whatIsWrittenIsRead(Message message) {
+    void whatIsWrittenIsRead(LinkMessage message) {
         ByteBuf bytes = Unpooled.buffer();
         MessageCodec.write(message, bytes);
         assertThat(MessageCodec.read(bytes)).usingRecursiveComparison().isEqualTo(message);
@@ -62,7 +62,7 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void aMessageThatIsCutOffIsCorruptOrAShorterOne(Message message) {
+    void aMessageThatIsCutOffIsCorruptOrAShorterOne(LinkMessage message) {
         ByteBuf bytes = Unpooled.buffer();
         MessageCodec.write(message, bytes);
         for (int length = 0; length < bytes.readableBytes(); length++) {

@@ -7,11 +7,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.wire.Message.AskForTransactions;
-import io.otedama.p2p.wire.Message.CompactBlock;
-import io.otedama.p2p.wire.Message.Merged;
-import io.otedama.p2p.wire.Message.Transactions;
-import io.otedama.p2p.wire.Message.WholeBlock;
+import io.otedama.p2p.wire.LinkMessage.AskForTransactions;
+import io.otedama.p2p.wire.LinkMessage.CompactBlock;
+import io.otedama.p2p.wire.LinkMessage.Merged;
+import io.otedama.p2p.wire.LinkMessage.Transactions;
+import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -33,7 +33,7 @@ class PackedTest {
         return block;
     }
 
-    static List<Message> whatPays() {
+    static List<LinkMessage> whatPays() {
         return List.of(
                 new WholeBlock(HASH, block(2_000_000, 50)),
                 new WholeBlock(HASH, block(Packed.MIN_BYTES, 32)),
@@ -43,7 +43,7 @@ class PackedTest {
                         HASH, IntStream.range(0, MessageCodec.MAX_TRANSACTIONS).toArray()));
     }
 
-    static List<Message> whatDoesNot() {
+    static List<LinkMessage> whatDoesNot() {
         return List.of(
                 new WholeBlock(HASH, new byte[0]),
                 new WholeBlock(HASH, block(Packed.MIN_BYTES - 1, 32)),
@@ -55,7 +55,7 @@ class PackedTest {
                 new HeaderMessage.Headers(HASH, block(80 * HeaderMessage.MAX_HEADERS, 32)));
     }
 
-    private static ByteBuf bytes(Message message) {
+    private static ByteBuf bytes(LinkMessage message) {
         ByteBuf bytes = Unpooled.buffer();
         MessageCodec.write(message, bytes);
         return bytes;
@@ -63,13 +63,13 @@ class PackedTest {
 
     @ParameterizedTest
     @MethodSource("whatPays")
-    void whatIsPackedIsReadAgain(Message message) {
-        Message packed = Packed.of(message);
+    void whatIsPackedIsReadAgain(LinkMessage message) {
+        LinkMessage packed = Packed.of(message);
         assertThat(packed).isInstanceOf(Packed.class);
         ByteBuf frame = bytes(packed);
         assertThat(frame.readableBytes())
                 .isLessThan(bytes(message).readableBytes() * (Packed.MIN_SAVING - 1) / Packed.MIN_SAVING + 10);
-        Message read = MessageCodec.read(Packed.unpack(frame));
+        LinkMessage read = MessageCodec.read(Packed.unpack(frame));
         assertThat(read).hasSameClassAs(message);
         assertThat(content(read)).isEqualTo(content(message));
         assertThat(read.sizeBytes()).isEqualTo(message.sizeBytes());
@@ -79,13 +79,13 @@ class PackedTest {
     @Test
     void theShortFormOfTheFullestBlockIsRead() {
         byte[] shortIds = new byte[492_000 * ShortIds.BYTES];
-        Message block = new CompactBlock(1, new byte[80], false, block(100, 32), shortIds, new byte[0]);
+        LinkMessage block = new CompactBlock(1, new byte[80], false, block(100, 32), shortIds, new byte[0]);
         assertThat(MessageCodec.read(bytes(block)).sizeBytes()).isEqualTo(block.sizeBytes());
     }
 
     @ParameterizedTest
     @MethodSource("whatDoesNot")
-    void whatDoesNotPayGoesAsItIs(Message message) {
+    void whatDoesNotPayGoesAsItIs(LinkMessage message) {
         assertThat(Packed.of(message)).isSameAs(message);
         ByteBuf frame = bytes(message);
         assertThat(Packed.unpack(frame)).isSameAs(frame);
@@ -156,7 +156,7 @@ class PackedTest {
         }
     }
 
-    private static byte[] content(Message message) {
+    private static byte[] content(LinkMessage message) {
         ByteBuf bytes = bytes(message);
         return Arrays.copyOf(bytes.array(), bytes.readableBytes());
     }
