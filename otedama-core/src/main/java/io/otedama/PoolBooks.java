@@ -177,7 +177,6 @@ final class PoolBooks implements AutoCloseable {
     /**
      * Reads the newest snapshot and the journal, starts the ring, and records this start and its terms.
      *
-     *
      * @throws io.otedama.error.JournalException when snapshot or journal are of another pool or chain, or records are missing;
      *     nothing was written
      * @throws io.otedama.error.ConfigurationException when terms cannot follow those in force; nothing was written

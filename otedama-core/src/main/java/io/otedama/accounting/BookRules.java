@@ -26,8 +26,6 @@ final class BookRules {
 
     private int number = OLDEST;
 
-    BookRules() {}
-
     /**
      * @throws JournalException when a version wrote it that has rules which are not known here
      */

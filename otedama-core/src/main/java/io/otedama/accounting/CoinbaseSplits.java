@@ -26,8 +26,6 @@ final class CoinbaseSplits {
     private final Map<Long, Split> byId = RecentMap.byAge(MAX_KEPT);
     private long lastId;
 
-    CoinbaseSplits() {}
-
     void add(SplitRecord record) {
         TreeMap<Integer, Long> shares = new TreeMap<>();
         TreeMap<Integer, Long> carried = new TreeMap<>();

@@ -16,8 +16,6 @@ final class JobSubsidies {
     private int changes;
     private long newestJob;
 
-    JobSubsidies() {}
-
     /** A job, in the order of the journal. Job numbers begin again with every start of the pool. */
     void onJob(long number, long itsSubsidy) {
         if (number <= newestJob) {

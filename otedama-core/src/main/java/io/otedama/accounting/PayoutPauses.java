@@ -18,8 +18,6 @@ final class PayoutPauses {
     /** Where the one that lasts began, 0 when there is none. */
     private long since;
 
-    PayoutPauses() {}
-
     boolean isNow() {
         return since != 0;
     }

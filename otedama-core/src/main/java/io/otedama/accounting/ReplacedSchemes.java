@@ -25,8 +25,6 @@ final class ReplacedSchemes {
 
     private final List<ReplacedScheme> all = new ArrayList<>();
 
-    ReplacedSchemes() {}
-
     void add(ReplacedScheme scheme) {
         all.add(scheme);
         if (all.size() > MAX_KEPT) {

@@ -23,8 +23,6 @@ final class TailReader implements Runnable {
     private volatile boolean stopped;
     private @Nullable ThreadFactory threads;
 
-    TailReader() {}
-
     /** From now on tails are read ahead. */
     synchronized void start(ThreadFactory factory) {
         threads = factory;

@@ -9,7 +9,6 @@ import io.otedama.payment.PaymentPolicy.Approval;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.ComponentHealth;
-import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +36,6 @@ final class PayoutRounds {
     private final ErrorHandler errors;
     private final PaymentPlanner planner;
     private final PaymentMaker maker;
-    private final PayoutSchedule schedule;
 
     private volatile PayoutStatus status = new PayoutStatus(State.IDLE, "", 0, 0, 0);
     private volatile PayoutPlan lastMade = new PayoutPlan(List.of(), List.of());
@@ -53,6 +50,9 @@ final class PayoutRounds {
     private volatile Obstacle obstacle = Obstacle.OTHER;
 
     // the thread's own
+    private long lastSlot;
+    private boolean knowsLastPayment;
+    private boolean isNewRunDue;
     private boolean approved;
     private boolean isCompared;
     private boolean wasDue;
@@ -73,14 +73,13 @@ final class PayoutRounds {
         this.errors = errors;
         this.planner = new PaymentPlanner(context.policy(), ledger.network());
         this.maker = new PaymentMaker(context, broadcasts);
-        this.schedule = new PayoutSchedule(context.policy().interval(), context.clock());
+        this.lastSlot = slot(context.clock().epochMillis());
     }
 
     /** One look at everything. */
     void round() {
-        schedule.look();
         try {
-            schedule.makeUpForMissedRuns(ledger::lastPaymentMillis);
+            lookAtClock();
             maker.resolveDoubt();
             Optional<Found> conflict = settlement.settle();
             List<Found> slow = settlement.troubles();
@@ -115,6 +114,33 @@ final class PayoutRounds {
                 report(e);
             }
         }
+    }
+
+    /** Runs are due at multiples of the interval since 1970, so that restarts do not change the schedule; with every round where it is zero. */
+    private void lookAtClock() {
+        long slot = slot(context.clock().epochMillis());
+        isNewRunDue |= slot != lastSlot || context.policy().interval().isZero();
+        lastSlot = slot;
+        if (!knowsLastPayment) { // a run that came due while nobody was here is due now
+            long last = ledger.lastPaymentMillis();
+            isNewRunDue |= last != 0 && slot(last) < slot;
+            knowsLastPayment = true;
+        }
+    }
+
+    private long slot(long epochMillis) {
+        Duration interval = context.policy().interval();
+        return interval.isZero() ? 0 : epochMillis / TimeUnit.MILLISECONDS.convert(interval);
+    }
+
+    /** As {@link PayoutStatus.Next#atMillis}. Any thread. */
+    private long nextMillis() {
+        Duration interval = context.policy().interval();
+        if (interval.compareTo(PaymentPolicy.ON_REQUEST) >= 0) {
+            return 0;
+        }
+        long now = context.clock().epochMillis();
+        return interval.isZero() ? now : (slot(now) + 1) * interval.toMillis();
     }
 
     private void report(Throwable failure) {
@@ -155,7 +181,7 @@ final class PayoutRounds {
     }
 
     private boolean isDue() {
-        return schedule.isDue() || !unpaid.isEmpty();
+        return isNewRunDue || !unpaid.isEmpty();
     }
 
     private void run() {
@@ -181,13 +207,13 @@ final class PayoutRounds {
      * @return what is left to do of the run under way
      */
     private PayoutPlan begun(PayoutPlan all) {
-        if (schedule.isDue() && (context.policy().approval() == Approval.AUTOMATIC || approved || all.isEmpty())) {
+        if (isNewRunDue && (context.policy().approval() == Approval.AUTOMATIC || approved || all.isEmpty())) {
             unpaid = BatchSearch.accounts(all.batches());
-            schedule.done();
+            isNewRunDue = false;
             approved = false;
         }
         PayoutPlan others = all.only(account -> !unpaid.contains(account));
-        unapproved = !schedule.isDue() || others.isEmpty()
+        unapproved = !isNewRunDue || others.isEmpty()
                 ? ""
                 : others.payees() + " payees and " + others.total() + " base units wait for approval";
         return all.only(unpaid::contains);
@@ -264,17 +290,17 @@ final class PayoutRounds {
     }
 
     PayoutStatus.Next next() {
-        return planner.next(status.state(), schedule.nextMillis());
+        return planner.next(status.state(), nextMillis());
     }
 
     /** A run is due with the next round. */
     void makeDue() {
-        schedule.makeDue();
+        isNewRunDue = true;
     }
 
     /** As {@link #makeDue}, and it may pay. */
     void approve() {
-        schedule.makeDue();
+        isNewRunDue = true;
         approved = true;
     }
 
@@ -302,71 +328,5 @@ final class PayoutRounds {
                         ? ComponentHealth.up(name, open)
                         : slowness.explain(ComponentHealth.degraded(name, open));
         };
-    }
-
-    /** When a run is due: at multiples of the interval since 1970, so that restarts do not change it. The run's thread. */
-    private static final class PayoutSchedule {
-        private final Duration interval;
-        private final PoolClock clock;
-        private long lastSlot;
-        private boolean knowsHistory;
-        private boolean due;
-
-        /**
-         * @param interval zero: with every look
-         */
-        PayoutSchedule(Duration interval, PoolClock clock) {
-            this.interval = interval;
-            this.clock = clock;
-            this.lastSlot = slot(clock.epochMillis());
-        }
-
-        private long slot(long epochMillis) {
-            return interval.isZero() ? 0 : epochMillis / TimeUnit.MILLISECONDS.convert(interval);
-        }
-
-        /** As {@link PayoutStatus.Next#atMillis}. Any thread. */
-        long nextMillis() {
-            long now = clock.epochMillis();
-            if (interval.compareTo(PaymentPolicy.ON_REQUEST) >= 0) {
-                return 0;
-            }
-            return interval.isZero() ? now : (slot(now) + 1) * interval.toMillis();
-        }
-
-        /** Looks at the clock. */
-        void look() {
-            long slot = slot(clock.epochMillis());
-            due |= slot != lastSlot || interval.isZero();
-            lastSlot = slot;
-        }
-
-        /**
-         * A run that came due while nobody was here is due now: a pool that restarts often pays all the same.
-         *
-         * @param lastPaymentMillis asked once: when the last payment was decided, or payouts began; milliseconds since 1970, 0 when neither
-         *     is known
-         */
-        void makeUpForMissedRuns(LongSupplier lastPaymentMillis) {
-            if (!knowsHistory) {
-                long last = lastPaymentMillis.getAsLong();
-                due |= last != 0 && slot(last) < lastSlot;
-                knowsHistory = true;
-            }
-        }
-
-        boolean isDue() {
-            return due;
-        }
-
-        /** Somebody wants it now. */
-        void makeDue() {
-            due = true;
-        }
-
-        /** The run is made. */
-        void done() {
-            due = false;
-        }
     }
 }
