@@ -1,7 +1,5 @@
 package io.otedama.snapshot;
 
-import io.otedama.spi.JournalCursor;
-import io.otedama.spi.RecordType;
 import io.otedama.spi.ShareJournal;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -38,14 +36,10 @@ public final class MergedRetention implements LongConsumer {
 
     /** Also behind what is retained: who has an address there, and with which number, older records say. */
     private boolean findCoins() {
-        try (JournalCursor cursor = journal.readWithoutShares(Math.max(journal.firstSequence(), searched + 1))) {
-            while (cursor.next()) {
-                if (cursor.record().type() == RecordType.MERGED) {
-                    return true;
-                }
-                searched = cursor.record().sequence();
-            }
-        }
-        return false;
+        long end = journal.durableSequence();
+        boolean found = !CoinsStart.chains(journal, Math.max(journal.firstSequence(), searched + 1))
+                .isEmpty();
+        searched = found ? searched : end;
+        return found;
     }
 }
