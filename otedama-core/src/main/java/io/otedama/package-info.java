@@ -13,7 +13,7 @@
  * </pre>
  *
  * <p>{@code Pool} guards the life cycle. {@code PoolParts} makes, starts and closes the parts; its start returns a {@code RunningPool}, which
- * answers questions.
+ * answers questions. {@code PoolBooks} opens the books of every coin.
  */
 @NullMarked
 package io.otedama;

@@ -1,5 +1,5 @@
 /**
- * The deterministic state machine between journal and ledger. Rank 6.
+ * Applies journal records to the books, and decides what each of them posts; {@code ledger} holds the postings. Rank 6.
  *
  * <pre>
  *   journal record --apply--> Accounting -> CreditBook      work per worker
@@ -13,6 +13,7 @@
  *                                        -> CarriedDebts    debts that those coinbases pay beside
  *                                        -> Decisions       terms, corrections, payments and joined accounts; refuses what takes more than is owed
  *                                        -> PaymentBook, Ledger
+ *   MergedBooks     a second Accounting for a merged coin, which reads the same journal through MergedJournal
  *   PayoutOutlook   how the next block would be shared, and what other terms would do
  *   CoinbaseClaims  read from the books for the next coinbase: shares and debts, and which of them it pays
  * </pre>

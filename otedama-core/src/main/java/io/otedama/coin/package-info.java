@@ -1,14 +1,20 @@
 /**
- * What a pool has of each coin: its own, and those that are mined along. Rank 9: sees all but the front door. Not exported.
+ * Keeps the books, blocks and payments of one coin. A pool has one {@code CoinBooks} for its own coin and one for each merged coin, so that
+ * every rule here holds for all of them. Rank 9: sees all but {@code host} and the front door. Not exported.
  *
  * <pre>
- *   BooksGate -> CoinBooks -> BlockTracker     what the chain says of found blocks -> BlockRecord -> books
- *                          -> PayoutRun        what miners are owed -> wallet
- *                          -> DirectSplits     what a coinbase pays itself
- *                          -> LateBlocks       blocks that the journal missed, weighed by PastBooks
- *   PoolBlocks, MergedBlocks -> CoinBooks       found blocks of the own and of merged chains enter the books
- *   at a start: TermsChange, AddressSpellings, UnpayableAccounts, UnfollowedPayments
+ *   PoolBlocks, MergedBlocks -> CoinBooks        found blocks of the own and of merged chains enter the books
+ *
+ *   CoinBooks -> BlockTracker    asks the chain what became of a block -> BlockRecord -> BooksGate
+ *             -> PayoutRun       sends miners what they are owed
+ *             -> DirectSplits    says whom a coinbase pays itself
+ *             -> LateBlocks      records blocks that the journal missed, weighed by PastBooks
+ *
+ *   at a start      TermsChange, AddressSpellings write records; UnpayableAccounts, UnfollowedPayments, AbsentCoins warn
+ *   without a pool  OfflineReplay recomputes the books; OfflineBooks goes on writing them
  * </pre>
+ *
+ * <p>Only the journal tells coins apart: it wraps the records of a merged coin, and {@code MergedJournal} unwraps them.
  */
 @NullMarked
 package io.otedama.coin;

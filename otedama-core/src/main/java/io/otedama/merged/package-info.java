@@ -6,7 +6,7 @@
  *                     \-- another previous block: TemplateFollower makes a job for everybody
  *   MergedMining -> MergedJob: tree, commitment, slots and branches of one job, kept with it
  *                     \-- a share that meets the easiest target -> AuxPow -> AuxPowRules -> ChildBlocks -> the chain's BlockSender
- *   MergedListener    hears of each block once before its proof goes out, and of each answer
+ *   MergedListener    gets each block once before its proof goes out, and each answer; in a pool it is coin.MergedBlocks
  * </pre>
  */
 @NullMarked
