@@ -297,7 +297,10 @@ public final class Federation implements BlockRelay {
         merged.values().forEach(MergedExchange::close);
     }
 
-    /** What there is once the federation belongs to a pool. Takes what comes from the event loop to the federation's own thread. */
+    /**
+     * The parts that exist once the federation belongs to a pool. Takes what comes from the event loop to the federation's
+     * own thread.
+     */
     private final class Attachment implements LinkListener {
         private final OwnDaemons daemons;
         private final TipWatch tips;
@@ -308,8 +311,7 @@ public final class Federation implements BlockRelay {
         Attachment(CoinNode node, Network network) {
             daemons = OwnDaemons.of(node);
             tips = new TipWatch(System::nanoTime, watch, ProofCheck.decides(network));
-            FetchContext with = new FetchContext(
-                    daemons, work, System::nanoTime, new ProofCheck(network), new KnownHeaders(), tips);
+            FetchContext with = new FetchContext(daemons, work, network, tips);
             blocks = new BlockExchange(with, relay);
             links = new Links(identity, members, new Greeting(network, name, software()), this);
             others = new MemberMessages(

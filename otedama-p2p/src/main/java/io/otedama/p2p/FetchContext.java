@@ -2,6 +2,7 @@ package io.otedama.p2p;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.p2p.OwnNodes.Answer;
 import io.otedama.p2p.OwnNodes.Holding;
 import java.math.BigInteger;
@@ -18,6 +19,11 @@ import java.util.function.LongSupplier;
  */
 record FetchContext(
         OwnNodes nodes, Executor own, LongSupplier clock, ProofCheck proof, KnownHeaders shown, ForkWatch forks) {
+    /** By the system's clock, and with no header known yet. */
+    FetchContext(OwnNodes nodes, Executor own, Network network, ForkWatch forks) {
+        this(nodes, own, System::nanoTime, new ProofCheck(network), new KnownHeaders(), forks);
+    }
+
     /** As {@link OwnNodes#submit}. This and the following answer on the thread of the rest. */
     void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
         nodes.submit(rawBlock, hash, parent, onOwnThread(then));

@@ -170,7 +170,11 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
                 then);
     }
 
-    /** Questions have threads of their own: a new block waits neither for them nor behind them. Who gets {@code busy} asks again. */
+    /**
+     * Questions have threads of their own: a new block waits neither for them nor behind them.
+     *
+     * @param busy the answer when too many wait; the caller asks again
+     */
     private static <T> void ask(Executor thread, Supplier<T> question, T busy, Consumer<T> then) {
         if (!Threads.offer(thread, () -> then.accept(question.get()))) {
             then.accept(busy);

@@ -4,7 +4,7 @@
  *
  * <pre>
  *   CoreWallet (CoreWalletBuilder)   each task whole or not at all: CallCircuit; first WalletAbilities: what can this daemon do?
- *     |-- prepare    TransactionMaker: CoinSelection -> fund -> share the fee -> lock -> KeyUnlock( sign ) -> will it be relayed?
+ *     |-- prepare    TransactionMaker: CoinSelection -> fund -> share the fee -> lock -> KeyUnlock( sign ) -> relay check
  *     |-- raise      TransactionRaiser: the same coins and payments, less change
  *     |-- find, sentSince, owns   SendHistory
  *     |-- broadcast  send; whatever is unclear, ask TransactionTracker

@@ -97,7 +97,10 @@ record Sql(Connection connection) {
         return found;
     }
 
-    /** A step of a schema, from this package's resources, which have a folder for each database. No text in a script has a semicolon. */
+    /**
+     * Runs a step of a schema from this package's resources, which have a folder for each database. No text in a script
+     * has a semicolon.
+     */
     void script(String name) throws SQLException {
         try (InputStream in = Sql.class.getResourceAsStream(name);
                 Statement statement = connection.createStatement()) {
