@@ -52,10 +52,6 @@ public record PasswordOptions(
                 .toString());
     }
 
-    static PasswordOptions parse(String password) {
-        return parse("", password);
-    }
-
     private static PasswordOptions read(String wishes) {
         Difficulty fixed = null;
         Difficulty start = null;

@@ -14,22 +14,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PasswordOptionsTest {
     @Test
     void rule18_fixedStartAndMinimumAreRead() {
-        PasswordOptions o = PasswordOptions.parse("x,d=1024; sd = 16 ;md=0.5,c=BTC");
+        PasswordOptions o = PasswordOptions.parse("", "x,d=1024; sd = 16 ;md=0.5,c=BTC");
         assertThat(o.fixed()).isEqualTo(Difficulty.of(1024));
         assertThat(o.start()).isEqualTo(Difficulty.of(16));
         assertThat(o.minimum()).isEqualTo(Difficulty.of("0.5"));
-        assertThat(PasswordOptions.parse("diff=3").fixed()).isEqualTo(Difficulty.of(3));
-        assertThat(PasswordOptions.parse("D=500,000; MD=1,024,sd=7").toString())
-                .isEqualTo(PasswordOptions.parse("d=500000;md=1024;sd=7").toString())
+        assertThat(PasswordOptions.parse("", "diff=3").fixed()).isEqualTo(Difficulty.of(3));
+        assertThat(PasswordOptions.parse("", "D=500,000; MD=1,024,sd=7").toString())
+                .isEqualTo(PasswordOptions.parse("", "d=500000;md=1024;sd=7").toString())
                 .contains("500000");
-        assertThat(PasswordOptions.parse("x d=512 sd = 7").toString())
-                .isEqualTo(PasswordOptions.parse("d=512,sd=7").toString());
-        assertThat(PasswordOptions.parse("d=512 x").fixed()).isEqualTo(Difficulty.of(512));
-        assertThat(PasswordOptions.parse("d=500 000").fixed()).isNull();
-        assertThat(PasswordOptions.parse("d=1e3").fixed()).isEqualTo(Difficulty.of(1000));
-        assertThat(PasswordOptions.parse("d=1e99").fixed()).isEqualTo(Difficulty.MAX);
-        assertThat(PasswordOptions.parse("d=.000000000000000000000001").fixed()).isEqualTo(null);
-        assertThat(PasswordOptions.parse("d=1e-99").fixed()).isEqualTo(Difficulty.MIN);
+        assertThat(PasswordOptions.parse("", "x d=512 sd = 7").toString())
+                .isEqualTo(PasswordOptions.parse("", "d=512,sd=7").toString());
+        assertThat(PasswordOptions.parse("", "d=512 x").fixed()).isEqualTo(Difficulty.of(512));
+        assertThat(PasswordOptions.parse("", "d=500 000").fixed()).isNull();
+        assertThat(PasswordOptions.parse("", "d=1e3").fixed()).isEqualTo(Difficulty.of(1000));
+        assertThat(PasswordOptions.parse("", "d=1e99").fixed()).isEqualTo(Difficulty.MAX);
+        assertThat(PasswordOptions.parse("", "d=.000000000000000000000001").fixed())
+                .isEqualTo(null);
+        assertThat(PasswordOptions.parse("", "d=1e-99").fixed()).isEqualTo(Difficulty.MIN);
     }
 
     @ParameterizedTest
@@ -61,7 +62,7 @@ class PasswordOptionsTest {
                 "d=9999999999999999999999999"
             })
     void rule20_nonsenseChangesNothing(String password) {
-        PasswordOptions o = PasswordOptions.parse(password);
+        PasswordOptions o = PasswordOptions.parse("", password);
         if (password.equals("d=1,")) {
             assertThat(o.fixed()).isEqualTo(Difficulty.ONE);
         } else {
@@ -83,13 +84,13 @@ class PasswordOptionsTest {
                 "d=\n\""
             })
     void aWishThatIsNoDifficultyIsAnsweredWithTheForm(String password) {
-        assertThat(PasswordOptions.parse(password).remark()).matches("'[ -~]+' is no difficulty: write d=1024.*");
+        assertThat(PasswordOptions.parse("", password).remark()).matches("'[ -~]+' is no difficulty: write d=1024.*");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "123", "d", "D=1,024", "difficulty=5", "d: 64", "c=BTC", "secret", "domino5"})
     void whatIsNoSuchWishGetsNoAnswer(String password) {
-        assertThat(PasswordOptions.parse(password).remark()).isEmpty();
+        assertThat(PasswordOptions.parse("", password).remark()).isEmpty();
     }
 
     @Test
@@ -101,13 +102,13 @@ class PasswordOptionsTest {
         assertThat(PasswordOptions.parse("a.d=7", "d=8").fixed())
                 .as("the password's word counts")
                 .isEqualTo(Difficulty.of(8));
-        assertThat(PasswordOptions.parse("rod=7.id=8", "")).isEqualTo(PasswordOptions.parse(""));
+        assertThat(PasswordOptions.parse("rod=7.id=8", "")).isEqualTo(PasswordOptions.parse("", ""));
     }
 
     @Test
     void rule20_nonsenseTakesNothingBack() {
-        assertThat(PasswordOptions.parse("d=8,d=junk").fixed()).isEqualTo(Difficulty.of(8));
-        assertThat(PasswordOptions.parse("d=8,diff=9").fixed()).isEqualTo(Difficulty.of(9));
+        assertThat(PasswordOptions.parse("", "d=8,d=junk").fixed()).isEqualTo(Difficulty.of(8));
+        assertThat(PasswordOptions.parse("", "d=8,diff=9").fixed()).isEqualTo(Difficulty.of(9));
     }
 
     @Test
@@ -119,8 +120,8 @@ class PasswordOptionsTest {
             for (int n = random.nextInt(30); n > 0; n--) {
                 text.append(alphabet.charAt(random.nextInt(alphabet.length())));
             }
-            assertThat(PasswordOptions.parse(text.toString())).isNotNull();
-            assertThat(PasswordOptions.parse(new String(random.bytes(40), StandardCharsets.UTF_8)))
+            assertThat(PasswordOptions.parse("", text.toString())).isNotNull();
+            assertThat(PasswordOptions.parse("", new String(random.bytes(40), StandardCharsets.UTF_8)))
                     .isNotNull();
         }
     }

@@ -13,9 +13,9 @@ class SessionMemoryTest {
     @Test
     void ofALongPasswordOnlyTheBeginningIsRead() {
         String filling = "x".repeat(PasswordOptions.MAX_CHARS - 4);
-        assertThat(PasswordOptions.parse(filling + ",d=7").fixed()).isEqualTo(Difficulty.of(7));
-        assertThat(PasswordOptions.parse(filling + ",d=75").fixed()).isEqualTo(Difficulty.of(7));
-        assertThat(PasswordOptions.parse(filling + "x;d=7").fixed()).isNull();
+        assertThat(PasswordOptions.parse("", filling + ",d=7").fixed()).isEqualTo(Difficulty.of(7));
+        assertThat(PasswordOptions.parse("", filling + ",d=75").fixed()).isEqualTo(Difficulty.of(7));
+        assertThat(PasswordOptions.parse("", filling + "x;d=7").fixed()).isNull();
     }
 
     @Test

@@ -35,7 +35,7 @@ final class JobFanOut {
             if (recording != null) {
                 recording.end(job.number(), job.height(), job.purpose().name(), loops);
             }
-            metrics.fannedOut(tookNs); // last: who sees it counted finds it recorded
+            metrics.fanOutLatency.record(tookNs); // last: who sees it counted finds it recorded
         }
     }
 }

@@ -20,9 +20,13 @@ public final class ServerMetrics {
     public final Counter slowConsumers;
     public final Counter superseded;
     public final Counter timedOut;
+    /** Of shares that had to wait for their verdict; those refused at once would hide the others. */
+    public final LatencyRecorder shareLatency;
+
+    final LatencyRecorder fanOutLatency;
+
     private final MetricsSink sink;
-    private final LatencyRecorder shareLatency;
-    private final LatencyRecorder fanOutLatency;
+
     private final Map<ShareVerdict, Counter> verdicts = new EnumMap<>(ShareVerdict.class);
 
     ServerMetrics(MetricsSink sink) {
@@ -53,16 +57,6 @@ public final class ServerMetrics {
     Gauge open(String protocol, DoubleSupplier count) {
         return sink.gauge(
                 "stratum.connections.open." + protocol, "Connections open now that speak this protocol", count);
-    }
-
-    /** Every loop has written a job. */
-    void fannedOut(long latencyNs) {
-        fanOutLatency.record(latencyNs);
-    }
-
-    /** A share had to wait for its verdict; those refused at once would hide the others. */
-    public void waited(long latencyNs) {
-        shareLatency.record(latencyNs);
     }
 
     public void answered(ShareVerdict verdict) {

@@ -150,10 +150,9 @@ final class TemplateRelay implements TemplateSource {
 
     /** As high as the node, on another block. */
     private boolean isElsewhere() {
-        TemplateUpdate fromNode = nodeLatest;
-        return fromNode != null
-                && fromNode.template().height() == providerHeight
-                && !fromNode.template().previousBlock().equals(providerTip);
+        return nodeLatest != null
+                && nodeLatest.template().height() == providerHeight
+                && !nodeLatest.template().previousBlock().equals(providerTip);
     }
 
     /** The provider gives the work, and the node has just said that it is on the same block. */

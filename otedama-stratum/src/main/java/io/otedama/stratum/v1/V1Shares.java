@@ -100,7 +100,7 @@ final class V1Shares {
     /** The verdict of a submit that was pending. */
     void onVerdict(long token, ShareVerdict verdict) {
         int place = inFlight.oldestMark();
-        loop.terms().metrics().waited(loop.nowNs() - inFlight.remove());
+        loop.terms().metrics().shareLatency.record(loop.nowNs() - inFlight.remove());
         answer(token, verdict);
         judge(place, verdict);
     }

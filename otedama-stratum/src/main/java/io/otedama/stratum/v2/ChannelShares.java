@@ -123,7 +123,7 @@ final class ChannelShares {
     /** The verdict of a submit that was pending. */
     void onVerdict(MiningChannel channel, long token, ShareVerdict verdict) {
         inFlight--;
-        loop.terms().metrics().waited(loop.nowNs() - channel.inFlight.remove());
+        loop.terms().metrics().shareLatency.record(loop.nowNs() - channel.inFlight.remove());
         answer(channel, token, verdict);
     }
 

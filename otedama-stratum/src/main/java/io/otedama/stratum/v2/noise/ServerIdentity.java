@@ -49,11 +49,6 @@ public final class ServerIdentity {
         this.random = random;
     }
 
-    /** What miners configure. */
-    AuthorityKey authorityKey() {
-        return authority.publicKey();
-    }
-
     /** What a handshake that begins now uses to its end. */
     Current current() {
         long now = epochSeconds();

@@ -34,7 +34,7 @@ class ServerIdentityTest {
     @Test
     void itsCertificateIsGoodNow() throws HandshakeException {
         ServerIdentity.Current current = identity.current();
-        current.certificate().verify(identity.authorityKey(), current.keys().publicX(), START);
+        current.certificate().verify(authority.publicKey(), current.keys().publicX(), START);
         assertThat(current.certificate().validFrom()).isEqualTo(START - HOUR);
         assertThat(current.certificate().notValidAfter()).isEqualTo(START + 24 * HOUR);
     }
@@ -56,13 +56,13 @@ class ServerIdentityTest {
         identity.current();
         clock.epochSeconds = START - 48 * HOUR;
         ServerIdentity.Current current = identity.current();
-        current.certificate().verify(identity.authorityKey(), current.keys().publicX(), clock.epochSeconds);
+        current.certificate().verify(authority.publicKey(), current.keys().publicX(), clock.epochSeconds);
     }
 
     @Test
     void aHandshakeAcrossARenewalStillWorks() throws HandshakeException {
         ServerIdentity.Current first = identity.current();
-        NoiseInitiator initiator = new NoiseInitiator(identity.authorityKey(), RANDOM);
+        NoiseInitiator initiator = new NoiseInitiator(authority.publicKey(), RANDOM);
         clock.epochSeconds += 13 * HOUR;
         identity.current();
         NoiseResponder.Answer answer =
