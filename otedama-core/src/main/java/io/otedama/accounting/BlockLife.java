@@ -13,7 +13,6 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.WeighingRecord;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +83,7 @@ final class BlockLife {
     void onFound(Hash256 hash, int finder) {
         if (!matured.contains(hash)) {
             live.computeIfAbsent(hash, h -> weigh(h, finder));
-            forgetDead();
+            RecentMap.trim(live.values(), block -> !block.posted, MAX_DEAD);
         }
     }
 
@@ -242,17 +241,6 @@ final class BlockLife {
         }
     }
 
-    private void forgetDead() {
-        long dead = dead();
-        Iterator<UnsettledBlock> oldest = live.values().iterator();
-        while (dead > MAX_DEAD && oldest.hasNext()) {
-            if (!oldest.next().posted) {
-                oldest.remove();
-                dead--;
-            }
-        }
-    }
-
     /**
      * Lets go of orphans that nothing can depend on any more.
      *
@@ -268,10 +256,6 @@ final class BlockLife {
                         && !block.hasOpenRound();
             });
         }
-    }
-
-    private long dead() {
-        return live.values().stream().filter(block -> !block.posted).count();
     }
 
     /** Whether there are blocks that end rounds, and may leave the chain or have left it, so that the next one takes them over. */
@@ -335,7 +319,8 @@ final class BlockLife {
         if (format >= BookRules.RECALL) {
             late.read(in);
         }
-        if (dead() < MAX_DEAD) { // else a round may have been forgotten since a block was shared by it
+        long dead = live.values().stream().filter(block -> !block.posted).count();
+        if (dead < MAX_DEAD) { // else a round may have been forgotten since a block was shared by it
             forEachImmature(this::recall);
         }
     }

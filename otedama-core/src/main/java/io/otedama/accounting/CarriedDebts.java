@@ -1,6 +1,7 @@
 package io.otedama.accounting;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
@@ -8,7 +9,6 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -66,7 +66,7 @@ public final class CarriedDebts {
             lastPaid = carry.amounts;
             lastMature = hash;
         }
-        forgetLost();
+        RecentMap.trim(blocks.values(), lost -> !lost.stands, MAX_LOST);
     }
 
     private void promise(Carry carry, boolean stands) {
@@ -119,17 +119,6 @@ public final class CarriedDebts {
             debt.promised = Math.addExact(debt.promised, moved.promised);
             debt.held = Math.addExact(debt.held, moved.held);
             debt.advance = Math.addExact(debt.advance, moved.advance);
-        }
-    }
-
-    private void forgetLost() {
-        long lost = blocks.values().stream().filter(carry -> !carry.stands).count();
-        Iterator<Carry> oldest = blocks.values().iterator();
-        while (lost > MAX_LOST && oldest.hasNext()) {
-            if (!oldest.next().stands) {
-                oldest.remove();
-                lost--;
-            }
         }
     }
 

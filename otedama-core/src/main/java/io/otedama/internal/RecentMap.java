@@ -1,9 +1,12 @@
 package io.otedama.internal;
 
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** A map of at most so many entries: a further one drives out the oldest. One thread. */
 public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
@@ -34,6 +37,17 @@ public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
     /** As {@link #set}, for any thread. */
     public static <T> Set<T> sharedSet(int most) {
         return Collections.synchronizedSet(set(most));
+    }
+
+    /** Removes the oldest of those that count, until at most so many of them are left. */
+    public static <T> void trim(Collection<T> oldestFirst, Predicate<T> counts, int most) {
+        long surplus = oldestFirst.stream().filter(counts).count() - most;
+        for (Iterator<T> next = oldestFirst.iterator(); surplus > 0; ) {
+            if (counts.test(next.next())) {
+                next.remove();
+                surplus--;
+            }
+        }
     }
 
     @Override

@@ -1,13 +1,14 @@
 package io.otedama.snapshot;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
 import io.otedama.session.Worker;
 import io.otedama.share.DuplicateFilter;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import java.util.ArrayDeque;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /**
  * How far back a start has to read for what the books do not have. One thread.
@@ -27,9 +28,9 @@ final class ReplayReach {
 
     private final JobRecord job = new JobRecord();
 
-    // as the duplicate filter: most recently current first
-    private final @Nullable Hash256[] blocks = new Hash256[DuplicateFilter.BLOCKS_KEPT];
-    private final long[] entered = new long[DuplicateFilter.BLOCKS_KEPT];
+    /** The record with which each previous block entered; they leave as in the duplicate filter. */
+    private final Map<Hash256, Long> entered = RecentMap.byUse(DuplicateFilter.BLOCKS_KEPT);
+
     private final ArrayDeque<Mark> marks = new ArrayDeque<>(MAX_MARKS + 1);
 
     /** In the order of the journal, from its first record or from an earlier answer of {@link #from} on. */
@@ -38,7 +39,7 @@ final class ReplayReach {
             return;
         }
         job.wrap(record);
-        onPreviousBlock(job.previousBlock(), record.sequence());
+        entered.putIfAbsent(job.previousBlock(), record.sequence()); // a use, also when it is there
         Mark last = marks.peekLast();
         if (last == null || record.epochMillis() - last.epochMillis >= MARK_MS) {
             marks.add(new Mark(record.epochMillis(), record.sequence()));
@@ -48,19 +49,6 @@ final class ReplayReach {
         }
     }
 
-    private void onPreviousBlock(Hash256 block, long sequence) {
-        int at = 0;
-        while (at < blocks.length && !block.equals(blocks[at])) {
-            at++;
-        }
-        long since = at < blocks.length ? entered[at] : sequence;
-        int from = Math.min(at, blocks.length - 1);
-        System.arraycopy(blocks, 0, blocks, 1, from);
-        System.arraycopy(entered, 0, entered, 1, from);
-        blocks[0] = block;
-        entered[0] = since;
-    }
-
     /**
      * The first record that a start has to read.
      *
@@ -68,12 +56,7 @@ final class ReplayReach {
      * @param epochMillis its time
      */
     long from(long sequence, long epochMillis) {
-        long first = sequence + 1;
-        for (int i = 0; i < blocks.length; i++) {
-            if (blocks[i] != null) {
-                first = Math.min(first, entered[i]);
-            }
-        }
+        long first = entered.values().stream().reduce(sequence + 1, Math::min);
         for (Mark mark : marks) {
             if (epochMillis - mark.epochMillis <= Worker.REMEMBER_MILLIS) {
                 first = Math.min(first, mark.sequence);
