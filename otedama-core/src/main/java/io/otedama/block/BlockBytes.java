@@ -8,7 +8,6 @@ import io.otedama.spi.FoundBlock;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,20 +55,6 @@ final class BlockBytes {
         if (known == null || !known.isOf(template)) {
             ready.set(new Unsolved(template.transactions(), unsolved.front().length, unsolved.toBytes()));
         }
-    }
-
-    /** As {@link #of}, made by whoever asks first, once. */
-    Supplier<byte[]> later(FoundBlock block, @Nullable BlockTemplate template) {
-        return new Supplier<>() {
-            private byte @Nullable [] made;
-
-            @Override
-            public synchronized byte[] get() {
-                byte[] all = made == null ? of(block, template) : made;
-                made = all;
-                return all;
-            }
-        };
     }
 
     /**

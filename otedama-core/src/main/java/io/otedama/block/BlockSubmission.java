@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -181,13 +180,12 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         private final BlockMeters.Course course;
         private final Solution solution;
         private final FoundBlock block;
-        private final Supplier<byte[]> rawBlock;
+        private byte @Nullable [] rawBlock;
 
         private Solved(BlockMeters.Course course) {
             this.course = course;
             this.solution = course.solution();
             this.block = BlockAssembler.assemble(solution);
-            this.rawBlock = bytes.later(block, solution.job().template());
         }
 
         @Override
@@ -200,9 +198,13 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             return block.height();
         }
 
+        /** Made by whoever asks first, once. */
         @Override
-        public byte[] bytes() {
-            return rawBlock.get();
+        public synchronized byte[] bytes() {
+            if (rawBlock == null) {
+                rawBlock = bytes.of(block, solution.job().template());
+            }
+            return rawBlock;
         }
 
         @Override

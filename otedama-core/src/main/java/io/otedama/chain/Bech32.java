@@ -1,5 +1,6 @@
 package io.otedama.chain;
 
+import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 import java.util.Locale;
 
@@ -14,7 +15,7 @@ final class Bech32 {
     static final String CHARSET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
     static final int CHECKSUM_DIGITS = 6;
 
-    private static final int[] GENERATOR = {0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3};
+    private static final long[] GENERATOR = {0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3};
 
     private Bech32() {}
 
@@ -82,12 +83,17 @@ final class Bech32 {
     static String encode(String prefix, byte[] digits, Variant variant) {
         byte[] padded = Arrays.copyOf(digits, digits.length + CHECKSUM_DIGITS);
         int checksum = polymod(prefix, padded) ^ variant.constant;
-        StringBuilder text = new StringBuilder(prefix).append('1');
+        return prefix + '1' + text(digits, checksum, CHECKSUM_DIGITS);
+    }
+
+    /** Digits of five bits, and behind them a checksum of so many more. */
+    static String text(byte[] digits, long checksum, int checksumDigits) {
+        StringBuilder text = new StringBuilder();
         for (byte digit : digits) {
             text.append(CHARSET.charAt(digit));
         }
-        for (int i = CHECKSUM_DIGITS - 1; i >= 0; i--) {
-            text.append(CHARSET.charAt(checksum >>> (5 * i) & 31));
+        for (int i = checksumDigits - 1; i >= 0; i--) {
+            text.append(CHARSET.charAt((int) (checksum >>> (5 * i)) & 31));
         }
         return text.toString();
     }
@@ -130,27 +136,34 @@ final class Bech32 {
 
     /** The checksum's remainder over prefix and digits, those of the checksum included. */
     static int polymod(String prefix, byte[] digits) {
-        int c = 1;
+        byte[] upper = new byte[prefix.length() + 1]; // and a zero
         for (int i = 0; i < prefix.length(); i++) {
-            c = step(c, prefix.charAt(i) >>> 5);
+            upper[i] = (byte) (prefix.charAt(i) >>> 5);
         }
-        c = step(c, 0);
-        for (int i = 0; i < prefix.length(); i++) {
-            c = step(c, prefix.charAt(i) & 31);
-        }
-        for (byte digit : digits) {
-            c = step(c, digit);
-        }
-        return c;
+        return (int) remainder(ByteArrays.concat(upper, lowerBits(prefix), digits), GENERATOR, CHECKSUM_DIGITS);
     }
 
-    private static int step(int remainder, int digit) {
-        int top = remainder >>> 25;
-        int next = (remainder & 0x1ffffff) << 5 ^ digit;
-        for (int i = 0; i < GENERATOR.length; i++) {
-            next ^= (top >>> i & 1) * GENERATOR[i];
+    /** The lower five bits of each character. */
+    static byte[] lowerBits(String prefix) {
+        byte[] lower = new byte[prefix.length()];
+        for (int i = 0; i < lower.length; i++) {
+            lower[i] = (byte) (prefix.charAt(i) & 31);
         }
-        return next;
+        return lower;
+    }
+
+    /** Of digits, by the code with this generator whose checksums have so many digits. */
+    static long remainder(byte[] digits, long[] generator, int checksumDigits) {
+        int shift = 5 * (checksumDigits - 1);
+        long remainder = 1;
+        for (byte digit : digits) {
+            long top = remainder >>> shift;
+            remainder = (remainder & ((1L << shift) - 1)) << 5 ^ digit;
+            for (int i = 0; i < generator.length; i++) {
+                remainder ^= (top >>> i & 1) * generator[i];
+            }
+        }
+        return remainder;
     }
 
     /**

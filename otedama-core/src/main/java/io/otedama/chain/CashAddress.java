@@ -71,37 +71,12 @@ final class CashAddress {
     static String encode(String prefix, boolean ofScript, byte[] hash) {
         byte[] payload = ByteArrays.concat(new byte[] {(byte) (ofScript ? 1 << TYPE_SHIFT : 0)}, hash);
         byte[] data = Bech32.toDigits(payload);
-        byte[] digits = Arrays.copyOf(data, data.length + CHECKSUM_DIGITS);
-        long checksum = checksum(prefix, digits);
-        for (int i = 0; i < CHECKSUM_DIGITS; i++) {
-            digits[data.length + i] = (byte) (checksum >>> (5 * (CHECKSUM_DIGITS - 1 - i)) & 31);
-        }
-        StringBuilder text = new StringBuilder();
-        for (byte digit : digits) {
-            text.append(Bech32.CHARSET.charAt(digit));
-        }
-        return text.toString();
+        return Bech32.text(data, checksum(prefix, Arrays.copyOf(data, data.length + CHECKSUM_DIGITS)), CHECKSUM_DIGITS);
     }
 
     /** 0 when the last digits are the right ones; those, when they are zeros. */
     private static long checksum(String prefix, byte[] digits) {
-        long c = 1;
-        for (int i = 0; i < prefix.length(); i++) {
-            c = step(c, prefix.charAt(i) & 31);
-        }
-        c = step(c, 0);
-        for (byte digit : digits) {
-            c = step(c, digit);
-        }
-        return c ^ 1;
-    }
-
-    private static long step(long remainder, int digit) {
-        long top = remainder >>> 35;
-        long next = (remainder & 0x7ffffffffL) << 5 ^ digit;
-        for (int i = 0; i < GENERATOR.length; i++) {
-            next ^= (top >>> i & 1) * GENERATOR[i];
-        }
-        return next;
+        byte[] covered = ByteArrays.concat(Bech32.lowerBits(prefix), new byte[1], digits);
+        return Bech32.remainder(covered, GENERATOR, CHECKSUM_DIGITS) ^ 1;
     }
 }

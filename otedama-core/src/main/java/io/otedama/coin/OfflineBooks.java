@@ -7,7 +7,6 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.JournalException;
 import io.otedama.internal.SafeClose;
 import io.otedama.metrics.InMemoryMetrics;
-import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.MergedGate;
@@ -52,7 +51,7 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
         Accounting books = new OfflineReplay(journal, snapshots, progress, LOG::warn).latest();
         Network own = chain(books);
         SharePipeline pipeline = pipeline(journal, books, own, errors);
-        return new OfflineBooks(pipeline, pipeline, own, paysInCoinbases(books));
+        return new OfflineBooks(pipeline, pipeline, own, books.outlook().direct() != DirectPayment.NONE);
     }
 
     /**
@@ -75,11 +74,6 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
                         books.bootNumber() == 0
                                 ? "the journal is empty: no pool has started with it"
                                 : "the journal is of a chain that is not built in, block 0 " + books.genesis()));
-    }
-
-    private static boolean paysInCoinbases(Accounting books) {
-        PayoutBook book = books.book();
-        return book != null && book.direct() != DirectPayment.NONE;
     }
 
     /** The books of a coin that is mined along, whose records go through the same pipeline. Closing one closes both. */
