@@ -59,7 +59,7 @@ final class JobPublishing implements JobPublisher {
             JobTable table,
             SharePipeline pipeline,
             EventBus events,
-            PoolSettings settings,
+            PoolSetup settings,
             long multiplier,
             CoinBooks own,
             CoinbaseSplitSource splits,

@@ -58,7 +58,7 @@ public record MergedCoin(
         return chain.rules().ticker();
     }
 
-    MinedCoin mined(PoolSettings pool) {
+    MinedCoin mined(PoolSetup pool) {
         return new MinedCoin(
                 chain,
                 MinedCoin.Label.of(ticker()),

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class Pool implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Pool.class);
 
-    private final PoolSettings settings;
+    private final PoolSetup settings;
     private final EventBus events;
     private final CompletableFuture<PoolState> termination = new CompletableFuture<>();
     private final MemoryShortage memory = new MemoryShortage();
@@ -57,7 +57,7 @@ public final class Pool implements AutoCloseable {
     private volatile PoolState state = PoolState.NEW;
     private volatile @Nullable PoolState last; // how it ended; written under the lock
 
-    Pool(PoolSettings settings) {
+    Pool(PoolSetup settings) {
         this.settings = settings;
         this.events = new EventBus(failFast());
         settings.listeners.forEach(events::add);

@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
 final class PoolBooks implements AutoCloseable {
     private static final int BOOT_BYTES = 256;
 
-    private final PoolSettings settings;
+    private final PoolSetup settings;
     private final Network chain;
     private final WorkerTable workers;
     private final Accounting accounting;
@@ -75,7 +75,7 @@ final class PoolBooks implements AutoCloseable {
     private long boot;
 
     PoolBooks(
-            PoolSettings settings,
+            PoolSetup settings,
             Network chain,
             ProofOfWork pow,
             WorkerTable workers,

@@ -40,7 +40,7 @@ import java.util.function.Function;
  * without the network and lists all mistakes at once; the pool owns what it is given and closes it. A builder makes one pool.
  * A setter that has no use for null refuses it at once, by its own name.
  */
-public final class PoolBuilder extends PoolSettings {
+public final class PoolBuilder extends PoolSetup {
     /** Workers known at one time unless said otherwise. */
     public static final int DEFAULT_MAX_WORKERS = 1 << 20;
 
@@ -309,7 +309,7 @@ public final class PoolBuilder extends PoolSettings {
         if (built) {
             throw new IllegalStateException("this builder has built its pool: begin another one with Pool.builder()");
         }
-        PoolSettings settings = copy();
+        PoolSetup settings = copy();
         settings.requireGood(network);
         built = true;
         return new Pool(settings);

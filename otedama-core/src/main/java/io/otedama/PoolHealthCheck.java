@@ -36,7 +36,7 @@ final class PoolHealthCheck implements AutoCloseable {
 
     private static final long CLOSE_MS = 1_000;
 
-    private final PoolSettings settings;
+    private final PoolSetup settings;
     private final JobTable jobs;
     private final WorkWatch work;
     private final List<Supplier<@Nullable ComponentHealth>> beside;
@@ -51,7 +51,7 @@ final class PoolHealthCheck implements AutoCloseable {
      * @param beside parts that are not the pool's own; more may come
      */
     PoolHealthCheck(
-            PoolSettings settings, JobTable jobs, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> beside) {
+            PoolSetup settings, JobTable jobs, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> beside) {
         this.beside = beside;
         this.settings = settings;
         this.jobs = jobs;

@@ -50,7 +50,7 @@ final class PoolParts {
     private static final Logger LOG = LoggerFactory.getLogger(Pool.class);
     private static final long DRAIN_MS = 5_000;
 
-    private final PoolSettings settings;
+    private final PoolSetup settings;
     private final EventBus events;
     private final ErrorHandler errors;
     private final CoinNode node;
@@ -75,7 +75,7 @@ final class PoolParts {
     private @Nullable TemplateFollower follower;
 
     PoolParts(
-            PoolSettings settings,
+            PoolSetup settings,
             EventBus events,
             ErrorHandler errors,
             List<Supplier<@Nullable ComponentHealth>> beside) {

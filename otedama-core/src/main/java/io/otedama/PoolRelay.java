@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 /** The pool's link to other pools, when it has one. */
 final class PoolRelay implements AutoCloseable {
     private final @Nullable BlockRelay relay;
-    private final PoolSettings settings;
+    private final PoolSetup settings;
     private final PoolHealthCheck health;
     private final Host host;
 
     /** What was offered before the node answered; the relay runs since, unless that is nothing. The starting thread's. */
     private Set<Hash256> offered = Set.of();
 
-    PoolRelay(PoolSettings settings, PoolHealthCheck health, AttackWatch alarms) {
+    PoolRelay(PoolSetup settings, PoolHealthCheck health, AttackWatch alarms) {
         this.relay = settings.relay;
         this.settings = settings;
         this.health = health;

@@ -104,7 +104,7 @@ class HangingStoreTest {
     @Test
     void theJournalIsClosedWithoutIt() throws Exception {
         CountDownLatch closed = new CountDownLatch(1);
-        PoolSettings settings = new PoolSettings();
+        PoolSetup settings = new PoolSetup();
         settings.sessionStore = hanging(SessionStore.class);
         settings.guardStore = hanging(GuardStore.class);
         settings.store = hanging(QueryStore.class);

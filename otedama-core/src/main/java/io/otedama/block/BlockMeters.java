@@ -54,13 +54,13 @@ public final class BlockMeters {
     }
 
     /** A hash met the network target, now. */
-    Course found(Solution solution) {
+    Timing found(Solution solution) {
         found.increment();
-        return new Course(solution, clock.nanoTime());
+        return new Timing(solution, clock.nanoTime());
     }
 
     /** One block from its hash to the nodes. */
-    final class Course {
+    final class Timing {
         private final Solution solution;
         private final long foundNs;
         private final AtomicBoolean answered = new AtomicBoolean();
@@ -68,7 +68,7 @@ public final class BlockMeters {
         private final @Nullable BlockSubmissionEvent recording =
                 FlightEvents.begin(BlockSubmissionEvent::beginIfWanted);
 
-        private Course(Solution solution, long foundNs) {
+        private Timing(Solution solution, long foundNs) {
             this.solution = solution;
             this.foundNs = foundNs;
         }

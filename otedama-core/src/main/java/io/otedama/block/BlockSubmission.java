@@ -90,10 +90,10 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         if (!recent.add(solution.blockHash())) {
             return;
         }
-        BlockMeters.Course course = meters.found(solution);
+        BlockMeters.Timing timing = meters.found(solution);
         // what a miner's own node sends may be in the chain whatever is sent from here: the books have to know of each
-        if (solution.job().isSelectedByMiner() || siblings.mayGo(course)) {
-            queue(course);
+        if (solution.job().isSelectedByMiner() || siblings.mayGo(timing)) {
+            queue(timing);
         }
     }
 
@@ -105,15 +105,15 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         }
     }
 
-    private void queue(BlockMeters.Course course) {
-        Solution solution = course.solution();
+    private void queue(BlockMeters.Timing timing) {
+        Solution solution = timing.solution();
         try {
             if (sender.isClosed()) {
                 throw new RejectedExecutionException("the pool has closed");
             } else if (solution.job().hasAllTransactions()) {
-                sender.send(new Solved(course));
+                sender.send(new Solved(timing));
             } else {
-                sender.keep(new Solved(course));
+                sender.keep(new Solved(timing));
                 logged(solution).log("block found on a miner's own work: his node sends it");
             }
         } catch (RejectedExecutionException e) {
@@ -144,7 +144,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     }
 
     private void sendNext(Solution failed) {
-        BlockMeters.Course next = siblings.next(failed);
+        BlockMeters.Timing next = siblings.next(failed);
         if (next != null) {
             queue(next);
         }
@@ -177,14 +177,14 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
 
     /** One block on its way. */
     private final class Solved implements BlockSender.Found {
-        private final BlockMeters.Course course;
+        private final BlockMeters.Timing timing;
         private final Solution solution;
         private final FoundBlock block;
         private byte @Nullable [] rawBlock;
 
-        private Solved(BlockMeters.Course course) {
-            this.course = course;
-            this.solution = course.solution();
+        private Solved(BlockMeters.Timing timing) {
+            this.timing = timing;
+            this.solution = timing.solution();
             this.block = BlockAssembler.assemble(solution);
         }
 
@@ -230,7 +230,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
 
         @Override
         public void onAnswer(SubmitResult answer) {
-            course.answered();
+            timing.answered();
             if (answer.outcome() == SubmitResult.Outcome.REJECTED) {
                 sendNext(solution);
             } else {
@@ -241,7 +241,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
 
         @Override
         public void onEnd(SubmissionReport report) {
-            course.end(report);
+            timing.end(report);
             if (report.answers().isEmpty()) {
                 sendNext(solution);
             }

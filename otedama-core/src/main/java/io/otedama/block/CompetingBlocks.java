@@ -31,14 +31,14 @@ final class CompetingBlocks {
     private final Map<Hash256, Family> families = RecentMap.byAge(MAX_PARENTS);
 
     /** Whether it is to be sent now. If not, it may be given back by {@link #next}. */
-    synchronized boolean mayGo(BlockMeters.Course course) {
-        Solution solution = course.solution();
+    synchronized boolean mayGo(BlockMeters.Timing timing) {
+        Solution solution = timing.solution();
         Family family = families.get(solution.job().previousBlock());
         if (family == null) {
             families.put(solution.job().previousBlock(), new Family(solution.blockHash()));
             return true;
         }
-        family.hold(course);
+        family.hold(timing);
         return false;
     }
 
@@ -52,13 +52,13 @@ final class CompetingBlocks {
     }
 
     /** A node has refused this block, or none will answer: who goes in its place, once for each block. */
-    synchronized BlockMeters.@Nullable Course next(Solution failed) {
+    synchronized BlockMeters.@Nullable Timing next(Solution failed) {
         Hash256 parent = failed.job().previousBlock();
         Family family = families.get(parent);
         if (family == null || family.taken || !family.sent.equals(failed.blockHash())) {
             return null;
         }
-        BlockMeters.Course next = family.held.pollLast();
+        BlockMeters.Timing next = family.held.pollLast();
         if (next == null) {
             families.remove(parent);
         } else {
@@ -77,7 +77,7 @@ final class CompetingBlocks {
 
     /** What was solved on one previous block. */
     private static final class Family {
-        private final Deque<BlockMeters.Course> held = new ArrayDeque<>();
+        private final Deque<BlockMeters.Timing> held = new ArrayDeque<>();
         private Hash256 sent;
         private boolean taken;
 
@@ -85,14 +85,14 @@ final class CompetingBlocks {
             sent = first;
         }
 
-        private void hold(BlockMeters.Course course) {
+        private void hold(BlockMeters.Timing timing) {
             if (taken) {
                 return;
             }
             if (held.size() == MAX_HELD) {
                 held.pollFirst();
             }
-            held.addLast(course);
+            held.addLast(timing);
         }
     }
 }

@@ -51,8 +51,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What a pool was told; {@link PoolBuilder} is how. A pool has a copy, which nobody changes. */
-class PoolSettings implements Cloneable {
+/** The parts and values that {@link PoolBuilder} has collected. A pool has a copy, which nobody changes. */
+class PoolSetup implements Cloneable {
     PoolConfig config = PoolConfig.defaults();
 
     @Nullable
@@ -236,9 +236,9 @@ class PoolSettings implements Cloneable {
     }
 
     /** These settings as they are now, out of reach of later changes. */
-    final PoolSettings copy() {
+    final PoolSetup copy() {
         try {
-            PoolSettings copy = (PoolSettings) clone();
+            PoolSetup copy = (PoolSetup) clone();
             copy.frontEnds = List.copyOf(frontEnds);
             copy.listeners = List.copyOf(listeners);
             copy.merged = List.copyOf(merged);
