@@ -154,9 +154,11 @@ public final class Accounting implements AutoCloseable {
 
     private void applyShare(RecordView record) {
         ShareRecord share = record instanceof ShareRecord fresh ? fresh : (ShareRecord) shareView.wrap(record);
-        credits.credit(share.workerId(), share.workHi(), share.workLo());
-        int account = workers.account(share.workerId());
-        inForce.onShare(credited.set(share, account, inForce.subsidyOf(share.jobNumber())));
+        int worker = share.workerId();
+        int account = workers.account(worker);
+        credited.set(share, account, inForce.subsidyOf(share.jobNumber()));
+        credits.credit(worker, credited.workHi(), credited.workLo());
+        inForce.onShare(credited);
         if (share.isBlock()) {
             life.onFound(share.headerHash(), account);
         }
