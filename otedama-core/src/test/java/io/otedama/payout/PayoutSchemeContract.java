@@ -176,16 +176,27 @@ public abstract class PayoutSchemeContract {
         assertBears(SchemeHistory::withJumpOfAYear);
     }
 
-    /** A scheme that always counts a block's own share must not stand still, waiting for a time that it has seen before. */
+    /** A scheme must not stand still, waiting for a time that it has seen before. */
     private void assertBears(UnaryOperator<SchemeHistory> wrongClock) {
         SchemeHistory history = SchemeHistory.random(random, STEPS);
         List<BlockWeights> blocks = playWithRestarts(wrongClock.apply(history), 0, bench(), bench());
         assertAddUp(blocks);
-        if (withoutFinder(history, history.play(bench(), 0, history.length(), 1)) == 0) {
+        List<BlockWeights> byARightClock = history.play(bench(), 0, history.length(), 1);
+        assertThat(lastPayees(blocks))
+                .as("payees of the last blocks when the clock was wrong")
+                .isGreaterThanOrEqualTo(lastPayees(byARightClock) / 2);
+        if (withoutFinder(history, byARightClock) == 0) {
             assertThat(withoutFinder(history, blocks))
                     .as("blocks whose own share does not count when the clock is wrong")
                     .isZero();
         }
+    }
+
+    private static int lastPayees(List<BlockWeights> blocks) {
+        return blocks.stream()
+                .skip(blocks.size() * 3L / 4)
+                .mapToInt(BlockWeights::size)
+                .sum();
     }
 
     private static long withoutFinder(SchemeHistory history, List<BlockWeights> blocks) {

@@ -1,0 +1,207 @@
+package com.example.integrator;
+
+import static com.example.integrator.MistakesTest.failures;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.chain.Work;
+import io.otedama.ledger.StateReader;
+import io.otedama.ledger.StateWriter;
+import io.otedama.ledger.WorkSums;
+import io.otedama.payout.BlockWeights;
+import io.otedama.payout.CreditedShare;
+import io.otedama.payout.PayoutBook;
+import io.otedama.payout.PayoutScheme;
+import io.otedama.payout.PayoutSchemeContract;
+import io.otedama.payout.SchemeContext;
+import io.otedama.payout.SchemeParameters;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The contract finds the mistakes that authors make with time. A {@code SlidingWindow} leaves no room for them, so these books have none. */
+class SchemeMistakesTest {
+    private static final String CLOCK = "nowIsTheTimeOfTheLastShareAndNoClockIsRead";
+    private static final String STEP_BACK = "aClockThatStepsBackBreaksNothing";
+    private static final String JUMP = "aClockThatJumpsAYearAndIsPutRightBreaksNothing";
+
+    private static List<String> found(Class<? extends Proof> test) {
+        List<String> failed = new ArrayList<>(failures(test));
+        failed.remove("itIsFoundByItsName"); // these are in no services file
+        return failed;
+    }
+
+    @Test
+    void withoutAMistakeNothingIsFound() {
+        assertThat(found(Right.class)).isEmpty();
+    }
+
+    @Test
+    void itReadsAClock() {
+        assertThat(found(ReadsAClock.class)).contains(CLOCK);
+    }
+
+    @Test
+    void itLetsAnotherClassReadAClock() {
+        assertThat(found(HidesAClock.class)).containsExactly(CLOCK);
+    }
+
+    @Test
+    void itLosesTheTimeInItsState() {
+        assertThat(found(LosesTheTime.class))
+                .contains("aBookThatWasWrittenAndReadGoesOnAsIfNothingHadHappened")
+                .doesNotContain(CLOCK);
+    }
+
+    @Test
+    void itBreaksWhenTheClockStepsBack() {
+        assertThat(found(TrustsTheClock.class)).containsExactlyInAnyOrder(STEP_BACK, JUMP);
+    }
+
+    @Test
+    void itStandsStillUntilTheClockHasCaughtUp() {
+        assertThat(found(WaitsForTheClock.class)).containsExactlyInAnyOrder(STEP_BACK, JUMP);
+    }
+
+    /** Rounds in which a share counts the more, the longer the pool has waited for it. */
+    private static class Book implements PayoutBook {
+        final WorkSums round = new WorkSums();
+        long lastMillis;
+
+        long waitedMillis(long millis) {
+            return Math.max(0, millis - lastMillis);
+        }
+
+        @Override
+        public void onShare(CreditedShare share) {
+            long factor = lastMillis == 0 ? 1 : 1 + waitedMillis(share.epochMillis());
+            Work work = Work.of(BigInteger.valueOf(share.workLo()).multiply(BigInteger.valueOf(factor)));
+            round.add(share.account(), work.hi(), work.lo());
+            lastMillis = share.epochMillis();
+        }
+
+        @Override
+        public BlockWeights weigh(int finder) {
+            BlockWeights weights = round.isEmpty() ? BlockWeights.single(finder) : BlockWeights.of(round);
+            round.clear();
+            return weights;
+        }
+
+        @Override
+        public boolean isRoundBased() {
+            return true;
+        }
+
+        @Override
+        public void write(StateWriter out) {
+            round.write(out);
+            out.putLong(lastMillis);
+        }
+
+        @Override
+        public void read(StateReader in) {
+            round.read(in);
+            lastMillis = in.getLong();
+        }
+    }
+
+    abstract static class Proof extends PayoutSchemeContract {
+        abstract PayoutBook book();
+
+        @Override
+        protected PayoutScheme scheme() {
+            return new PayoutScheme() {
+                @Override
+                public String name() {
+                    return "waiting";
+                }
+
+                @Override
+                public PayoutBook open(SchemeParameters parameters, SchemeContext context) {
+                    parameters.finish();
+                    return book();
+                }
+            };
+        }
+    }
+
+    static class Right extends Proof {
+        @Override
+        PayoutBook book() {
+            return new Book();
+        }
+    }
+
+    /** Only in years would the answers differ. */
+    static class ReadsAClock extends Proof {
+        @Override
+        PayoutBook book() {
+            return new Book() {
+                @Override
+                long waitedMillis(long millis) {
+                    return Instant.now().getEpochSecond() >> 28;
+                }
+            };
+        }
+    }
+
+    static class HidesAClock extends Proof {
+        static boolean isOver(long millis) {
+            return millis < System.currentTimeMillis();
+        }
+
+        @Override
+        PayoutBook book() {
+            return new Book() {
+                @Override
+                long waitedMillis(long millis) {
+                    return isOver(millis) ? super.waitedMillis(millis) : 0;
+                }
+            };
+        }
+    }
+
+    static class LosesTheTime extends Proof {
+        @Override
+        PayoutBook book() {
+            return new Book() {
+                @Override
+                public void write(StateWriter out) {
+                    round.write(out);
+                }
+
+                @Override
+                public void read(StateReader in) {
+                    round.read(in);
+                }
+            };
+        }
+    }
+
+    static class TrustsTheClock extends Proof {
+        @Override
+        PayoutBook book() {
+            return new Book() {
+                @Override
+                long waitedMillis(long millis) {
+                    return millis - lastMillis;
+                }
+            };
+        }
+    }
+
+    static class WaitsForTheClock extends Proof {
+        @Override
+        PayoutBook book() {
+            return new Book() {
+                @Override
+                public void onShare(CreditedShare share) {
+                    if (share.epochMillis() >= lastMillis) {
+                        super.onShare(share);
+                    }
+                }
+            };
+        }
+    }
+}
