@@ -4,7 +4,6 @@ import io.otedama.error.StoreException;
 import io.otedama.gateway.remote.ReportedPool;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
-import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.run.GatewayRun;
 import io.otedama.pool.settings.GatewayOptions;
 import io.otedama.storage.jdbc.PostgresStore;
@@ -33,7 +32,7 @@ final class GatewayCommand extends PoolCommand {
 
     @Override
     public Integer call() {
-        GatewayOptions.Settings settings = options.load(new EnvironmentText(System::getenv));
+        GatewayOptions.Settings settings = options.load();
         try (PostgresStore store = settings.store().openToRead();
                 ReportedPool pool = new ReportedPool(store, store);
                 GatewayRun http = new GatewayRun(settings.http())) {

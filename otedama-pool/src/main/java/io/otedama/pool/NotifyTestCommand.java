@@ -5,7 +5,6 @@ import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
-import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.settings.PoolOptions;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,9 +31,7 @@ final class NotifyTestCommand extends PoolCommand implements ReadingCommand {
 
     @Override
     public Integer call() {
-        List<NotifyTarget> targets = PoolOptions.ofFile(config)
-                .load(new EnvironmentText(System::getenv))
-                .news();
+        List<NotifyTarget> targets = PoolOptions.ofFile(config).load().news();
         if (targets.isEmpty()) {
             return fail(ExitCode.CONFIGURATION, "nobody is named. Write 'notify' into pool.yaml");
         }

@@ -10,7 +10,6 @@ import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
-import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.run.PoolMember;
@@ -28,7 +27,7 @@ public final class PoolLife {
 
     private final PoolSettings settings;
     private final PoolOptions options;
-    private final EnvironmentText environment;
+
     private final CommandOutput output;
     private final StopSignal stop;
     private volatile @Nullable PoolRun current;
@@ -39,15 +38,11 @@ public final class PoolLife {
      *
      * @param options from which the settings came
      */
-    public PoolLife(
-            PoolSettings settings,
-            PoolOptions options,
-            EnvironmentText environment,
-            CommandOutput output,
-            StopSignal stop) {
+    public PoolLife(PoolSettings settings, PoolOptions options, CommandOutput output, StopSignal stop) {
+
         this.settings = settings;
         this.options = options;
-        this.environment = environment;
+
         this.output = output;
         this.stop = stop;
         LOG.info("nodes {}, rewards to {}", settings.nodes(), settings.address());
@@ -113,8 +108,8 @@ public final class PoolLife {
 
     private int live(PoolRun run, Runnable begun) {
         try (run;
-                MembersWatch members = new MembersWatch(
-                        options.file(), () -> options.load(environment).federation())) {
+                MembersWatch members =
+                        new MembersWatch(options.file(), () -> options.load().federation())) {
             if (run.start()) {
                 begun.run();
                 members.start(run.federation(), settings.federation());

@@ -3,7 +3,6 @@ package io.otedama.pool;
 import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
-import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.run.Replacement;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
@@ -41,11 +40,11 @@ final class RunCommand extends PoolCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        EnvironmentText environment = new EnvironmentText(System::getenv);
-        PoolSettings settings = options.load(environment);
+
+        PoolSettings settings = options.load();
         if (replace && !Replacement.await(settings, () -> StartCheck.require(settings, options::written), stop())) {
             return ExitCode.OK;
         }
-        return new PoolLife(settings, options, environment, output(), stop()).run(() -> {});
+        return new PoolLife(settings, options, output(), stop()).run(() -> {});
     }
 }

@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 
 /** The operator's hand on payments. */
 public record PayoutRoutes(CoinList coins) {
@@ -27,29 +26,29 @@ public record PayoutRoutes(CoinList coins) {
     private static final String PATH = "/api/v1/admin/payout";
 
     public List<ApiRoute> routes() {
-        List<String> onePayment = List.of("payment");
-        List<ApiRoute> routes = List.of(
-                ApiRoute.get(PATH, Permission.ADMIN_READ, this::payout),
-                ApiRoute.post(PATH + "/approve", List.of(), request -> round(request, PayoutRun::approve)),
-                ApiRoute.post(PATH + "/run", List.of(), request -> round(request, PayoutRun::runNow)),
-                ApiRoute.post(PATH + "/hold", List.of("reason"), this::hold),
-                ApiRoute.post(PATH + "/release", List.of(), this::release),
-                ApiRoute.post(
-                        PATH + "/raise", onePayment, request -> round(request, run -> run.raise(payment(request)))),
-                ApiRoute.post(
-                        PATH + "/cancel", onePayment, request -> round(request, run -> run.cancel(payment(request)))),
-                ApiRoute.post(
-                        PATH + "/book",
-                        List.of("txid"),
-                        request -> round(request, run -> run.bookSends(transactions(request)))),
-                ApiRoute.post(
-                        PATH + "/ignore",
-                        List.of("txid", "reason"),
-                        request -> round(
-                                request,
-                                run -> run.ignoreSends(
-                                        transactions(request), request.bodyText("reason", MAX_REASON_CHARS)))));
-        return routes.stream().map(ApiRoute::withCoins).toList();
+        return List.of(
+                ApiRoute.get(PATH, Permission.ADMIN_READ, this::payout).withCoins(),
+                order("approve", (run, request) -> run.approve()),
+                order("run", (run, request) -> run.runNow()),
+                order("hold", PayoutRoutes::hold, "reason"),
+                order("release", PayoutRoutes::release),
+                order("raise", (run, request) -> run.raise(payment(request)), "payment"),
+                order("cancel", (run, request) -> run.cancel(payment(request)), "payment"),
+                order("book", (run, request) -> run.bookSends(transactions(request)), "txid"),
+                order("ignore", PayoutRoutes::ignore, "txid", "reason"));
+    }
+
+    /** Begins a round of payments. */
+    private interface Order {
+        CompletableFuture<PayoutStatus> give(PayoutRun run, ApiRequest request);
+    }
+
+    /**
+     * @param keys of its body
+     */
+    private ApiRoute order(String name, Order order, String... keys) {
+        return ApiRoute.post(PATH + "/" + name, List.of(keys), request -> round(request, order))
+                .withCoins();
     }
 
     private static long payment(ApiRequest request) {
@@ -75,21 +74,24 @@ public record PayoutRoutes(CoinList coins) {
         return PaymentViews.Payout.of(payments.status(), payments.plan());
     }
 
-    private Reply hold(ApiRequest request) {
-        payments(request)
-                .hold(request.optionalBodyText("reason", MAX_REASON_CHARS).orElse(""));
-        return round(request, PayoutRun::runNow); // makes nothing while it is held: it shows the hold
+    private static CompletableFuture<PayoutStatus> hold(PayoutRun run, ApiRequest request) {
+        run.hold(request.optionalBodyText("reason", MAX_REASON_CHARS).orElse(""));
+        return run.runNow(); // makes nothing while it is held: it shows the hold
     }
 
-    private Reply release(ApiRequest request) {
-        payments(request).release();
-        return round(request, PayoutRun::refresh);
+    private static CompletableFuture<PayoutStatus> release(PayoutRun run, ApiRequest request) {
+        run.release();
+        return run.refresh();
     }
 
-    private Reply round(ApiRequest request, Function<PayoutRun, CompletableFuture<PayoutStatus>> order) {
+    private static CompletableFuture<PayoutStatus> ignore(PayoutRun run, ApiRequest request) {
+        return run.ignoreSends(transactions(request), request.bodyText("reason", MAX_REASON_CHARS));
+    }
+
+    private Reply round(ApiRequest request, Order order) {
         PayoutRun payments = payments(request);
         try {
-            return Reply.ok(PaymentViews.Status.of(order.apply(payments).get(WAIT_MS, TimeUnit.MILLISECONDS)));
+            return Reply.ok(PaymentViews.Status.of(order.give(payments, request).get(WAIT_MS, TimeUnit.MILLISECONDS)));
         } catch (TimeoutException e) {
             return Reply.accepted(PaymentViews.Status.of(payments.status()));
         } catch (ExecutionException e) {

@@ -4,17 +4,14 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.node.CoreNode;
-import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.p2p.Federation;
 import io.otedama.pipeline.HashTrial;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
-import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.FederationSettings;
-import io.otedama.pool.settings.NodeReader;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pow.ProofOfWork;
@@ -24,7 +21,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -89,15 +85,15 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
 
     /** An address can be wrong because its coin is unknown here: then the daemons tell what is missing. */
     private PoolSettings load() {
-        EnvironmentText environment = new EnvironmentText(System::getenv);
+
         try {
-            return options.load(environment);
+            return options.load();
         } catch (ConfigurationException e) {
             String address = options.written("address");
             if (e.problems().stream().allMatch(problem -> problem.key().equals(address))) {
                 Problems all = new Problems(options::written);
                 all.addAll(e, key -> key);
-                NodeReport.addFailures(ask(options.nodes(environment), null), all, new Problems(options::written));
+                NodeReport.addFailures(ask(options.nodes(), null), all, new Problems(options::written));
                 all.throwIfAny();
             }
             throw e;
@@ -136,9 +132,8 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
 
     /** Looks at the daemons as a pool does when it starts, which warns of one that is on another branch, or alone on an old one. */
     private static void compareBranches(PoolSettings settings) {
-        CoreNodeBuilder builder = NodeReader.builder(settings.nodes(), List.of());
-        Optional.ofNullable(settings.algorithmName()).ifPresent(builder::algorithm);
-        try (CoreNode nodes = builder.build()) {
+
+        try (CoreNode nodes = settings.daemons(List.of()).build()) {
             nodes.start();
         } catch (NodeException e) {
             LOG.warn("{}", e.getMessage());

@@ -121,7 +121,7 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
 
     /** An old daemon may lack what a payment needs. */
     private void tryToPay(Network mined) {
-        try (CoreWallet payer = wallet.open(mined)) {
+        try (CoreWallet payer = wallet.open(null, mined)) {
             var unused = payer.spendable();
             payer.lag(null, 0).ifPresent(why -> hints.add(WALLET, why, "It pays as soon as it can"));
         } catch (WalletException e) {

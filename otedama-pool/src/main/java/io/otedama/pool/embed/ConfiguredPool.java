@@ -9,7 +9,6 @@ import io.otedama.pool.PoolLife;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
-import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.run.PoolMember;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.PluginSettings;
@@ -59,7 +58,7 @@ public final class ConfiguredPool implements AutoCloseable {
     private final Thread thread = new Thread(this::live, "otedama-pool");
     private final PoolLife life;
 
-    private ConfiguredPool(PoolOptions options, EnvironmentText environment) {
+    private ConfiguredPool(PoolOptions options) {
         PrintStream notes = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8) {
             @Override
             public void println(@Nullable String note) {
@@ -67,7 +66,7 @@ public final class ConfiguredPool implements AutoCloseable {
             }
         };
         CommandOutput output = new CommandOutput(new PrintStream(OutputStream.nullOutputStream()), notes, false);
-        life = new PoolLife(options.load(environment), options, environment, output, stop);
+        life = new PoolLife(options.load(), options, output, stop);
         thread.setDaemon(false);
     }
 
@@ -138,8 +137,7 @@ public final class ConfiguredPool implements AutoCloseable {
          */
         public ConfiguredPool build() {
             PluginSettings.OfHost host = new PluginSettings.OfHost(login, List.copyOf(listeners), List.copyOf(metrics));
-            return new ConfiguredPool(
-                    PoolOptions.ofHost(file, settings, variables, host), new EnvironmentText(variables::get));
+            return new ConfiguredPool(PoolOptions.ofHost(file, settings, variables, host));
         }
     }
 

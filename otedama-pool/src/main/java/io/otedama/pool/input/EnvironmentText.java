@@ -123,14 +123,13 @@ public final class EnvironmentText {
                     key,
                     "the environment variable ${" + name + "} is not set",
                     "Set it, or write the value; one that has ${ in it can only stand in a variable");
-        } else if (hasLostLetters(value)) {
+            return null;
+        }
+        if (hasLostLetters(value)) {
             problems.add(
                     key,
                     "the environment variable ${" + name + "} has letters that are lost in this locale",
                     LOST_REMEDY);
-            return null;
-        }
-        if (value == null) {
             return null;
         }
         String line = LINE_END.matcher(value).replaceAll("");

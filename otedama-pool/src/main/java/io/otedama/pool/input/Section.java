@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -217,11 +218,7 @@ public final class Section {
 
     /** Texts; one alone need not be a list. */
     public List<String> texts(String name) {
-        Object value = nested(name);
-        if (value == null) {
-            return List.of();
-        }
-        List<?> list = listOf(value);
+        List<?> list = elements(name);
         return IntStream.range(0, list.size())
                 .mapToObj(i -> text(elementKey(name, i), list.get(i), "a list of texts"))
                 .filter(Objects::nonNull)
@@ -347,19 +344,16 @@ public final class Section {
      * @param names how the file calls a component or a constant, if otherwise; empty: it cannot be written
      */
     public <T extends Record> T record(T unset, Map<String, String> names) {
-        return record(unset, names, Map.of());
-    }
-
-    /**
-     * @param known what was read otherwise, by component
-     */
-    public <T extends Record> T record(T unset, Map<String, String> names, Map<String, @Nullable Object> known) {
-        T read = part(unset, names, known);
+        T read = part(unset, names, Map.of());
         end();
         return read;
     }
 
-    /** The same of a record that shares this section with another one, which ends it. */
+    /**
+     * The same without ending the section, which the record may share with another one.
+     *
+     * @param known what was read otherwise, by component
+     */
     public <T extends Record> T part(T unset, Map<String, String> names, Map<String, @Nullable Object> known) {
         return new RecordReader(this, problems, names).read(unset, known);
     }
@@ -379,6 +373,17 @@ public final class Section {
     /** What {@code maker} makes of the text there, or null after having noted its mistakes. */
     public <T> @Nullable T attempt(String name, Supplier<T> maker) {
         return problems.attempt(wrong -> key(name), maker);
+    }
+
+    /** What {@code parser} makes of the text there; null when there is none, or after having noted its mistakes. */
+    public <T> @Nullable T parsed(String name, Function<String, T> parser) {
+        String text = text(name);
+        return text == null ? null : attempt(name, () -> parser.apply(text));
+    }
+
+    /** Notes those of these keys that are written, though what they need is not there. */
+    public void refuseWithout(String needed, String remedy, String... names) {
+        Stream.of(names).filter(this::has).forEach(name -> wrong(name, "is of no use without " + needed, remedy));
     }
 
     /** A key in the engine's words: {@code stratum.limits.idleMillis} is {@code idleMillis} here. */

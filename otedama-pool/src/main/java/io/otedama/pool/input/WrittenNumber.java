@@ -25,23 +25,19 @@ public final class WrittenNumber {
 
     /** For options. */
     public static ITypeConverter<Integer> ints() {
-        return text -> {
-            Long number = whole(text);
-            if (number == null || number != number.intValue()) {
-                throw new TypeConversionException("'" + text + "' is not a whole number. Write digits alone");
-            }
-            return number.intValue();
-        };
+        return text -> (int) upTo(Integer.MAX_VALUE, text);
     }
 
     /** For options. */
     public static ITypeConverter<Long> longs() {
-        return text -> {
-            Long number = whole(text);
-            if (number == null) {
-                throw new TypeConversionException("'" + text + "' is not a whole number. Write digits alone");
-            }
-            return number;
-        };
+        return text -> upTo(Long.MAX_VALUE, text);
+    }
+
+    private static long upTo(long most, String text) {
+        Long number = whole(text);
+        if (number == null || Math.abs(number) > most) {
+            throw new TypeConversionException("'" + text + "' is not a whole number. Write digits alone");
+        }
+        return number;
     }
 }

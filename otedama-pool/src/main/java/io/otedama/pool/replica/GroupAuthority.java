@@ -47,7 +47,7 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
  * Signs the certificates of a group. Its own key comes from the group's secret, so each member can make its certificate alone, and all
  * believe the same authority. Nothing expires: whoever has the secret could sign anew.
  */
-public final class GroupAuthority {
+final class GroupAuthority {
     private static final String CURVE = "secp256r1";
     private static final X500Name NAME = new X500Name("CN=otedama group");
     private static final AlgorithmIdentifier ALGORITHM = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
@@ -66,7 +66,7 @@ public final class GroupAuthority {
     }
 
     /** Where the certificate of the group is, by which a member knows the others. */
-    public static Path certificate(Path directory) {
+    static Path certificate(Path directory) {
         return directory.resolve("group.crt");
     }
 
@@ -76,7 +76,7 @@ public final class GroupAuthority {
      * @param host by which the others reach it; an IPv6 address may stand in brackets
      * @throws PoolException when the files cannot be written
      */
-    public TlsFiles issue(Path directory, String member, String host) {
+    TlsFiles issue(Path directory, String member, String host) {
         TlsFiles files = new TlsFiles(directory.resolve("member.crt"), directory.resolve("member.key"));
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");

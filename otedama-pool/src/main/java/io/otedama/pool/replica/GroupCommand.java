@@ -4,13 +4,12 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
-import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ReplicaSettings;
-import io.otedama.security.TlsFiles;
 import io.otedama.storage.replica.Membership;
+import io.otedama.storage.replica.ReplicaConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ abstract class GroupCommand extends PoolCommand implements ReadingCommand {
     @Override
     public final Integer call() {
         ReplicaEngine.require();
-        PoolSettings settings = PoolOptions.ofFile(config).load(new EnvironmentText(System::getenv));
+        PoolSettings settings = PoolOptions.ofFile(config).load();
         ReplicaSettings group = settings.replica();
         Path data = settings.data();
         if (group == null || data == null) {
@@ -41,11 +40,10 @@ abstract class GroupCommand extends PoolCommand implements ReadingCommand {
             Path own = Files.createTempDirectory("otedama-replica"); // those of the running member stay as they are
             own.toFile().deleteOnExit();
             try {
-                TlsFiles tls = key.authority().issue(own, group.name(), group.host());
-                Path authority = GroupAuthority.certificate(own);
-                List.of(tls.key(), tls.certificates(), authority)
+                ReplicaConfig member = key.config(group.name(), group.roster(), own, own);
+                List.of(member.tls().key(), member.tls().certificates(), GroupAuthority.certificate(own))
                         .forEach(file -> file.toFile().deleteOnExit()); // a signal leaves no key behind
-                return run(new Membership(group.config(key.group(), own, tls, authority)));
+                return run(new Membership(member));
             } finally {
                 DataDirectory.delete(own);
             }

@@ -4,6 +4,9 @@ import io.otedama.chain.Hex;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.SecretFile;
+import io.otedama.security.TlsFiles;
+import io.otedama.storage.replica.ReplicaConfig;
+import io.otedama.storage.replica.ReplicaConfig.Member;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -11,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -133,14 +137,26 @@ public final class GroupKey {
         }
     }
 
-    /** Members of different groups do not talk to each other. */
-    public UUID group() {
-        return UUID.nameUUIDFromBytes(("otedama group " + text).getBytes(StandardCharsets.US_ASCII));
+    /**
+     * What a member needs to talk to the others. Writes its certificate and that of the group.
+     *
+     * @param members among them the one of that name
+     * @param directory for what the members compare
+     * @param files for the certificates
+     */
+    public ReplicaConfig config(String name, List<Member> members, Path directory, Path files) {
+        String host = members.stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .host();
+        TlsFiles tls = new GroupAuthority(Hex.decode(text)).issue(files, name, host);
+        return new ReplicaConfig(group(), name, members, directory, tls, GroupAuthority.certificate(files));
     }
 
-    /** What signs the certificates of this group. */
-    public GroupAuthority authority() {
-        return new GroupAuthority(Hex.decode(text));
+    /** Members of different groups do not talk to each other. */
+    private UUID group() {
+        return UUID.nameUUIDFromBytes(("otedama group " + text).getBytes(StandardCharsets.US_ASCII));
     }
 
     /** As the next machine needs it. */

@@ -45,16 +45,11 @@ public final class ReplicaWitnessCommand extends PoolCommand {
         ReplicaEngine.require();
         Member own = ReplicaSettings.member(self);
         GroupKey key = GroupKey.ofMember(data);
-        Path files = DataDirectory.replica(data);
+
         List<Member> members = new ArrayList<>(List.of(own.as(Kind.WITNESS)));
         others.forEach(other -> members.add(ReplicaSettings.member(other)));
-        ReplicaConfig config = new ReplicaConfig(
-                key.group(),
-                own.name(),
-                members,
-                DataDirectory.replicaMembers(data),
-                key.authority().issue(files, own.name(), own.host()),
-                GroupAuthority.certificate(files));
+        ReplicaConfig config =
+                key.config(own.name(), members, DataDirectory.replicaMembers(data), DataDirectory.replica(data));
         try (Witness witness = Replica.isMember(config) ? Witness.start(config) : join(config)) {
             if (witness != null) {
                 output().contract("replica: " + own.name() + " votes");

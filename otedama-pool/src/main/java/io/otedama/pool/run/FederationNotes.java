@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,8 +35,7 @@ public final class FederationNotes implements AutoCloseable {
 
     private final Federation federation;
     private final Path file;
-    private final CountDownLatch end = new CountDownLatch(1);
-    private final Thread thread = Threads.of("otedama-federation-notes", this::run);
+    private final ScheduledExecutorService thread = Threads.scheduler("otedama-federation-notes");
     private String written = "";
 
     public FederationNotes(Federation federation, Path file) {
@@ -61,17 +60,7 @@ public final class FederationNotes implements AutoCloseable {
 
     /** Once the pool has started. */
     void start() {
-        thread.start();
-    }
-
-    private void run() {
-        try {
-            do {
-                write(false);
-            } while (!end.await(EVERY_MS, TimeUnit.MILLISECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        var unused = thread.scheduleWithFixedDelay(() -> write(false), 0, EVERY_MS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -105,7 +94,6 @@ public final class FederationNotes implements AutoCloseable {
     /** What is written stays, and nothing more is written afterwards. */
     @Override
     public void close() {
-        end.countDown();
-        Threads.join(thread, CLOSE_WAIT_MS);
+        Threads.finish(thread, CLOSE_WAIT_MS);
     }
 }

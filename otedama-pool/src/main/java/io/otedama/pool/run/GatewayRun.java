@@ -3,7 +3,6 @@ package io.otedama.pool.run;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.Gateway;
 import io.otedama.gateway.GatewayBuilder;
-import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.metrics.PrometheusExposition;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
@@ -17,7 +16,6 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink;
 import io.otedama.stratum.StratumServer;
 import java.math.BigDecimal;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.Iterator;
@@ -41,7 +39,8 @@ public final class GatewayRun implements AutoCloseable {
     private final @Nullable Path data;
     private final @Nullable PayoutTerms payout;
     private final long startedAt = System.currentTimeMillis();
-    private final PrometheusExposition exposition;
+    private final PrometheusExposition exposition =
+            new PrometheusExposition(PoolCard.of("").version());
 
     /** Where miners connect; none before the ports are open. */
     private final List<String> doors = new CopyOnWriteArrayList<>();
@@ -65,7 +64,6 @@ public final class GatewayRun implements AutoCloseable {
         this.port = port;
         this.data = data;
         this.payout = payout;
-        this.exposition = new PrometheusExposition(PoolCard.of("").version());
     }
 
     /** Where the pool's numbers go; null when HTTP is off, and nobody could read them. */
@@ -98,25 +96,25 @@ public final class GatewayRun implements AutoCloseable {
         }
         exposition.watch(pool::health);
         try {
-            gateway = started(pool, output, wanted, wanted.listen());
+            gateway = started(pool, output, wanted);
         } catch (ConfigurationException e) {
             if (wanted.chosen() || !HttpPort.isBusy(e)) {
                 throw e;
             }
             LOG.info("{} is busy: HTTP takes a free port", HttpPort.DEFAULT_LISTEN);
-            gateway = started(pool, output, wanted, wanted.onFreePort().listen());
+            gateway = started(pool, output, wanted.onFreePort());
         }
     }
 
-    private Gateway started(PoolSource pool, CommandOutput output, HttpPort wanted, InetSocketAddress listen) {
+    private Gateway started(PoolSource pool, CommandOutput output, HttpPort wanted) {
         GatewayBuilder builder = Gateway.builder()
                 .pool(pool)
                 .card(card())
-                .listen(listen)
+                .listen(wanted.listen())
                 .origins(wanted.origins())
                 .proxies(wanted.proxies())
                 .metrics(exposition::scrape)
-                .access(PublicAccess.valueOf(wanted.access().toUpperCase(Locale.ROOT)))
+                .access(wanted.access())
                 .oneTimeKey(key -> output.note("http: admin key, shown this once: " + key));
         if (data != null) {
             builder.dataDirectory(data);

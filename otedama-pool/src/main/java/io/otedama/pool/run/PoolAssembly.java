@@ -5,10 +5,8 @@ import io.otedama.PoolBuilder;
 import io.otedama.gateway.notify.Notifier;
 import io.otedama.internal.Threads;
 import io.otedama.node.CoreNode;
-import io.otedama.node.CoreNodeBuilder;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FederationSettings;
-import io.otedama.pool.settings.NodeReader;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.PoolSettings.ShareDifficulty;
@@ -26,7 +24,6 @@ import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.template.TemplateProviderNode;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,7 +38,6 @@ import org.slf4j.LoggerFactory;
  * @param feedErrors what went wrong with the daemons
  * @param plugins end with the pool
  * @param journal of the pool, null: in memory
- *
  */
 public record PoolAssembly(
         Pool pool,
@@ -66,7 +62,7 @@ public record PoolAssembly(
         feed.askAhead();
         @Nullable FileJournal journal;
         try {
-            journal = journal(settings);
+            journal = settings.data() == null ? null : openJournal(settings, settings.data());
         } catch (RuntimeException e) {
             feed.source.close();
             throw e;
@@ -95,14 +91,14 @@ public record PoolAssembly(
          * it; whoever asks it next hears what went wrong.
          */
         void askAhead() {
-            Thread asking = Threads.of("otedama-ask-ahead", () -> {
-                try {
-                    source.network();
-                } catch (RuntimeException e) {
-                    LOG.debug("no node has told its chain yet: {}", e.toString());
-                }
-            });
-            asking.start();
+            Threads.of("otedama-ask-ahead", () -> {
+                        try {
+                            source.network();
+                        } catch (RuntimeException e) {
+                            LOG.debug("no node has told its chain yet: {}", e.toString());
+                        }
+                    })
+                    .start();
         }
     }
 
@@ -124,21 +120,16 @@ public record PoolAssembly(
         }
     }
 
-    private static @Nullable FileJournal journal(PoolSettings settings) {
-        return settings.data() == null ? null : openJournal(settings, settings.data());
-    }
-
     static FileJournal openJournal(PoolSettings settings, Path data) {
         return FileJournal.open(
                 DataDirectory.journal(data), settings.journal().config().withDurability(settings.durability()));
     }
 
     private static CoinNode source(PoolSettings settings, WorkFetchErrors errors) {
-        CoreNodeBuilder nodes = NodeReader.builder(settings.nodes(), settings.zmq())
+        CoreNode core = settings.daemons(settings.zmq())
                 .errorHandler(errors)
-                .emptyBlocks(settings.emptyBlocks());
-        Optional.ofNullable(settings.algorithmName()).ifPresent(nodes::algorithm);
-        CoreNode core = nodes.build();
+                .emptyBlocks(settings.emptyBlocks())
+                .build();
         return settings.templateProvider() == null ? core : new TemplateProviderNode(core, settings.templateProvider());
     }
 

@@ -5,7 +5,6 @@ import io.otedama.error.PoolException;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.ThreadBreak;
-import io.otedama.pool.replica.GroupAuthority;
 import io.otedama.pool.replica.GroupKey;
 import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.settings.DataDirectory;
@@ -101,13 +100,8 @@ public final class PoolMember implements AutoCloseable {
     }
 
     private static ReplicaConfig config(ReplicaSettings group, Path data) {
-        GroupKey key = GroupKey.ofMember(data);
-        Path files = DataDirectory.replica(data);
-        return group.config(
-                key.group(),
-                DataDirectory.replicaMembers(data),
-                key.authority().issue(files, group.name(), group.host()),
-                GroupAuthority.certificate(files));
+        return GroupKey.ofMember(data)
+                .config(group.name(), group.roster(), DataDirectory.replicaMembers(data), DataDirectory.replica(data));
     }
 
     /**

@@ -42,7 +42,7 @@ public final class GatewayOptions {
     /**
      * @throws ConfigurationException with every mistake
      */
-    public Settings load(EnvironmentText environment) {
+    public Settings load() {
         Map<String, Object> document = YamlFile.document(config);
         ReadableSecrets.warn(config, document);
         if (store != null) {
@@ -53,7 +53,7 @@ public final class GatewayOptions {
         }
         Problems problems = new Problems(this::written);
         EnvironmentSettings variables = new EnvironmentSettings(System.getenv(), document.keySet());
-        Section root = new Section("", document, problems, environment.with(variables));
+        Section root = new Section("", document, problems, new EnvironmentText(System::getenv).with(variables));
         root.require(STORE, "Name the PostgreSQL database that the pool's store names");
         StoreServer server = StoreServer.read(root);
         HttpPort port = HttpReader.read(root, problems, PortsReader.tls(root));

@@ -1,12 +1,11 @@
 package io.otedama.pool.settings;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.view.PoolCard;
-import io.otedama.pool.input.ListenAddress;
 import io.otedama.security.TlsFiles;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param listen port 0 takes a free one
  * @param chosen true when somebody asked for this address: then a busy port is a mistake; else a free one takes its place
- * @param access what everybody may read: {@code miners} (all but the operator's), {@code pool} or {@code none}
+ * @param access what everybody may read
  * @param tls certificate for HTTPS; null: HTTP
  * @param origins of other pages that may read, and of this one behind a proxy
  * @param proxies networks of reverse proxies, whose word on addresses counts
@@ -23,38 +22,19 @@ import org.jspecify.annotations.Nullable;
 public record HttpPort(
         InetSocketAddress listen,
         boolean chosen,
-        String access,
+        PublicAccess access,
         @Nullable TlsFiles tls,
         List<String> origins,
         List<String> proxies,
         List<PoolCard.Link> links) {
     public static final String DEFAULT_LISTEN = "127.0.0.1:8080";
-    static final String OFF = "off";
+
     public static final String DEFAULT_ACCESS = "miners";
 
     public HttpPort {
         origins = List.copyOf(origins);
         proxies = List.copyOf(proxies);
         links = List.copyOf(links);
-    }
-
-    /** As {@link #DEFAULT_LISTEN}, or on a free port. */
-    static HttpPort standard(String access) {
-        return new HttpPort(ListenAddress.parse(DEFAULT_LISTEN), false, access, null, List.of(), List.of(), List.of());
-    }
-
-    /**
-     * @param text HOST:PORT, {@code off}, or null for the default
-     * @return null when nothing shall listen
-     * @throws ConfigurationException when it is neither
-     */
-    public static @Nullable HttpPort parse(@Nullable String text, String access) {
-        if (text == null) {
-            return standard(access);
-        }
-        return text.toLowerCase(Locale.ROOT).equals(OFF)
-                ? null
-                : new HttpPort(ListenAddress.parse(text), true, access, null, List.of(), List.of(), List.of());
     }
 
     public HttpPort onFreePort() {

@@ -4,9 +4,11 @@ import io.otedama.gateway.GatewayConfig;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.view.PoolCard;
+import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.security.TlsFiles;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +21,7 @@ final class HttpReader {
     private static final String ORIGINS = "httpOrigins";
     private static final String PROXIES = "httpProxies";
     static final String LINKS = "httpLinks";
-    private static final List<String> ACCESS = List.of("miners", "pool", "none");
+    private static final List<String> ACCESS = List.of(HttpPort.DEFAULT_ACCESS, "pool", "none");
 
     private HttpReader() {}
 
@@ -29,7 +31,8 @@ final class HttpReader {
      * @param certificate of the whole pool, if it has one
      */
     static @Nullable HttpPort read(Section root, Problems problems, @Nullable TlsFiles certificate) {
-        String access = access(root);
+        String word = ACCESS.get(Math.max(root.choice("httpAccess", ACCESS), 0));
+        PublicAccess access = PublicAccess.valueOf(word.toUpperCase(Locale.ROOT));
         boolean tls = root.flag(TLS);
         if (root.isOff("http")) {
             for (String useless : List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS)) {
@@ -43,21 +46,22 @@ final class HttpReader {
             root.wrong(TLS, "needs a certificate", "Give tls: its certificate and key");
         }
         String text = root.text("http");
-        HttpPort port = root.attempt("http", () -> HttpPort.parse(text, access));
+        InetSocketAddress listen = "off".equalsIgnoreCase(text) // as a variable may say
+                ? null
+                : root.attempt("http", () -> ListenAddress.parse(text == null ? HttpPort.DEFAULT_LISTEN : text));
         List<String> origins = root.texts(ORIGINS).stream()
                 .map(origin -> origin.endsWith("/") ? origin.substring(0, origin.length() - 1) : origin)
                 .map(HttpReader::asBrowsersSendIt)
                 .toList();
         List<String> proxies = root.texts(PROXIES);
         List<PoolCard.Link> links = links(root);
-        if (port == null) {
+        if (listen == null) {
             return null;
         }
         var unused = problems.attempt(
                 PoolSettings::key,
-                () -> new GatewayConfig(
-                        port.listen(), null, PublicAccess.MINERS, origins, null, HttpLimits.DEFAULT, proxies));
-        return new HttpPort(port.listen(), port.chosen(), access, tls ? certificate : null, origins, proxies, links);
+                () -> new GatewayConfig(listen, null, access, origins, null, HttpLimits.DEFAULT, proxies));
+        return new HttpPort(listen, text != null, access, tls ? certificate : null, origins, proxies, links);
     }
 
     private static List<PoolCard.Link> links(Section root) {
@@ -84,10 +88,5 @@ final class HttpReader {
     /** In small letters, and without the port that the protocol has anyway. */
     private static String asBrowsersSendIt(String origin) {
         return origin.toLowerCase(Locale.ROOT).replaceFirst("^(https://.*):443$|^(http://.*):80$", "$1$2");
-    }
-
-    private static String access(Section root) {
-        int chosen = root.choice("httpAccess", ACCESS);
-        return chosen < 0 ? HttpPort.DEFAULT_ACCESS : ACCESS.get(chosen);
     }
 }

@@ -59,22 +59,10 @@ public record PayingWallet(
      * @param network that the daemon must be on
      */
     public CoreWallet open(@Nullable Path data, Network network) {
-        return data == null
-                ? open(network)
-                : builder(network)
-                        .lockNotes(DataDirectory.lockNotes(data, network))
-                        .build();
-    }
-
-    /**
-     * @param network that the daemon must be on
-     */
-    public CoreWallet open(Network network) {
-        return builder(network).build();
-    }
-
-    private CoreWalletBuilder builder(Network network) {
         CoreWalletBuilder builder = CoreWallet.builder().endpoint(endpoint).network(network);
-        return passphrase == null ? builder : builder.passphrase(passphrase);
+        if (data != null) {
+            builder.lockNotes(DataDirectory.lockNotes(data, network));
+        }
+        return (passphrase == null ? builder : builder.passphrase(passphrase)).build();
     }
 }

@@ -154,7 +154,12 @@ public final class PoolOptions extends SharedOptions {
      *
      * @throws io.otedama.error.ConfigurationException with every mistake
      */
-    public PoolSettings load(EnvironmentText environment) {
+    public PoolSettings load() {
+        return load(new EnvironmentText(processVariables::get));
+    }
+
+    /** The same with other values for <code>${NAME}</code>. */
+    public PoolSettings load(EnvironmentText references) {
         Problems problems = new Problems(this::written);
         Map<String, Object> document =
                 hosted == null ? YamlFile.document(config) : FlatSettings.document(hosted, problems);
@@ -167,9 +172,9 @@ public final class PoolOptions extends SharedOptions {
             NodeReader.newerChains(config, problems);
         }
         EnvironmentSettings variables = variables();
-        PoolSettings settings = new SettingsReader(
-                        new Section("", document, problems, environment.with(variables)), problems)
-                .read(host);
+        EnvironmentText environment = references.with(variables);
+        PoolSettings settings =
+                new SettingsReader(new Section("", document, problems, environment), problems).read(host);
         variables.doubts().forEach(doubt -> LOG.warn("the environment has {}", doubt));
         List<String> empty = EmptyKeys.of(document);
         if (!empty.isEmpty()) {
@@ -196,11 +201,12 @@ public final class PoolOptions extends SharedOptions {
     }
 
     /** The daemons alone, of settings that may have mistakes elsewhere. */
-    public List<NodeEndpoint> nodes(EnvironmentText environment) {
+    public List<NodeEndpoint> nodes() {
         Problems unused = new Problems(this::written);
         Map<String, Object> document = YamlFile.document(config);
         document.putAll(options());
-        return NodeReader.nodes(new Section("", document, unused, environment.with(variables())));
+        return NodeReader.nodes(
+                new Section("", document, unused, new EnvironmentText(processVariables::get).with(variables())));
     }
 
     private EnvironmentSettings variables() {

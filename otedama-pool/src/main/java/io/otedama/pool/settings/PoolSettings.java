@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.gateway.notify.NotifyTarget;
 import io.otedama.internal.RecordCopy;
+import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.ListenAddress;
@@ -203,5 +204,16 @@ public record PoolSettings(
     public @Nullable String algorithmName() {
         ProofOfWork algorithm = engine.algorithm();
         return algorithm == null ? null : algorithm.name();
+    }
+
+    /**
+     * The daemons, for the algorithm that is set.
+     *
+     * @param notices where they tell of blocks, by ZMQ
+     */
+    public CoreNodeBuilder daemons(List<String> notices) {
+        CoreNodeBuilder builder = NodeReader.builder(nodes, notices);
+        String algorithm = algorithmName();
+        return algorithm == null ? builder : builder.algorithm(algorithm);
     }
 }

@@ -7,16 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Where miners of other pools can connect: the host that the operator has named, with the ports in use. Any thread. */
-final class PublicAddresses {
-    private final String host;
-    private final PoolSettings settings;
-    private final StratumServer server;
-
-    PublicAddresses(String host, PoolSettings settings, StratumServer server) {
-        this.host = host.indexOf(':') < 0 ? host : "[" + host + "]";
-        this.settings = settings;
-        this.server = server;
-    }
+record PublicAddresses(String host, PoolSettings settings, StratumServer server) {
 
     /** As URLs; none as long as no port is open. */
     List<String> urls() {
@@ -47,6 +38,6 @@ final class PublicAddresses {
     }
 
     private String url(String protocol, InetSocketAddress open) {
-        return protocol + "://" + host + ":" + open.getPort();
+        return protocol + "://" + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + open.getPort();
     }
 }

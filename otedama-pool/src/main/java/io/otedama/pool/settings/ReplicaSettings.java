@@ -30,22 +30,15 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
     }
 
     /**
-     * @param group the same for all members
-     * @param directory for what the members compare
-     * @param authority certificate that has signed those of all members
-     * @throws ConfigurationException with every mistake
+     * The members as the group knows them.
+     *
+     * @throws ConfigurationException when one has another form
      */
-    public ReplicaConfig config(UUID group, Path directory, TlsFiles tls, Path authority) {
-        return new ReplicaConfig(
-                group,
-                name,
-                members.stream()
-                        .map(ReplicaSettings::member)
-                        .map(member -> votes || !member.name().equals(name) ? member : member.as(Kind.OBSERVER))
-                        .toList(),
-                directory,
-                tls,
-                authority);
+    public List<Member> roster() {
+        return members.stream()
+                .map(ReplicaSettings::member)
+                .map(member -> votes || !member.name().equals(name) ? member : member.as(Kind.OBSERVER))
+                .toList();
     }
 
     /** As long as no other machine has joined. The first one votes, also a former observer that begins anew. */
@@ -69,16 +62,6 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
         return new Member(parts.group(1), parts.group(2), Integer.parseInt(parts.group(3)));
     }
 
-    /** Where the others reach this one. */
-    public String host() {
-        return members.stream()
-                .map(ReplicaSettings::member)
-                .filter(member -> member.name().equals(name))
-                .map(Member::host)
-                .findFirst()
-                .orElseThrow();
-    }
-
     /**
      * @param data where the journal is that the members share
      * @return null when the pool runs on one machine, or there are mistakes
@@ -96,7 +79,9 @@ public record ReplicaSettings(String name, List<String> members, boolean votes) 
         section.require("members", "Write this machine and the others, each as NAME@HOST:PORT");
         if (section.has("name") && section.has("members")) {
             Path none = Path.of("");
-            section.attempt("members", () -> read.config(new UUID(0, 0), none, new TlsFiles(none, none), none));
+            TlsFiles tls = new TlsFiles(none, none);
+            section.attempt(
+                    "members", () -> new ReplicaConfig(new UUID(0, 0), read.name, read.roster(), none, tls, none));
         }
         return data == null ? null : read;
     }

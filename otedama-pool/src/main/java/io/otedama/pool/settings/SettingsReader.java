@@ -37,6 +37,8 @@ public record SettingsReader(
     private static final String ADDRESS_REMEDY = "Copy it again from your wallet, the address alone."
             + " The chain of a coin that is not built in is described with chains";
 
+    private static final String SV2_REMEDY = "Say with sv2 where Stratum V2 is spoken";
+
     /** Where the file has other names than the engine. */
     private static final Map<String, String> NAMES = Map.of("workerShares", "worker.shares");
 
@@ -67,7 +69,9 @@ public record SettingsReader(
 
         readPlaces(read);
         read.put("plugins", PluginSettings.read(root, problems, host));
-        PoolSettings settings = ListenAddresses.apart(root.record(PoolSettings.defaults(), Map.of(), read), problems);
+        PoolSettings written = root.part(PoolSettings.defaults(), Map.of(), read);
+        root.end();
+        PoolSettings settings = ListenAddresses.apart(written, problems);
         problems.addFurther(settings.problemsAsWritten());
         problems.throwIfAny();
         return settings;
@@ -84,13 +88,13 @@ public record SettingsReader(
     /** Where others connect, and where everything is kept. */
     private void readPlaces(Map<String, @Nullable Object> read) {
         Path data = !root.has("data") && root.has("payout") ? unnamed : root.path("data");
-        for (String key : List.of("durability", "journal")) {
-            if (root.has(key) && !root.has("data") && data == null) {
-                problems.add(key, "is of no use without a journal on disk", "Name its directory with data");
-            }
+        if (data == null && !root.has("data")) {
+            root.refuseWithout("a journal on disk", "Name its directory with data", "durability", "journal");
         }
         ShareDifficulty difficulty = DifficultyReader.read(root);
-        InetSocketAddress listen = listen();
+        InetSocketAddress listen = root.has("listen")
+                ? root.parsed("listen", ListenAddress::parse)
+                : ListenAddress.parse(PoolSettings.DEFAULT_LISTEN);
         PortSettings ports = new PortsReader(root, difficulty).read();
         Sv2Port sv2 = sv2(listen, data);
         HttpPort http = HttpReader.read(root, problems, ports.tls());
@@ -153,29 +157,17 @@ public record SettingsReader(
         Address.fault(address).ifPresent(fault -> problems.add(key, fault, ADDRESS_REMEDY));
     }
 
-    private @Nullable InetSocketAddress listen() {
-        boolean written = root.has("listen");
-        String listen = root.text("listen");
-        if (listen == null && written) {
-            return null;
-        }
-        return problems.attempt(
-                key -> key, () -> ListenAddress.parse(listen == null ? PoolSettings.DEFAULT_LISTEN : listen));
-    }
-
     private @Nullable Sv2Port sv2(@Nullable InetSocketAddress v1, @Nullable Path data) {
         String listen = root.text("sv2");
         Path key = root.path("authorityKey");
         int acknowledged = sv2Acknowledge();
         if (listen == null) {
-            if (root.has("authorityKey")) {
-                problems.add("authorityKey", "is of no use without sv2", "Say with sv2 where Stratum V2 is spoken");
-            }
+            root.refuseWithout("sv2", SV2_REMEDY, "authorityKey");
             return null;
         }
         InetSocketAddress address = listen.equals(root.text("listen")) // whose mistake is told once
                 ? v1
-                : problems.attempt(k -> "sv2", () -> ListenAddress.parse(listen));
+                : root.parsed("sv2", ListenAddress::parse);
         return address == null ? null : new Sv2Port(address, Sv2Port.keyFile(key, data), acknowledged);
     }
 
@@ -183,8 +175,8 @@ public record SettingsReader(
         int shares = root.integer("sv2Acknowledge", Sv2Settings.defaults().acknowledgedShares());
         if (shares < 1 || shares > Sv2Port.MAX_ACKNOWLEDGED_SHARES) {
             problems.add("sv2Acknowledge", "is " + shares + " shares", "Use 1 to " + Sv2Port.MAX_ACKNOWLEDGED_SHARES);
-        } else if (root.has("sv2Acknowledge") && !root.has("sv2")) {
-            problems.add("sv2Acknowledge", "is of no use without sv2", "Say with sv2 where Stratum V2 is spoken");
+        } else if (!root.has("sv2")) {
+            root.refuseWithout("sv2", SV2_REMEDY, "sv2Acknowledge");
         }
         return shares;
     }

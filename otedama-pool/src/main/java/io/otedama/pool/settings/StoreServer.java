@@ -16,9 +16,8 @@ public record StoreServer(String url) {
      * @return null when the store is a file, or there are mistakes
      */
     static @Nullable StoreServer read(Section root, @Nullable Path data) {
-        String url = root.text("store");
-        if (url != null && data == null) {
-            root.wrong("store", "is of no use without a journal on disk", "Name its directory with data");
+        if (data == null && root.text("store") != null) {
+            root.refuseWithout("a journal on disk", "Name its directory with data", "store");
         }
         return read(root);
     }
@@ -27,13 +26,10 @@ public record StoreServer(String url) {
      * @return null when there is none, or it is a mistake
      */
     public static @Nullable StoreServer read(Section root) {
-        String url = root.text("store");
-        return url == null
-                ? null
-                : root.attempt("store", () -> {
-                    PostgresStore.at(url).close(); // connects to nothing yet
-                    return new StoreServer(url);
-                });
+        return root.parsed("store", url -> {
+            PostgresStore.at(url).close(); // connects to nothing yet
+            return new StoreServer(url);
+        });
     }
 
     /** For a user that may only read. */

@@ -54,20 +54,11 @@ public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int ackn
      * @throws io.otedama.error.ConfigurationException when the key file cannot be used
      */
     public Sv2Config open(InetSocketAddress v1) {
-        AuthorityKeyPair authority = authority();
-        Sv2Config config = Sv2Config.of(authority).withSettings(settings());
-        return isShared(v1) ? config : config.withListen(listen);
-    }
-
-    private Sv2Settings settings() {
         Sv2Settings defaults = Sv2Settings.defaults();
         Duration wait = acknowledgedShares == 1 ? Duration.ZERO : defaults.acknowledgeWait();
-        return defaults.withAcknowledgements(acknowledgedShares, wait);
-    }
-
-    /** One port for both protocols; two free ones (0) are two ports. */
-    private boolean isShared(InetSocketAddress v1) {
-        return listen.equals(v1);
+        Sv2Config config =
+                Sv2Config.of(authority()).withSettings(defaults.withAcknowledgements(acknowledgedShares, wait));
+        return listen.equals(v1) ? config : config.withListen(listen); // one port for both protocols
     }
 
     private AuthorityKeyPair authority() {

@@ -47,11 +47,7 @@ final class WalletReader {
         String url = section.exact(WALLET);
         String passphrase = section.exact(PASSPHRASE);
         if (url == null) {
-            for (String useless : List.of(PASSPHRASE, PAYMENTS)) {
-                if (section.has(useless)) {
-                    section.wrong(useless, "is of no use without a wallet", "Name it with wallet");
-                }
-            }
+            section.refuseWithout("a wallet", "Name it with wallet", PASSPHRASE, PAYMENTS);
             return null;
         }
         checkMiners(section, policy, problems);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,22 @@ class EmptyKeysTest {
                 .singleElement()
                 .asString()
                 .contains("pool.yaml: nothing stands behind federation, tls, guard.exempt, which");
+    }
+
+    @Test
+    void aVariableInQuotesIsNamedToo() throws IOException {
+        Path file = Files.writeString(directory.resolve("pool.yaml"), GOOD + "coinbaseTag: ${TAG}\n");
+        Logger log = (Logger) LoggerFactory.getLogger(PoolOptions.class);
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        log.addAppender(logged);
+
+        PoolOptions.ofFile(file).load(new EnvironmentText(Map.of("TAG", "'ours'")::get));
+        log.detachAppender(logged);
+
+        assertThat(logged.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .anyMatch(message -> message.startsWith("the value of ${TAG} begins and ends with a quote"));
     }
 
     @Test

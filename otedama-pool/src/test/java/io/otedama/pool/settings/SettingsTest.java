@@ -7,6 +7,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.http.PublicAccess;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pipeline.PipelineConfig.WaitMode;
 import io.otedama.pool.input.EnvironmentText;
@@ -20,6 +21,7 @@ import io.otedama.security.RateLimit;
 import io.otedama.security.TlsFiles;
 import io.otedama.storage.journal.Durability;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,12 +92,20 @@ class SettingsTest {
 
     @Test
     void httpListensUnlessItIsOff() throws IOException {
-        assertThat(read(GOOD).http()).isEqualTo(HttpPort.standard("miners"));
+        assertThat(read(GOOD).http())
+                .isEqualTo(new HttpPort(
+                        new InetSocketAddress("127.0.0.1", 8080),
+                        false,
+                        PublicAccess.MINERS,
+                        null,
+                        List.of(),
+                        List.of(),
+                        List.of()));
         assertThat(read(GOOD + "http: off").http()).isNull();
         HttpPort own = Objects.requireNonNull(
                 read(GOOD + "http: 127.0.0.1:0\nhttpAccess: pool").http());
         assertThat(own.chosen()).isTrue();
-        assertThat(own.access()).isEqualTo("pool");
+        assertThat(own.access()).isEqualTo(PublicAccess.POOL);
         assertThat(keys(GOOD + "http: nowhere")).containsExactly("http");
         assertThat(keys(GOOD + "httpAccess: all")).containsExactly("httpAccess");
         assertThat(keys(GOOD + "http: off\nhttpAccess: pool")).containsExactly("httpAccess");

@@ -106,7 +106,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
         }
         StoppedDemo opened = StoppedDemo.open(data(), network);
         demo = opened;
-        return new PayingWallet(opened.endpoint(), policy).open(network);
+        return new PayingWallet(opened.endpoint(), policy).open(null, network);
     }
 
     /** Does the work and returns the exit code. */
