@@ -131,7 +131,11 @@ public final class JournalReader implements JournalSource, AutoCloseable {
             try {
                 disk.open(present(catalog.segments().get(0)).name(), false).close();
             } catch (NoSuchFileException e) {
-                catalog = SegmentCatalog.read(disk);
+                SegmentCatalog left = SegmentCatalog.read(disk);
+                if (left.isEmpty()) {
+                    throw e;
+                }
+                catalog = left;
             }
             return catalog.firstSequence();
         } catch (IOException e) {

@@ -205,6 +205,18 @@ class ShareFeedTest {
     }
 
     @Test
+    void aJournalThatIsTakenAwayIsAnErrorOfTheJournalEachTime() throws IOException {
+        write(200);
+        try (ShareFeed feed = feed(0)) {
+            journal.close();
+            Files.move(directory.resolve("journal"), directory.resolve("away"));
+            Files.createDirectory(directory.resolve("journal"));
+            assertThatThrownBy(feed::poll).isExactlyInstanceOf(JournalException.class);
+            assertThatThrownBy(feed::poll).isExactlyInstanceOf(JournalException.class);
+        }
+    }
+
+    @Test
     void aPositionThatTheJournalNeverHadIsRefused() {
         write(3);
         assertThatThrownBy(() -> feed(7))
