@@ -14,20 +14,14 @@ import io.otedama.bench.jmh.JmhCommand;
 import io.otedama.bench.load.LoadCommand;
 import io.otedama.bench.load.TipCommand;
 import io.otedama.bench.node.MockNodeCommand;
-import io.otedama.bench.run.UserPath;
+import io.otedama.bench.run.ResultFile;
 import io.otedama.bench.summary.SummaryCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.runner.RunnerException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The command line of the benchmarks. */
 @Command(
@@ -53,9 +47,8 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:it measured", "1:it failed while it ran", "2:the command line is wrong; nothing has run"})
-public final class BenchMain implements Callable<Integer> {
-    @Spec
-    private @Nullable CommandSpec spec;
+public final class BenchMain {
+    private BenchMain() {}
 
     public static void main(String[] args) {
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled"); // as the example pool does
@@ -73,7 +66,7 @@ public final class BenchMain implements Callable<Integer> {
                         .showDefaultValues(true)
                         .sortOptions(false));
         line.setCaseInsensitiveEnumValuesAllowed(true);
-        line.registerConverter(Path.class, new UserPath());
+        line.registerConverter(Path.class, ResultFile::path);
         line.setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command.getErr()));
         return line.execute(args);
     }
@@ -89,13 +82,5 @@ public final class BenchMain implements Callable<Integer> {
         }
         err.flush();
         return CommandLine.ExitCode.SOFTWARE;
-    }
-
-    @Override
-    public Integer call() {
-        CommandSpec self = Objects.requireNonNull(spec);
-        throw new ParameterException(
-                self.commandLine(),
-                "Missing command: " + String.join(", ", self.subcommands().keySet()));
     }
 }

@@ -103,9 +103,7 @@ class TidyTest {
                     "SetupConnection",
                     "add",
                     "encode",
-                    "submit"),
-            "state that one method gathers and another takes apart",
-            Set.of("CurvePoint"));
+                    "submit"));
 
     private static final SourceTree TREE = SourceTree.ofRepository();
     private static final List<JavaSource> MAIN = TREE.main();

@@ -128,9 +128,8 @@ public final class AttackCommand implements Callable<Integer> {
             throw output.wrong(e.getMessage());
         }
         OpenFiles.check("--attackers", attackers, output.refusal());
-        InetSocketAddress given = server;
-        if (given != null) {
-            return attack(attacks, plan, limits, new Victim(given, sv2, http, pids()), null);
+        if (server != null) {
+            return attack(attacks, plan, limits, new Victim(server, sv2, http, pids()), null);
         }
         String yaml = Victim.yaml(settings == null ? List.of() : Files.readAllLines(settings));
         try (ExamplePool own = new ExamplePool(pool.require(output), null, TRANSACTIONS, yaml)) {
@@ -150,13 +149,13 @@ public final class AttackCommand implements Callable<Integer> {
             throws IOException {
         PrintWriter out = output.out();
         BenchResult result = describe();
-        AttackSession session = new AttackSession(victim, plan, limits, quiet, seconds, seed);
+        AttackSession session = new AttackSession(victim, plan, limits, quiet, seed);
         session.warmUp(warmup);
         out.println(AttackTable.HEAD);
         out.flush();
         List<AttackRow> rows = new ArrayList<>();
         for (Attack attack : attacks) {
-            AttackRow row = session.run(attack);
+            AttackRow row = session.run(attack, seconds, () -> {});
             rows.add(row);
             out.print(AttackTable.line(row));
             out.flush();
@@ -168,11 +167,10 @@ public final class AttackCommand implements Callable<Integer> {
                     + troubles.stream().findFirst().orElse("none"));
         }
         out.flush();
-        result.number("attacks", rows.stream().map(AttackRow::toMap).toList());
+        result.number("attacks", rows.stream().map(AttackRow::toJson).toList());
         result.number("errorsLogged", troubles.size());
         output.write(result);
-        boolean held = !dead && rows.stream().noneMatch(row -> row.verdict().equals("NOT"));
-        return held ? 0 : NOT_HELD;
+        return !dead && rows.stream().allMatch(AttackRow::hasHeld) ? 0 : NOT_HELD;
     }
 
     private BenchResult describe() {

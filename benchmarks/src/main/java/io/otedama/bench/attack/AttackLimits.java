@@ -1,5 +1,7 @@
 package io.otedama.bench.attack;
 
+import io.otedama.bench.run.ResultOutput;
+
 /**
  * How much one attack may do. Immutable.
  *
@@ -28,15 +30,9 @@ public record AttackLimits(int connections, int connectsPerSecond, int messagesP
      * @throws IllegalArgumentException naming what is out of range
      */
     public AttackLimits {
-        check("connections", connections, MAX_CONNECTIONS);
-        check("connectsPerSecond", connectsPerSecond, MAX_CONNECTS_PER_SECOND);
-        check("messagesPerSecond", messagesPerSecond, MAX_MESSAGES_PER_SECOND);
-        check("bytesPerSecond", bytesPerSecond, MAX_BYTES_PER_SECOND);
-    }
-
-    private static void check(String name, int value, int max) {
-        if (value < 1 || value > max) {
-            throw new IllegalArgumentException(name + " is 1 to " + max + ", found " + value);
-        }
+        ResultOutput.requireRange("connections", connections, 1, MAX_CONNECTIONS);
+        ResultOutput.requireRange("connectsPerSecond", connectsPerSecond, 1, MAX_CONNECTS_PER_SECOND);
+        ResultOutput.requireRange("messagesPerSecond", messagesPerSecond, 1, MAX_MESSAGES_PER_SECOND);
+        ResultOutput.requireRange("bytesPerSecond", bytesPerSecond, 1, MAX_BYTES_PER_SECOND);
     }
 }

@@ -1,8 +1,8 @@
 package io.otedama.bench.attack;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.bench.load.LoadReport;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,19 +80,15 @@ public record AttackRow(
         public long growthBytes() {
             return quiet < 0 || under < 0 ? 0 : under - quiet;
         }
+    }
 
-        Map<String, Object> toMap() {
-            Map<String, Object> map = new LinkedHashMap<>();
-            map.put("quietMiB", mebibytes(quiet));
-            map.put("underMiB", mebibytes(under));
-            map.put("afterMiB", mebibytes(after));
-            map.put("residentMiB", mebibytes(residentBytes));
-            return map;
-        }
+    static double mebibytes(long bytes) {
+        return bytes < 0 ? bytes : LoadReport.round(bytes / MIB);
+    }
 
-        static double mebibytes(long bytes) {
-            return bytes < 0 ? bytes : LoadReport.round(bytes / MIB);
-        }
+    /** Also of an attack that was not made. */
+    boolean hasHeld() {
+        return outcome == null || outcome.isGood();
     }
 
     /** The last column. */
@@ -101,25 +97,26 @@ public record AttackRow(
     }
 
     /** For a report. */
-    public Map<String, Object> toMap() {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("attack", attack);
-        map.put("description", description);
-        map.put("verdict", verdict());
-        Outcome found = outcome;
-        if (found != null) {
-            map.put("acceptedPercentOfQuiet", LoadReport.round(100 * found.rate()));
-            map.put("p99Ratio", LoadReport.round(found.latency()));
-            map.put("quiet", found.quiet().toMap());
-            map.put("under", found.under().toMap());
-            map.put("attackers", found.count());
-            map.put("serverCoresQuiet", LoadReport.round(found.machine().quietCores()));
-            map.put("serverCoresUnder", LoadReport.round(found.machine().underCores()));
-            map.put("hiccupP99MillisQuiet", LoadReport.round(found.machine().quietHiccup()));
-            map.put("hiccupP99MillisUnder", LoadReport.round(found.machine().underHiccup()));
-            map.put("serverCpuMicrosPerMessage", LoadReport.round(found.cpuMicrosPerMessage()));
-            map.put("heap", found.heap().toMap());
+    ObjectNode toJson() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        json.put("attack", attack).put("description", description).put("verdict", verdict());
+        if (outcome != null) {
+            json.put("acceptedPercentOfQuiet", LoadReport.round(100 * outcome.rate()));
+            json.put("p99Ratio", LoadReport.round(outcome.latency()));
+            json.set("quiet", outcome.quiet.toJson());
+            json.set("under", outcome.under.toJson());
+            json.putPOJO("attackers", outcome.count);
+            json.put("serverCoresQuiet", LoadReport.round(outcome.machine.quietCores));
+            json.put("serverCoresUnder", LoadReport.round(outcome.machine.underCores));
+            json.put("hiccupP99MillisQuiet", LoadReport.round(outcome.machine.quietHiccup));
+            json.put("hiccupP99MillisUnder", LoadReport.round(outcome.machine.underHiccup));
+            json.put("serverCpuMicrosPerMessage", LoadReport.round(outcome.cpuMicrosPerMessage()));
+            json.putObject("heap")
+                    .put("quietMiB", mebibytes(outcome.heap.quiet))
+                    .put("underMiB", mebibytes(outcome.heap.under))
+                    .put("afterMiB", mebibytes(outcome.heap.after))
+                    .put("residentMiB", mebibytes(outcome.heap.residentBytes));
         }
-        return map;
+        return json;
     }
 }

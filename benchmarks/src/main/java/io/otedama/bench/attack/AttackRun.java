@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One attack under way: so many seats, each with a connection that begins anew when it ends, on an event loop of its own.
- * {@link #start} and {@link #stop} once each, from one thread.
+ * It begins when it is made; {@link #stop} once.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // of attempts to connect; their ends are heard
 final class AttackRun implements AutoCloseable {
@@ -31,14 +31,14 @@ final class AttackRun implements AutoCloseable {
     private final InetSocketAddress target;
     private final MinerLoops group = new MinerLoops("attack", 1);
     private final EventLoop loop = group.next();
-    private final SplittableRandom random;
+    final SplittableRandom random;
 
-    private final AttackCount count = new AttackCount();
-    private final AttackBudget budget;
+    final AttackCount count = new AttackCount();
+    final AttackBudget budget;
     private final @Nullable AttackWire[] seats;
-    private final boolean[] taken;
+
     private final Set<SocketAddress> origins = new HashSet<>();
-    private @Nullable ScheduledFuture<?> turns;
+    private final ScheduledFuture<?> turns;
     private int first;
     private int connections;
     private boolean ended;
@@ -56,23 +56,7 @@ final class AttackRun implements AutoCloseable {
 
         this.budget = new AttackBudget(limits, System.nanoTime());
         this.seats = new AttackWire[limits.connections()];
-        this.taken = new boolean[limits.connections()];
-    }
-
-    AttackBudget budget() {
-        return budget;
-    }
-
-    AttackCount count() {
-        return count;
-    }
-
-    SplittableRandom random() {
-        return random;
-    }
-
-    void start() {
-        turns = loop.scheduleWithFixedDelay(this::turn, 0, TURN_MILLIS, TimeUnit.MILLISECONDS);
+        this.turns = loop.scheduleWithFixedDelay(this::turn, 0, TURN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Ends the attack and its connections; returns what it counted. */
@@ -84,9 +68,7 @@ final class AttackRun implements AutoCloseable {
 
     private void end() {
         ended = true;
-        if (turns != null) {
-            turns.cancel(false);
-        }
+        turns.cancel(false);
         count.addresses = origins.size();
         for (AttackWire wire : seats) {
             if (wire != null) {
@@ -104,7 +86,7 @@ final class AttackRun implements AutoCloseable {
             AttackWire wire = seats[seat];
             if (wire != null) {
                 wire.onTurn();
-            } else if (!taken[seat] && budget.mayConnect()) {
+            } else if (budget.mayConnect()) {
                 connect(seat);
             }
         }
@@ -124,11 +106,11 @@ final class AttackRun implements AutoCloseable {
         SocketAddress from = origin(seat, number);
         origins.add(from);
         count.attempts++;
-        taken[seat] = true;
+
         Bootstrap bootstrap = MinerLoops.dial(loop, channel -> {
-                    AttackWire wire = new AttackWire(this, channel, number);
+                    AttackWire wire = new AttackWire(this, channel, seat, number);
                     channel.pipeline().addLast(wire);
-                    wire.use(attack.attacker().apply(wire));
+                    wire.attacker = attack.attacker().apply(wire);
                     seats[seat] = wire;
                 })
                 .option(ChannelOption.SO_REUSEADDR, true)
@@ -137,25 +119,17 @@ final class AttackRun implements AutoCloseable {
         if (attack.receiveBufferBytes() > 0) {
             bootstrap.option(ChannelOption.SO_RCVBUF, attack.receiveBufferBytes());
         }
-        bootstrap.connect(target, from).addListener(done -> onConnected(seat, done.isSuccess()));
-    }
-
-    private void onConnected(int seat, boolean success) {
-        if (!success) {
-            count.failed += ended ? 0 : 1;
-            seats[seat] = null;
-            taken[seat] = false;
-        }
+        bootstrap.connect(target, from).addListener(done -> {
+            if (!done.isSuccess()) {
+                count.failed += ended ? 0 : 1;
+                seats[seat] = null;
+            }
+        });
     }
 
     /** A connection that stood has ended. */
-    void onClosed(AttackWire wire, boolean left, boolean answered) {
-        for (int seat = 0; seat < seats.length; seat++) {
-            if (wire.equals(seats[seat])) {
-                seats[seat] = null;
-                taken[seat] = false;
-            }
-        }
+    void onClosed(int seat, boolean left, boolean answered) {
+        seats[seat] = null;
         if (ended) {
             return;
         }

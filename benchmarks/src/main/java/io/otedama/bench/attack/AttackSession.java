@@ -1,6 +1,7 @@
 package io.otedama.bench.attack;
 
 import io.otedama.bench.run.ServerProcess;
+import io.otedama.bench.run.Waits;
 import io.otedama.internal.Threads;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -15,7 +16,7 @@ import org.HdrHistogram.Histogram;
  */
 public final class AttackSession {
     /** What a pool gets to notice that attackers have gone. */
-    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long REST_MILLIS = 300;
 
     private final Victim victim;
     private final HonestPlan honest;
@@ -23,24 +24,23 @@ public final class AttackSession {
     private final ServerHeap heap;
     private final ServerProcess process;
     private final double quietSeconds;
-    private final double seconds;
+
     private final long seed;
     private int attacks;
 
     /**
      * @param quietSeconds that honest miners mine alone before each attack
-     * @param seconds that each attack lasts
+     *
      * @param seed of all that is random
      */
-    public AttackSession(
-            Victim victim, HonestPlan honest, AttackLimits limits, double quietSeconds, double seconds, long seed) {
+    public AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, double quietSeconds, long seed) {
         this.victim = victim;
         this.honest = honest;
         this.limits = limits;
         this.heap = new ServerHeap(victim.pids());
         this.process = new ServerProcess(victim.pids());
         this.quietSeconds = quietSeconds;
-        this.seconds = Math.min(seconds, AttackLimits.MAX_SECONDS);
+
         this.seed = seed;
     }
 
@@ -50,11 +50,6 @@ public final class AttackSession {
             miners.connect();
             miners.mine(warmUpSeconds);
         }
-    }
-
-    /** Makes one attack. */
-    AttackRow run(Attack attack) {
-        return run(attack, seconds, () -> {});
     }
 
     /**
@@ -72,12 +67,12 @@ public final class AttackSession {
             long heapQuiet = heap.liveBytes();
             Phase quiet = mine(miners, quietSeconds);
             try (AttackRun run = new AttackRun(attack, index, victim, limits, seed + index)) {
-                run.start();
+
                 Phase under = mine(miners, attackSeconds);
                 long heapUnder = heap.liveBytes();
                 long resident = heap.residentBytes();
                 AttackCount count = run.stop();
-                LockSupport.parkNanos(REST_NS);
+                Waits.millis(REST_MILLIS);
                 afterwards.run();
                 AttackRow.Heap memory = new AttackRow.Heap(heapQuiet, heapUnder, heap.liveBytes(), resident);
                 AttackRow.Machine machine =
@@ -94,15 +89,11 @@ public final class AttackSession {
 
     private Phase mine(HonestMiners miners, double phaseSeconds) {
         try (Hiccups hiccups = new Hiccups()) {
-            long before = cpuNs();
+            long before = process.cpuNs();
             HonestPhase honestPhase = miners.mine(phaseSeconds);
-            double cores = process.isKnown() ? (cpuNs() - before) / 1e9 / honestPhase.seconds() : Double.NaN;
+            double cores = process.isKnown() ? (process.cpuNs() - before) / 1e9 / honestPhase.seconds() : Double.NaN;
             return new Phase(honestPhase, cores, hiccups.endAndTell());
         }
-    }
-
-    private long cpuNs() {
-        return process.isKnown() ? process.cpuNs() : 0;
     }
 
     /**
@@ -134,7 +125,7 @@ public final class AttackSession {
         /** Ends the watch; returns the p99 in milliseconds. */
         double endAndTell() {
             close();
-            return lateness.getTotalCount() == 0 ? 0 : lateness.getValueAtPercentile(99) / NS_PER_MILLI;
+            return lateness.getValueAtPercentile(99) / NS_PER_MILLI;
         }
 
         @Override

@@ -15,7 +15,7 @@ final class AttackTable {
             return String.format(Locale.ROOT, "%-18s %s%n", row.attack(), "skipped: the pool has no such port");
         }
         AttackCount count = found.count();
-        String flaws = found.under().isFlawless() ? "" : " (" + flaws(found.under()) + ")";
+        String flaws = found.under().isFlawless() ? "" : " (" + found.under().flaws() + ")";
         return String.format(
                 Locale.ROOT,
                 "%-18s %9s %10s %10s %7s %8s %9s %9s %8s %6s %9s %8s %9s  %s%n",
@@ -30,25 +30,14 @@ final class AttackTable {
                 count.ended,
                 count.open,
                 count.messages,
-                cpu(found.cpuMicrosPerMessage()),
-                heap(found.heap()),
+                Double.isNaN(found.cpuMicrosPerMessage()) ? "-" : decimal(0, found.cpuMicrosPerMessage()),
+                found.heap().under() < 0
+                        ? "?"
+                        : decimal(1, AttackRow.mebibytes(found.heap().under())),
                 row.verdict() + flaws);
     }
 
     private static String decimal(int digits, double value) {
         return String.format(Locale.ROOT, "%." + digits + "f", value);
-    }
-
-    private static String flaws(HonestPhase phase) {
-        return "honest: " + phase.unheard() + " unheard, " + phase.unasked() + " unasked, " + phase.wronged()
-                + " wrongly rejected, " + phase.disconnects() + " sent away";
-    }
-
-    private static String cpu(double micros) {
-        return Double.isNaN(micros) ? "-" : decimal(0, micros);
-    }
-
-    private static String heap(AttackRow.Heap heap) {
-        return heap.under() < 0 ? "?" : decimal(1, AttackRow.Heap.mebibytes(heap.under()));
     }
 }

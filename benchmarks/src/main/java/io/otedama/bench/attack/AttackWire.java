@@ -9,7 +9,6 @@ import io.otedama.bench.miner.MinerSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** The socket of one attacker, and what of the attack's budget it may use. Event loop only. */
 @SuppressWarnings("FutureReturnValueIgnored") // failed writes and closes show as channelInactive
@@ -28,21 +27,22 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     private final AttackRun run;
     private final Channel channel;
 
-    private @Nullable Attacker attacker;
+    private final int seat;
+
+    /** Given as soon as it is on the channel. */
+    Attacker attacker = () -> {};
+
     private long openedNs;
     private boolean answered;
     private boolean leaving;
     private boolean speaksItself;
 
-    AttackWire(AttackRun run, Channel channel, int number) {
+    AttackWire(AttackRun run, Channel channel, int seat, int number) {
+        this.seat = seat;
         this.run = run;
         this.channel = channel;
 
         this.number = number;
-    }
-
-    void use(Attacker made) {
-        attacker = made;
     }
 
     // ---- what attackers do
@@ -67,11 +67,11 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
                 || !channel.isActive()
                 || channel.unsafe().outboundBuffer() == null
                 || channel.unsafe().outboundBuffer().totalPendingWriteBytes() > MAX_WAITING_BYTES
-                || !run.budget().maySend(bytes)) {
+                || !run.budget.maySend(bytes)) {
             return false;
         }
-        run.count().messages++;
-        run.count().bytesSent += bytes;
+        run.count.messages++;
+        run.count.bytesSent += bytes;
         return true;
     }
 
@@ -81,10 +81,8 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
 
     /** Ends the connection. */
     void leave() {
-        if (!leaving) {
-            leaving = true;
-            channel.close();
-        }
+        leaving = true;
+        channel.close();
     }
 
     /** Reads no more. */
@@ -96,15 +94,15 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     Miner mine() {
         speaksItself = true;
         Miner miner = new Miner(MINERS, number, (from, submit, code, message) -> {
-            run.count().sharesAccepted += code == 0 ? 1 : 0;
-            run.count().sharesRejected += code == 0 ? 0 : 1;
+            run.count.sharesAccepted += code == 0 ? 1 : 0;
+            run.count.sharesRejected += code == 0 ? 0 : 1;
         });
         miner.join(channel);
         return miner;
     }
 
     SplittableRandom random() {
-        return run.random();
+        return run.random;
     }
 
     /** Milliseconds that the connection has stood. */
@@ -115,7 +113,7 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     // ---- what the run and the socket tell
 
     void onTurn() {
-        if (attacker != null && !leaving && channel.isActive()) {
+        if (!leaving && channel.isActive()) {
             attacker.onTurn();
         }
     }
@@ -124,22 +122,20 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     public void channelActive(ChannelHandlerContext context) {
         openedNs = System.nanoTime();
         context.fireChannelActive();
-        if (attacker != null) {
-            attacker.onOpen();
-        }
+        attacker.onOpen();
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         answered = true;
-        run.count().bytesReceived += bytes.readableBytes();
+        run.count.bytesReceived += bytes.readableBytes();
         if (speaksItself) {
             context.fireChannelRead(bytes);
             return;
         }
         try {
-            if (attacker != null && !leaving) {
+            if (!leaving) {
                 attacker.onBytes(bytes);
             }
         } finally {
@@ -150,7 +146,7 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         context.fireChannelInactive();
-        run.onClosed(this, leaving, answered);
+        run.onClosed(seat, leaving, answered);
     }
 
     @Override

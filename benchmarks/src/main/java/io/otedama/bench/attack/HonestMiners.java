@@ -28,28 +28,17 @@ final class HonestMiners implements AutoCloseable {
         int v2 = victim.sv2() == null ? 0 : plan.v2();
         double perMiner = (double) plan.sharesPerSecond() / (plan.v1() + v2);
         int premine = (int) Math.ceil(perMiner * seconds);
-        parties.add(party(victim.stratum(), plan.v1(), 0, perMiner, "--premine=" + premine, "--user=honest-v1.{n}"));
+        String both = "--ramp=500 --depth=4 --connect-seconds=30 --premine=" + premine;
+        join(victim.stratum(), plan.v1(), 0, perMiner, both + " --user=honest-v1.{n}");
         if (victim.sv2() != null && v2 > 0) {
-            parties.add(party(
-                    victim.sv2(),
-                    v2,
-                    plan.v1(),
-                    perMiner,
-                    "--premine=" + premine,
-                    "--user=honest-v2.{n}",
-                    "--sv2",
-                    "--channel=extended"));
+            join(victim.sv2(), v2, plan.v1(), perMiner, both + " --user=honest-v2.{n} --sv2 --channel=extended");
         }
     }
 
-    private static Party party(InetSocketAddress server, int miners, int first, double perMiner, String... options) {
-        List<String> all = new ArrayList<>(List.of(options));
-        all.add("--server=" + server.getHostString() + ":" + server.getPort());
-        all.add("--connections=" + miners);
-        all.addAll(List.of("--ramp=500", "--depth=4", "--connect-seconds=30"));
-        LoadPlan plan = LoadPlan.parse(all.toArray(String[]::new));
-        return new Party(
-                new LoadRun(plan, miner -> AttackAddresses.honest(first + miner)), new Pace(perMiner * miners));
+    private void join(InetSocketAddress server, int miners, int first, double perMiner, String options) {
+        String whom = " --server=" + server.getHostString() + ":" + server.getPort() + " --connections=" + miners;
+        LoadRun run = new LoadRun(LoadPlan.parse(options + whom), miner -> AttackAddresses.honest(first + miner));
+        parties.add(new Party(run, new Pace(perMiner * miners)));
     }
 
     /** Returns when all have work and shares to send. */
@@ -74,14 +63,15 @@ final class HonestMiners implements AutoCloseable {
             tally.add(measured.tally());
             longest = Math.max(longest, measured.seconds());
         }
-        Tally rest = new Tally();
+        Tally all = new Tally();
+        all.add(tally);
         int unanswered = 0;
         for (Party party : parties) {
             LoadRun.Rest end = party.run().drainCounted();
-            rest.add(end.tally());
+            all.add(end.tally());
             unanswered += end.unanswered();
         }
-        return new HonestPhase(longest, tally, rest, unanswered);
+        return new HonestPhase(longest, tally, all, unanswered);
     }
 
     @Override

@@ -1,78 +1,58 @@
 package io.otedama.bench.attack;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.bench.load.LoadReport;
 import io.otedama.bench.load.Tally;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import org.HdrHistogram.Histogram;
 
 /**
  * What the honest miners got in one phase. Immutable.
  *
  * @param seconds how long it lasted
  * @param tally of the phase itself
- * @param rest of the time in which its last answers came
+ * @param all the same, with the time in which its last answers came
  * @param unanswered submits whose answers never came
  */
-public record HonestPhase(double seconds, Tally tally, Tally rest, int unanswered) {
-    private static final double NS_PER_MILLI = 1e6;
-
+record HonestPhase(double seconds, Tally tally, Tally all, int unanswered) {
     /** Shares per second that were accepted while the phase lasted. */
-    public double acceptedPerSecond() {
+    double acceptedPerSecond() {
         return tally.accepted() / seconds;
     }
 
-    /** Milliseconds from when a share was due to its answer; those that came after the phase are in it. */
-    public double p99Millis() {
-        Histogram all = tally.latency.copy();
-        all.add(rest.latency);
-        return all.getTotalCount() == 0 ? 0 : all.getValueAtPercentile(99) / NS_PER_MILLI;
+    /** From when a share was due to its answer. */
+    double p99Millis() {
+        return all.latency.getValueAtPercentile(99) / 1e6;
     }
 
     /** Shares without an answer: their connection was ended, or the pool said nothing. */
-    public long unheard() {
-        return unanswered + tally.lost + rest.lost;
-    }
-
-    /** Answers beyond one for each share. */
-    public long unasked() {
-        return tally.unasked + rest.unasked;
-    }
-
-    /** Shares that were good and rejected. */
-    public long wronged() {
-        return tally.unexpected + rest.unexpected;
-    }
-
-    /** Honest connections that the pool ended. */
-    public long disconnects() {
-        return tally.disconnects + rest.disconnects;
+    long unheard() {
+        return unanswered + all.lost;
     }
 
     /** Every share was answered once, with yes, and nobody was sent away. */
-    public boolean isFlawless() {
-        long answers = tally.answers() + rest.answers();
-        return unheard() == 0
-                && unasked() == 0
-                && wronged() == 0
-                && disconnects() == 0
-                && answers == tally.submitted + rest.submitted;
+    boolean isFlawless() {
+        return unheard() + all.unasked + all.unexpected + all.disconnects == 0 && all.answers() == all.submitted;
+    }
+
+    String flaws() {
+        return "honest: " + unheard() + " unheard, " + all.unasked + " unasked, " + all.unexpected
+                + " wrongly rejected, " + all.disconnects + " sent away";
     }
 
     /** For a report. */
-    public Map<String, Object> toMap() {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("seconds", LoadReport.round(seconds));
-        map.put("submitted", tally.submitted);
-        map.put("accepted", tally.accepted());
-        map.put("acceptedPerSecond", LoadReport.round(acceptedPerSecond()));
-        map.put("acceptedLate", rest.accepted());
-        map.put("unheard", unheard());
-        map.put("unasked", unasked());
-        map.put("wronglyRejected", wronged());
-        map.put("disconnects", disconnects());
-        map.put("example", tally.example.isEmpty() ? rest.example : tally.example);
-        map.put("latencyMicros", LoadReport.quantiles(tally.latency));
-        return map;
+    ObjectNode toJson() {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("seconds", LoadReport.round(seconds))
+                .put("submitted", tally.submitted)
+                .put("accepted", tally.accepted())
+                .put("acceptedPerSecond", LoadReport.round(acceptedPerSecond()))
+                .put("acceptedLate", all.accepted() - tally.accepted())
+                .put("unheard", unheard())
+                .put("unasked", all.unasked)
+                .put("wronglyRejected", all.unexpected)
+                .put("disconnects", all.disconnects)
+                .put("example", all.example)
+                .set("latencyMicros", LoadReport.quantiles(tally.latency));
     }
 }

@@ -1,10 +1,9 @@
 package io.otedama.bench.attack;
 
+import io.otedama.bench.run.Programs;
 import io.otedama.bench.run.ServerProcess;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,17 +12,11 @@ import java.util.regex.Pattern;
  * What a pool keeps alive: its heap after a collection, by the JDK's {@code jcmd}, and its resident memory. Each look costs
  * the pool a full collection, so it looks between measurements.
  */
-final class ServerHeap {
+record ServerHeap(List<Long> pids) {
     /** Not known: the pool is no Java process of this user, or its process was not named. */
     static final long UNKNOWN = -1;
 
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)\\s*$");
-
-    private final List<Long> pids;
-
-    ServerHeap(List<Long> pids) {
-        this.pids = pids;
-    }
 
     /** Bytes of all objects that can be reached. */
     long liveBytes() {
@@ -51,15 +44,11 @@ final class ServerHeap {
     }
 
     private static long histogramBytes(long pid) {
-        Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
         try {
-            Process process = new ProcessBuilder(jcmd.toString(), Long.toString(pid), "GC.class_histogram")
-                    .redirectErrorStream(true)
-                    .start();
-            String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return totalBytes(text);
+            return totalBytes(
+                    Programs.output(List.of(Programs.ofJdk("jcmd"), Long.toString(pid), "GC.class_histogram")));
         } catch (IOException e) {
-            return UNKNOWN; // a runtime without the JDK's tools
+            return UNKNOWN; // no Java process, or a runtime without the JDK's tools
         }
     }
 

@@ -1,7 +1,9 @@
 package io.otedama.bench.attack;
 
+import io.otedama.bench.run.LoopbackAddress;
 import io.otedama.bench.run.PoolProcess;
 import java.net.InetSocketAddress;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +59,8 @@ public record Victim(
      * @throws IllegalArgumentException when an address is not this machine's own
      */
     public Victim {
-        pids = List.copyOf(pids);
-        requireLoopback(stratum);
-        requireLoopback(sv2);
-        requireLoopback(http);
-    }
-
-    private static void requireLoopback(@Nullable InetSocketAddress address) {
-        if (address != null && (address.isUnresolved() || !address.getAddress().isLoopbackAddress())) {
-            throw new IllegalArgumentException("attacks stay on this machine: " + address + " is no loopback address");
+        for (InetSocketAddress address : Arrays.asList(stratum, sv2, http)) {
+            LoopbackAddress.require(address, "attacks stay on this machine: " + address + " is no loopback address");
         }
     }
 }

@@ -26,36 +26,30 @@ public final class BareCommand extends ServingCommand {
     @Option(names = "--loops", description = "threads that serve connections (default: one per core)")
     private int loops = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--branches", defaultValue = "11", description = "of the merkle tree")
-    private int branches;
+    @Option(names = "--branches", description = "of the merkle tree")
+    private int branches = BareConfig.DEFAULT_BRANCHES;
 
     @Option(
             names = "--extranonce2",
             paramLabel = "BYTES",
-            defaultValue = "8",
             description = "size, 4 to 8; the default is that of our pool")
-    private int extranonce2;
+    private int extranonce2 = 8;
 
     @Option(
             names = "--difficulty",
             paramLabel = "DECIMAL",
-            defaultValue = BareConfig.DEFAULT_DIFFICULTY,
             description = "of shares (default 2^-32: nearly every hash)")
     private String difficulty = BareConfig.DEFAULT_DIFFICULTY;
 
-    @Option(
-            names = "--job-every",
-            paramLabel = "SECONDS",
-            defaultValue = "0",
-            description = "a new job for everybody each time; 0: never (default 0)")
-    private double jobEverySeconds;
+    @Option(names = "--job-every", paramLabel = "SECONDS", description = "a new job for everybody each time; 0: never")
+    private double jobEverySeconds = 0;
 
     @Override
     protected String start() {
         Duration jobEvery = Duration.ofNanos(Math.round(jobEverySeconds * 1e9));
         BareServer server = new BareServer(
                 new BareConfig(listen, loops, branches, extranonce2, Difficulty.of(difficulty), jobEvery));
-        server.start();
+
         return listen.getHostString() + ":" + server.localAddress().getPort();
     }
 }

@@ -1,5 +1,7 @@
 package io.otedama.bench.bare;
 
+import io.otedama.bench.run.LoopbackAddress;
+import io.otedama.bench.run.ResultOutput;
 import io.otedama.chain.Difficulty;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -37,20 +39,12 @@ public record BareConfig(
      * @throws IllegalArgumentException saying which value makes no sense
      */
     public BareConfig {
-        if (listen.isUnresolved() || !listen.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException("the bare server listens on loopback only, not on " + listen);
-        }
-        require("loops", loops, 1, MAX_LOOPS);
-        require("branches", branches, 0, MAX_BRANCHES);
-        require("extranonce2Size", extranonce2Size, 4, 8);
+        LoopbackAddress.require(listen, "the bare server listens on loopback only, not on " + listen);
+        ResultOutput.requireRange("loops", loops, 1, MAX_LOOPS);
+        ResultOutput.requireRange("branches", branches, 0, MAX_BRANCHES);
+        ResultOutput.requireRange("extranonce2Size", extranonce2Size, 4, 8);
         if (jobEvery.isNegative()) {
             throw new IllegalArgumentException("jobs come every 0 s (never) or more, found " + jobEvery);
-        }
-    }
-
-    private static void require(String what, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(what + " is " + least + " to " + most + ", found " + value);
         }
     }
 }

@@ -1,11 +1,17 @@
 package io.otedama.bench.bare;
 
+import static io.otedama.bench.bare.SubmitScanner.ascii;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.otedama.chain.Hex;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * One miner's socket. Answers are gathered in the loop's array and go out with one write and one flush when all that was
@@ -19,61 +25,35 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
     private static final byte[] LOW = ascii(",\"result\":null,\"error\":[23,\"low difficulty share\",null]}\n");
     private static final byte[] UNKNOWN_JOB = ascii(",\"result\":null,\"error\":[21,\"job not found\",null]}\n");
 
-    /** Place in the loop's list; the loop's business. */
-    int index;
+    /** Bits that may be rolled without a risk to consensus (BIP 320). */
+    static final int BIP320_MASK = 0x1fffe000;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final BareLoop loop;
     private final Channel channel;
     private final int extranonce1;
-    private final int extranonce2Offset = BareJob.PREFIX_BYTES + BareJob.EXTRANONCE1_BYTES;
-    private final String difficultyLine;
+
     private byte[] rest = NOTHING;
     private int answered;
     private int versionMask;
     private boolean subscribed;
     private boolean authorized;
-    private boolean wantsJob;
 
-    BareConnection(BareLoop loop, Channel channel, int extranonce1, String difficultyLine) {
+    BareConnection(BareLoop loop, Channel channel, int extranonce1) {
         this.loop = loop;
         this.channel = channel;
         this.extranonce1 = extranonce1;
-        this.difficultyLine = difficultyLine;
-    }
-
-    int extranonce1() {
-        return extranonce1;
-    }
-
-    void roll(int mask) {
-        versionMask = mask;
-    }
-
-    /** Returns what follows the answer. */
-    String subscribed() {
-        subscribed = true;
-        return start();
-    }
-
-    /** Returns what follows the answer. */
-    String authorized() {
-        authorized = true;
-        return start();
-    }
-
-    private String start() {
-        wantsJob = subscribed && authorized;
-        return wantsJob ? difficultyLine : "";
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        loop.add(this);
+        loop.connections.add(this);
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
-        loop.remove(this);
+        loop.connections.remove(this);
     }
 
     @Override
@@ -100,7 +80,7 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
         SubmitScanner scanner = loop.scanner;
         int at = 0;
         while (at < length) {
-            int next = scanner.scan(bytes, at, length, loop.check.coinbase(), extranonce2Offset);
+            int next = scanner.scan(bytes, at, length, loop.coinbase, BareJob.EXTRANONCE2_OFFSET);
             if (next > 0) {
                 submit(bytes, scanner);
             } else {
@@ -111,27 +91,12 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
             }
             at = next;
         }
-        keep(bytes, at, length);
-    }
-
-    private void keep(byte[] bytes, int at, int length) {
-        if (at == length) {
-            rest = NOTHING;
-        } else {
-            rest = new byte[length - at];
-            System.arraycopy(bytes, at, rest, 0, rest.length);
-        }
+        rest = at == length ? NOTHING : Arrays.copyOfRange(bytes, at, length);
     }
 
     private void submit(byte[] bytes, SubmitScanner scanner) {
-        byte[] verdict;
-        if (scanner.job != loop.check.job()) {
-            verdict = UNKNOWN_JOB;
-        } else {
-            int mask = scanner.hasVersionBits ? versionMask : 0;
-            boolean good = loop.check.isGood(extranonce1, scanner.time, scanner.nonce, mask, scanner.versionBits);
-            verdict = good ? TRUE : LOW;
-        }
+        int mask = scanner.hasVersionBits ? versionMask : 0;
+        byte[] verdict = scanner.job != loop.job.number ? UNKNOWN_JOB : loop.isGood(extranonce1, mask) ? TRUE : LOW;
         byte[] out = loop.answers;
         int idLength = scanner.idEnd - scanner.idStart;
         System.arraycopy(HEAD, 0, out, answered, HEAD.length);
@@ -150,19 +115,56 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
         if (end == length) {
             return -1;
         }
-        boolean hadJob = wantsJob;
+        flushAnswers();
         try {
-            flushAnswers();
-            byte[] answer = ascii(loop.handshake.answer(bytes, from, end - from, this));
-            channel.write(
-                    channel.alloc().directBuffer(Math.max(1, answer.length)).writeBytes(answer), channel.voidPromise());
+            answer(JSON.readTree(bytes, from, end - from));
         } catch (IOException | NumberFormatException e) {
             channel.close();
         }
-        if (wantsJob && !hadJob) {
-            channel.write(loop.jobLine(), channel.voidPromise());
-        }
         return end + 1;
+    }
+
+    /** Everything but submits. */
+    private void answer(JsonNode request) {
+        if (!request.has("id") || !request.has("method")) {
+            return; // an answer, or a notification
+        }
+        boolean hadJob = subscribed && authorized;
+        String method = request.path("method").asText();
+        subscribed |= method.equals("mining.subscribe");
+        authorized |= method.equals("mining.authorize");
+        String own = '"' + Hex.encode8(extranonce1) + '"';
+        String result = switch (method) {
+            case "mining.configure" -> configure(request.path("params")) + ",\"error\":null";
+            case "mining.subscribe" ->
+                "[[[\"mining.notify\"," + own + "]]," + own + "," + loop.config.extranonce2Size() + "],\"error\":null";
+            case "mining.authorize", "mining.extranonce.subscribe", "mining.suggest_difficulty" ->
+                "true,\"error\":null";
+            case "mining.submit" ->
+                "null,\"error\":[20,\"only submits of one order of keys, without spaces, are read\",null]";
+            default -> "null,\"error\":[-3,\"method not found\",null]";
+        };
+        write("{\"id\":" + request.path("id") + ",\"result\":" + result + "}\n");
+        if (subscribed && authorized && !hadJob) {
+            write("{\"id\":null,\"method\":\"mining.set_difficulty\",\"params\":[" + loop.config.difficulty() + "]}\n");
+            channel.write(loop.job.line(), channel.voidPromise());
+        }
+    }
+
+    private String configure(JsonNode parameters) {
+        if (parameters
+                .path(0)
+                .valueStream()
+                .noneMatch(extension -> extension.asText().equals("version-rolling"))) {
+            return "{}";
+        }
+        versionMask =
+                (int) Long.parseLong(parameters.at("/1/version-rolling.mask").asText("ffffffff"), 16) & BIP320_MASK;
+        return "{\"version-rolling\":true,\"version-rolling.mask\":\"" + Hex.encode8(versionMask) + "\"}";
+    }
+
+    private void write(String line) {
+        channel.write(ByteBufUtil.writeUtf8(channel.alloc(), line), channel.voidPromise());
     }
 
     private void flushAnswers() {
@@ -191,7 +193,7 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
 
     /** A new job; who does not read misses it. */
     void send(BareJob job) {
-        if (wantsJob && channel.isWritable()) {
+        if (subscribed && authorized && channel.isWritable()) {
             channel.writeAndFlush(job.line(), channel.voidPromise());
         }
     }
@@ -199,9 +201,5 @@ final class BareConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         channel.close();
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -1,59 +1,76 @@
 package io.otedama.bench.bare;
 
-import io.netty.buffer.ByteBuf;
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
-import java.util.ArrayList;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
-/** What the connections of one event loop share. Event loop only, once it is made. */
+/** What the connections of one event loop share, and the hashing of their shares: nothing is allocated for one. Event loop only, once it is made. */
 final class BareLoop {
     /** Longest piece that is looked at at once: what was left and what was read. */
-    static final int MAX_INPUT_BYTES = 64 << 10;
+    private static final int MAX_INPUT_BYTES = 64 << 10;
 
-    /** Room for the answers to one piece: no answer to a submit is longer than the submit. */
-    static final int ANSWER_BYTES = MAX_INPUT_BYTES + 1_024;
+    private static final VarHandle INT_LE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle INT_BE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     final byte[] input = new byte[MAX_INPUT_BYTES];
-    final byte[] answers = new byte[ANSWER_BYTES];
-    final SubmitScanner scanner;
-    final ShareCheck check;
-    final Handshake handshake;
 
-    private final List<BareConnection> connections = new ArrayList<>();
-    private BareJob job;
+    /** Room for the answers to one piece: no answer to a submit is longer than the submit. */
+    final byte[] answers = new byte[MAX_INPUT_BYTES + 1_024];
+
+    /** The one that is hashed next; the scanner writes extranonce2 into it. */
+    final byte[] coinbase = new byte[BareConfig.COINBASE_BYTES];
+
+    final Set<BareConnection> connections = new LinkedHashSet<>();
+    final BareConfig config;
+    final SubmitScanner scanner;
+    BareJob job;
+
+    private final Target target;
+    private final Sha256d sha = new Sha256d();
+    private final byte[] header = new byte[BlockHeader.BYTES];
+    private final byte[] fold = new byte[2 * Hash256.BYTES];
 
     BareLoop(BareConfig config, BareJob first) {
-        Target target = config.difficulty().toTarget(1);
+        this.config = config;
+        this.target = config.difficulty().toTarget(1);
         this.scanner = new SubmitScanner(config.extranonce2Size());
-        this.check = new ShareCheck(target, first);
-        this.handshake = new Handshake(config);
         this.job = first;
+        deliver(first);
     }
 
-    /** The current job's line. */
-    ByteBuf jobLine() {
-        return job.line();
-    }
-
-    void add(BareConnection connection) {
-        connection.index = connections.size();
-        connections.add(connection);
-    }
-
-    void remove(BareConnection connection) {
-        BareConnection last = connections.remove(connections.size() - 1);
-        if (!last.equals(connection)) {
-            connections.set(connection.index, last);
-            last.index = connection.index;
-        }
-    }
-
-    /** A new job: everybody gets it at once. */
+    /** A new job: everybody gets it at once, and only its shares count. */
     void deliver(BareJob next) {
         job = next;
-        check.work(next);
-        for (int i = connections.size() - 1; i >= 0; i--) {
-            connections.get(i).send(next);
+        System.arraycopy(next.coinbase, 0, coinbase, 0, coinbase.length);
+        System.arraycopy(next.header, 0, header, 0, header.length);
+        List.copyOf(connections).forEach(connection -> connection.send(next));
+    }
+
+    /**
+     * Whether the share that the scanner has just read meets the target.
+     *
+     * @param versionMask bits of the version that are the share's, not the job's
+     */
+    boolean isGood(int extranonce1, int versionMask) {
+        INT_BE.set(coinbase, BareJob.PREFIX_BYTES, extranonce1);
+        sha.hash(coinbase, 0, coinbase.length, fold, 0);
+        byte[] nodes = job.branch;
+        for (int i = 0; i < nodes.length; i += Hash256.BYTES) {
+            System.arraycopy(nodes, i, fold, Hash256.BYTES, Hash256.BYTES);
+            sha.hash(fold, 0, fold.length, fold, 0);
         }
+        INT_LE.set(header, 0, (BareJob.VERSION & ~versionMask) | (scanner.versionBits & versionMask));
+        System.arraycopy(fold, 0, header, BlockHeader.MERKLE_OFFSET, Hash256.BYTES);
+        INT_LE.set(header, BlockHeader.TIME_OFFSET, scanner.time);
+        INT_LE.set(header, BlockHeader.NONCE_OFFSET, scanner.nonce);
+        sha.hash(header, 0, header.length, fold, 0);
+        return target.isMetBy(fold, 0);
     }
 }

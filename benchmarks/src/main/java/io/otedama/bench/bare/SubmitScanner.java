@@ -47,17 +47,11 @@ final class SubmitScanner {
         bytes = in;
         at = from;
         end = to;
-        if (!take(HEAD) || !id() || !take(METHOD) || !worker() || !take(BETWEEN)) {
-            return -1;
-        }
-        if (!isNumber()) {
+        if (!take(HEAD) || !id() || !take(METHOD) || !worker() || !take(BETWEEN) || !isNumber()) {
             return -1;
         }
         job = numberSeen;
-        if (!take(BETWEEN) || !extranonce2(coinbase, offset) || !take(BETWEEN)) {
-            return -1;
-        }
-        return numbers() && take(TAIL) ? at : -1;
+        return take(BETWEEN) && extranonce2(coinbase, offset) && take(BETWEEN) && numbers() && take(TAIL) ? at : -1;
     }
 
     private boolean numbers() {
@@ -148,7 +142,7 @@ final class SubmitScanner {
         return table;
     }
 
-    private static byte[] ascii(String text) {
+    static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -3,8 +3,8 @@
  * and nothing else. No journal, no accounts, no duplicate filter, no pace, no timers.
  *
  * <pre>
- *   read --&gt; BareConnection: lines --+--&gt; SubmitScanner -&gt; ShareCheck -&gt; answer   all answers of a read: one flush
- *                                    +--&gt; Handshake (Jackson)          -&gt; answer
+ *   read --&gt; BareConnection: lines --+--&gt; SubmitScanner -&gt; BareLoop -&gt; answer     all answers of a read: one flush
+ *                                    +--&gt; other requests (Jackson)     -&gt; answer
  *   newJob -&gt; BareJob: line in one direct buffer -&gt; one task per BareLoop -&gt; a view for each connection
  * </pre>
  */

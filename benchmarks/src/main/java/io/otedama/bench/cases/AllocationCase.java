@@ -56,7 +56,7 @@ public final class AllocationCase extends CaseCommand {
         MockNodeConfig chain = MockNodeConfig.of(Network.BITCOIN, TRANSACTIONS);
         PipelineConfig pipeline = PipelineConfig.forCores(Runtime.getRuntime().availableProcessors())
                 .withDuplicates(2 * seconds * MOST_PER_SECOND, SHARES_PER_BLOCK);
-        try (ScratchDirectory data = new ScratchDirectory();
+        try (ScratchDirectory data = new ScratchDirectory(null);
                 MeasuredPool pool = new MeasuredPool(
                         chain,
                         server,
@@ -70,12 +70,7 @@ public final class AllocationCase extends CaseCommand {
 
     private BenchResult measure(InetSocketAddress server) {
         LoadPlan plan = LoadPlan.parse(
-                "--server=127.0.0.1:" + server.getPort(),
-                "--connections=50",
-                "--depth=8",
-                "--source-addresses=0",
-                "--ramp=0",
-                "--connect-seconds=30");
+                "--server=127.0.0.1:" + server.getPort() + " --connections=50 --depth=8 --source-addresses=0 --ramp=0");
         try (LoadRun run = new LoadRun(plan)) {
             run.connect();
             run.measure(Pace.MAX, seconds);

@@ -1,5 +1,7 @@
 package io.otedama.bench.cases;
 
+import io.otedama.bench.cases.CountedMiner.Kind;
+import io.otedama.bench.cases.CountedMiner.Traffic;
 import io.otedama.bench.node.MockNode;
 import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.bench.run.BenchResult;
@@ -9,12 +11,15 @@ import io.otedama.chain.Network;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.Sv2Config;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.security.SecureRandom;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -56,8 +61,10 @@ public final class BandwidthCase extends CaseCommand {
     @Option(names = "--transactions", description = "in each block")
     private int transactions = 2500;
 
+    private double v1BytesPerHour;
+
     @Override
-    BenchResult run() throws Exception {
+    BenchResult run() throws IOException {
         output.require("--seconds", seconds, 1, MAX_SECONDS);
         output.require("--seconds-per-share", secondsPerShare, 1, MAX_SECONDS);
         output.require("--transactions", transactions, 1, MockNodeConfig.MAX_TRANSACTIONS);
@@ -71,120 +78,67 @@ public final class BandwidthCase extends CaseCommand {
         }
     }
 
-    private BenchResult measure(MockNode node, StratumServer server) throws Exception {
-        Map<Line.Kind, Pair> pairs = new EnumMap<>(Line.Kind.class);
+    private BenchResult measure(MockNode node, StratumServer server) throws IOException {
+        Map<Kind, CountedMiner> idle = new EnumMap<>(Kind.class);
+        Map<Kind, CountedMiner> mining = new EnumMap<>(Kind.class);
+        List<CountedMiner> all = new ArrayList<>();
         try {
-            for (Line.Kind kind : Line.Kind.values()) {
-                pairs.put(kind, new Pair(new Line(kind, server, 1), new Line(kind, server, 1)));
+            for (Kind kind : Kind.values()) {
+                idle.put(kind, new CountedMiner(kind, server));
+                mining.put(kind, new CountedMiner(kind, server));
+                all.addAll(List.of(idle.get(kind), mining.get(kind)));
             }
-            settle(pairs.values()); // first jobs have come
-            pairs.values().forEach(Pair::begin);
+            settle(all); // first jobs have come
+            all.forEach(CountedMiner::begin);
+            mining.values().forEach(one -> one.miner.start());
             for (int second = 0; second < seconds; second += BLOCK_SECONDS) {
                 Waits.millis(1_000L * Math.min(BLOCK_SECONDS, seconds - second));
                 node.chain().newBlock();
             }
-            await(() -> pairs.values().stream().allMatch(pair -> pair.mining.shares() > 0));
-            pairs.values().forEach(pair -> pair.mining.stop());
-            settle(pairs.values()); // what is acknowledged late
+            Waits.await(
+                    () -> mining.values().stream()
+                            .allMatch(one -> one.miner.counts().submitted() > 0),
+                    PATIENCE_SECONDS);
+            mining.values().forEach(one -> one.miner.close());
+            settle(all); // what is acknowledged late
             BenchResult result = new BenchResult("bandwidth")
                     .parameter("transactions", transactions)
                     .parameter("seconds", seconds)
                     .parameter("secondsPerShare", secondsPerShare);
-            double v1 = 0;
-            for (Map.Entry<Line.Kind, Pair> entry : pairs.entrySet()) {
-                v1 = report(result, entry.getKey(), entry.getValue(), v1);
-            }
+            mining.forEach((kind, busy) ->
+                    report(result, kind, Objects.requireNonNull(idle.get(kind)).traffic(), busy));
             return result;
         } finally {
-            for (Pair pair : pairs.values()) {
-                pair.close();
-            }
+            all.forEach(CountedMiner::close);
         }
     }
 
-    /** Returns the bytes of an hour with Stratum V1, which is the first. */
-    private static double report(BenchResult result, Line.Kind kind, Pair pair, double v1) {
-        String name = kind.name().toLowerCase(java.util.Locale.ROOT);
-        double job = pair.bytesPerJob();
-        double share = pair.bytesPerShare();
+    /** Stratum V1 is the first: the others are compared with it. */
+    private void report(BenchResult result, Kind kind, Traffic idle, CountedMiner mining) {
+        String name = kind.name().toLowerCase(Locale.ROOT);
+        long shares = mining.miner.counts().submitted();
+        Traffic busy = mining.traffic();
+        double job = idle.down() / (double) Math.max(1, idle.jobs());
+        double share = (busy.up() + busy.down() - job * busy.jobs()) / Math.max(1, shares);
         double hour = share * SHARES_PER_HOUR + job * JOBS_PER_HOUR;
-        double reference = kind == Line.Kind.V1 ? hour : v1;
-        result.number(name + ".shares", pair.mining.shares())
-                .number(name + ".jobs", pair.idle.jobs())
+        v1BytesPerHour = kind == Kind.V1 ? hour : v1BytesPerHour;
+        result.number(name + ".shares", shares)
+                .number(name + ".jobs", idle.jobs())
                 .number(name + ".bytesPerShare", Math.round(share))
-                .number(name + ".bytesPerShareUp", Math.round(pair.upPerShare()))
+                .number(name + ".bytesPerShareUp", Math.round(busy.up() / (double) Math.max(1, shares)))
                 .number(name + ".bytesPerJob", Math.round(job))
                 .number(name + ".bytesPerHour", Math.round(hour))
-                .number(name + ".factor", Math.round(10 * reference / hour) / 10.0);
-        return reference;
+                .number(name + ".factor", Math.round(10 * v1BytesPerHour / hour) / 10.0);
     }
 
-    /** Waits until every line has work, every share its answer, and nothing has come or gone for a second. */
-    private static void settle(Collection<Pair> pairs) {
-        await(() -> pairs.stream().noneMatch(Pair::isWaiting));
-        AtomicLong before = new AtomicLong(-1);
-        await(() -> {
-            long now = pairs.stream().mapToLong(Pair::traffic).sum();
-            boolean quiet = before.getAndSet(now) == now;
-            if (!quiet) {
-                Waits.millis(1_000);
-            }
-            return quiet;
-        });
-    }
-
-    private static void await(BooleanSupplier event) {
-        var unused = Waits.await(event, PATIENCE_SECONDS);
-    }
-
-    /** An idle and a mining connection of one kind. */
-    private static final class Pair {
-        private final Line idle;
-        private final Line mining;
-        private long idleDown;
-        private long idleJobs;
-        private long miningUp;
-        private long miningDown;
-        private long miningJobs;
-
-        private Pair(Line idle, Line mining) {
-            this.idle = idle;
-            this.mining = mining;
-        }
-
-        private boolean isWaiting() {
-            return idle.isWaiting() || mining.isWaiting();
-        }
-
-        private long traffic() {
-            return idle.traffic() + mining.traffic();
-        }
-
-        private void begin() {
-            idleDown = idle.down();
-            idleJobs = idle.jobs();
-            miningUp = mining.up();
-            miningDown = mining.down();
-            miningJobs = mining.jobs();
-            mining.mine();
-        }
-
-        private double bytesPerJob() {
-            return (idle.down() - idleDown) / (double) Math.max(1, idle.jobs() - idleJobs);
-        }
-
-        private double upPerShare() {
-            return (mining.up() - miningUp) / (double) Math.max(1, mining.shares());
-        }
-
-        private double bytesPerShare() {
-            double jobs = bytesPerJob() * (mining.jobs() - miningJobs);
-            return upPerShare() + (mining.down() - miningDown - jobs) / Math.max(1, mining.shares());
-        }
-
-        private void close() throws Exception {
-            idle.close();
-            mining.close();
-        }
+    /** Waits until every miner has work, every share its answer, and nothing has come or gone for a second. */
+    private static void settle(List<CountedMiner> all) {
+        Waits.await(() -> all.stream().noneMatch(CountedMiner::isWaiting), PATIENCE_SECONDS);
+        BooleanSupplier isQuiet = () -> {
+            List<Traffic> before = all.stream().map(CountedMiner::traffic).toList();
+            Waits.millis(1_000);
+            return before.equals(all.stream().map(CountedMiner::traffic).toList());
+        };
+        Waits.await(isQuiet, PATIENCE_SECONDS);
     }
 }

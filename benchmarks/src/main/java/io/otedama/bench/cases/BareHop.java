@@ -1,71 +1,43 @@
 package io.otedama.bench.cases;
 
-import io.otedama.internal.Threads;
+import io.otedama.internal.SafeClose;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 
 /**
- * The floor under a block's way through a pool: a thread reads a byte from one connection and writes it to another. What other
- * processes take from the pool, they take from it as well. One caller.
- *
- * <pre>
- *   caller --TCP--&gt; hop --TCP--&gt; end: the time
- * </pre>
+ * The floor under a block's way through a pool: a thread reads a byte from one connection and writes it to another. What other processes
+ * take from the pool, they take from it as well. One caller.
  */
 final class BareHop implements AutoCloseable {
-    private static final int BUSY = 1;
-
-    private final Link in = new Link();
-    private final Link out = new Link();
+    private final CountingRelay hop;
+    private final Socket near;
+    private final Socket far;
 
     BareHop() throws IOException {
-        Threads.of("bench-hop", () -> {
-                    try {
-                        while (in.far.getInputStream().read() >= 0) {
-                            out.near.getOutputStream().write(BUSY);
-                        }
-                    } catch (IOException e) {
-                        // closed
-                    }
-                })
-                .start();
-    }
-
-    /** Both ends of a connection. */
-    private static final class Link implements AutoCloseable {
-        private final Socket near;
-        private final Socket far;
-
-        private Link() throws IOException {
-            try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                near = new Socket(server.getInetAddress(), server.getLocalPort());
-                far = server.accept();
-            }
+        try (ServerSocket end = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            hop = new CountingRelay((InetSocketAddress) end.getLocalSocketAddress());
+            near = new Socket(end.getInetAddress(), hop.port());
             near.setTcpNoDelay(true);
-        }
-
-        @Override
-        public void close() throws IOException {
-            near.close();
-            far.close();
+            far = end.accept();
         }
     }
 
     /** Sends one byte through; returns how long it took, nanoseconds. */
     long measure() throws IOException {
         long begin = System.nanoTime();
-        in.near.getOutputStream().write(BUSY);
-        if (out.far.getInputStream().read() != BUSY) {
+        near.getOutputStream().write(1);
+        if (far.getInputStream().read() != 1) {
             throw new IOException("the hop has ended");
         }
         return System.nanoTime() - begin;
     }
 
     @Override
-    public void close() throws IOException {
-        in.close();
-        out.close();
+    public void close() {
+        List.of(near, far, hop).forEach(SafeClose::close);
     }
 }

@@ -49,9 +49,9 @@ public final class BlockCase extends BlocksCase {
     }
 
     private BenchResult measure(MockNode node, BlockFinder miner, BareHop floor) throws Exception {
-        Latencies fromSubmit = new Latencies(blocks);
-        Latencies fromWritten = new Latencies(blocks);
-        Latencies bare = new Latencies(blocks);
+        Latencies fromSubmit = new Latencies();
+        Latencies fromWritten = new Latencies();
+        Latencies bare = new Latencies();
         long firstNs = 0;
         for (int i = 0; i < warmUp + blocks; i++) {
             miner.awaitWork();

@@ -3,7 +3,6 @@ package io.otedama.bench.cases;
 import io.otedama.internal.Threads;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -11,36 +10,36 @@ import java.net.Socket;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Passes one connection on to a server and counts its bytes, as they are on the wire, without those of TCP and IP. */
-public final class CountingRelay implements AutoCloseable {
+final class CountingRelay implements AutoCloseable {
     private static final int BUFFER_BYTES = 65_536;
 
     private final ServerSocket listening;
-    private final InetSocketAddress server;
+
     private final AtomicLong up = new AtomicLong();
     private final AtomicLong down = new AtomicLong();
 
-    public CountingRelay(InetSocketAddress server) throws IOException {
-        this.server = server;
+    CountingRelay(InetSocketAddress server) throws IOException {
+
         this.listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        Threads.of("relay", this::accept).start();
+        Threads.of("relay", () -> accept(server)).start();
     }
 
     /** Where to connect, on this machine. */
-    public int port() {
+    int port() {
         return listening.getLocalPort();
     }
 
     /** Bytes from the one that has connected so far. */
-    public long up() {
+    long up() {
         return up.get();
     }
 
     /** Bytes from the server so far. */
-    public long down() {
+    long down() {
         return down.get();
     }
 
-    private void accept() {
+    private void accept(InetSocketAddress server) {
         try (Socket miner = listening.accept();
                 Socket pool = new Socket(server.getAddress(), server.getPort())) {
             miner.setTcpNoDelay(true);
@@ -55,11 +54,10 @@ public final class CountingRelay implements AutoCloseable {
     private static void copy(Socket from, Socket to, AtomicLong count) {
         try {
             InputStream in = from.getInputStream();
-            OutputStream out = to.getOutputStream();
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 count.addAndGet(read);
-                out.write(buffer, 0, read);
+                to.getOutputStream().write(buffer, 0, read);
             }
         } catch (IOException e) {
             // ended

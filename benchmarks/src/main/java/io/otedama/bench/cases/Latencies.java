@@ -1,35 +1,22 @@
 package io.otedama.bench.cases;
 
 import io.otedama.bench.run.BenchResult;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /** Durations in nanoseconds, all of them kept, and their percentiles. One thread. */
 final class Latencies {
-    private static final double NS_PER_MICRO = 1_000.0;
-
-    private final long[] values;
-    private int count;
-
-    /**
-     * @param capacity most that will be added
-     */
-    Latencies(int capacity) {
-        values = new long[capacity];
-    }
+    private final List<Long> values = new ArrayList<>();
 
     void add(long nanos) {
-        values[count++] = nanos;
+        values.add(nanos);
     }
 
     /** The smallest duration that at least {@code fraction} of all do not exceed, microseconds. */
     double micros(double fraction) {
-        if (count == 0) {
-            throw new IllegalStateException("nothing was measured");
-        }
-        long[] sorted = Arrays.copyOf(values, count);
-        Arrays.sort(sorted);
-        int index = (int) Math.ceil(fraction * count) - 1;
-        return sorted[Math.max(0, index)] / NS_PER_MICRO;
+        Collections.sort(values);
+        return values.get(Math.max(0, (int) Math.ceil(fraction * values.size()) - 1)) / 1e3;
     }
 
     /** Minimum, median, 99th percentile and maximum under names that begin so. */

@@ -57,7 +57,7 @@ public final class RelayCase extends BlocksCase {
     @Override
     BenchResult run() throws IOException, InterruptedException {
         MockNodeConfig chain = chain(transactions, SCRIPT_BYTES);
-        try (ScratchDirectory keys = new ScratchDirectory()) {
+        try (ScratchDirectory keys = new ScratchDirectory(null)) {
             Path one = keys.path().resolve("one");
             Path other = keys.path().resolve("other");
             Federation first = Federation.builder()
@@ -85,7 +85,7 @@ public final class RelayCase extends BlocksCase {
 
     private BenchResult measure(Site finder, Site member, BlockFinder miner, CountingRelay wire)
             throws InterruptedException {
-        Latencies latencies = new Latencies(blocks);
+        Latencies latencies = new Latencies();
         long bytesBefore = 0;
         long blockBytes = 0;
         for (int i = 0; i < warmUp + blocks; i++) {

@@ -3,7 +3,7 @@ package io.otedama.bench.cases;
 import io.otedama.bench.load.OpenFiles;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ExamplePool;
-import io.otedama.bench.run.PoolProcess;
+import io.otedama.bench.run.Programs;
 import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.storage.journal.Durability;
 import io.otedama.storage.journal.FileJournal;
@@ -30,11 +30,9 @@ import picocli.CommandLine.Option;
 public final class RestartCase extends CaseCommand {
     private static final int MAX_SHARES = 100_000_000;
     private static final int MAX_MINERS = 50_000;
-    private static final Pattern STARTED =
-            Pattern.compile("started after (\\d+) ms, a share accepted after (\\d+) ms, (\\d+) shares credited");
-    private static final Pattern MEMORY = Pattern.compile("collection (\\d+) MiB.*VmHWM: (\\d+) kB");
+    private static final Pattern SAID = Pattern.compile("(?s)a share accepted after (\\d+) ms, (\\d+) shares credited"
+            + ".*collection (\\d+) MiB.*VmHWM: (\\d+) kB.*closed after (\\d+) ms");
     private static final Pattern AGENT = Pattern.compile("-javaagent|-agentlib|-agentpath|-Xrunjdwp");
-    private static final Pattern CLOSED = Pattern.compile("closed after (\\d+) ms");
 
     @Option(
             names = "--shares",
@@ -80,7 +78,7 @@ public final class RestartCase extends CaseCommand {
         return result;
     }
 
-    private void measureStarts(BenchResult result) throws IOException, InterruptedException {
+    private void measureStarts(BenchResult result) throws IOException {
         try (ScratchDirectory data = new ScratchDirectory(directory)) {
             Path journal = data.path().resolve("journal");
             Path snapshots = data.path().resolve("snapshots");
@@ -95,21 +93,15 @@ public final class RestartCase extends CaseCommand {
     }
 
     private static void report(BenchResult result, String name, String output) {
-        Matcher started = find(STARTED, output);
-        result.number(name + "FirstShareMillis", Long.parseLong(started.group(2)));
-        result.number(name + "CreditedShares", Long.parseLong(started.group(3)));
-        result.number(name + "HeapMiB", Long.parseLong(find(MEMORY, output).group(1)));
-        result.number(
-                name + "PeakResidentMiB", Long.parseLong(find(MEMORY, output).group(2)) / 1024);
-        result.number(name + "CloseMillis", Long.parseLong(find(CLOSED, output).group(1)));
-    }
-
-    private static Matcher find(Pattern pattern, String output) {
-        Matcher found = pattern.matcher(output);
-        if (!found.find()) {
-            throw new IllegalStateException("the pool's process said nothing like '" + pattern + "': " + output);
+        Matcher said = SAID.matcher(output);
+        if (!said.find()) {
+            throw new IllegalStateException("the pool's process said nothing like '" + SAID + "': " + output);
         }
-        return found;
+        result.number(name + "FirstShareMillis", Long.parseLong(said.group(1)));
+        result.number(name + "CreditedShares", Long.parseLong(said.group(2)));
+        result.number(name + "HeapMiB", Long.parseLong(said.group(3)));
+        result.number(name + "PeakResidentMiB", Long.parseLong(said.group(4)) / 1024);
+        result.number(name + "CloseMillis", Long.parseLong(said.group(5)));
     }
 
     /** Those of this process, as those of the other cases apply to their pool; no agent, which is there once. */
@@ -126,20 +118,11 @@ public final class RestartCase extends CaseCommand {
         return flags;
     }
 
-    private String start(String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>();
-        command.add(PoolProcess.java());
+    private String start(String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(Programs.ofJdk("java")));
         command.addAll(flags());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), RestartProcess.class.getName()));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output;
-        try (var in = process.inputReader()) {
-            output = String.join("\n", in.lines().toList());
-        }
-        if (process.waitFor() != 0) {
-            throw new IllegalStateException("the pool's process ended with " + process.exitValue() + ": " + output);
-        }
-        return output;
+        return Programs.output(command);
     }
 }

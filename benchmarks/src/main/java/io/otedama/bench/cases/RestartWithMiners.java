@@ -4,6 +4,7 @@ import io.otedama.bench.cases.ReturningMiners.Answers;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ExamplePool;
 import io.otedama.bench.run.PoolProcess;
+import io.otedama.bench.run.Programs;
 import io.otedama.bench.run.ServerProcess;
 import io.otedama.bench.run.Waits;
 import io.otedama.spi.JournalCursor;
@@ -27,8 +28,11 @@ import org.jspecify.annotations.Nullable;
  *   miners mine --&gt; next is ready --&gt; SIGTERM --&gt; first share --&gt; all are back --&gt; journal against answers
  *                                     |---- the times that are measured ----|
  * </pre>
+ *
+ * @param flags of its virtual machine
+ * @param count of miners
  */
-final class RestartWithMiners {
+record RestartWithMiners(List<String> flags, int count, BenchResult result) {
     /** In the log of a process that replaces another. */
     private static final String SIGNAL = "tells process";
 
@@ -37,20 +41,6 @@ final class RestartWithMiners {
     private static final int MINING_SECONDS = 5;
     private static final int BARE_STARTS = 5;
     private static final int[] PERCENT = {50, 90, 99, 100};
-
-    private final List<String> flags;
-    private final int count;
-    private final BenchResult result;
-
-    /**
-     * @param flags of its virtual machine
-     */
-    RestartWithMiners(List<String> flags, int count, BenchResult result) {
-
-        this.flags = flags;
-        this.count = count;
-        this.result = result;
-    }
 
     void measure(Path jar, @Nullable Path disk) throws IOException, InterruptedException {
         try (ExamplePool pool = new ExamplePool(jar, disk, TRANSACTIONS, yaml())) {
@@ -115,14 +105,10 @@ final class RestartWithMiners {
     }
 
     /** What no pool can be faster than: a virtual machine that does nothing, beside the same miners. */
-    private void bareStart() throws IOException, InterruptedException {
+    private void bareStart() throws IOException {
         long begin = System.nanoTime();
         for (int i = 0; i < BARE_STARTS; i++) {
-            new ProcessBuilder(PoolProcess.java(), "-version")
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .waitFor();
+            Programs.output(List.of(Programs.ofJdk("java"), "-version"));
         }
         result.number("bareJvmStartMillis", millis(System.nanoTime() - begin) / BARE_STARTS);
     }

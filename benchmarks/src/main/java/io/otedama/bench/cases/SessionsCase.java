@@ -53,7 +53,7 @@ public final class SessionsCase extends CaseCommand {
         LocalV1FrontEnd frontEnd =
                 new LocalV1FrontEnd(limits, Runtime.getRuntime().availableProcessors());
         MockNodeConfig chain = MockNodeConfig.of(Network.BITCOIN, TRANSACTIONS);
-        try (ScratchDirectory data = new ScratchDirectory();
+        try (ScratchDirectory data = new ScratchDirectory(null);
                 LocalMiners miners = new LocalMiners(frontEnd, sharesEach);
                 MeasuredPool pool = new MeasuredPool(
                         chain, frontEnd, MeasuredPool.EVERY_HASH, settings -> settings.journal(data.journal()))) {

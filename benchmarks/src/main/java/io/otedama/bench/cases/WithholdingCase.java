@@ -7,12 +7,12 @@ import io.otedama.security.detect.AttackDetectors;
 import io.otedama.security.detect.DetectionConfig;
 import io.otedama.security.detect.SprtBounds;
 import io.otedama.security.detect.WithholdingTest;
-import io.otedama.spi.PoolControl.Alarm;
 import io.otedama.testkit.HonestTraffic;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -77,15 +77,9 @@ public final class WithholdingCase extends CaseCommand {
         result.parameter("days", days);
         result.number("workers", traffic.workers());
         result.number("workerDays", traffic.workers() * (long) days);
-        Map<String, Object> alarms = new LinkedHashMap<>();
-        for (AlarmKind kind : AlarmKind.values()) {
-            alarms.put(
-                    kind.name(),
-                    log.newestFirst().stream()
-                            .map(Alarm::kind)
-                            .filter(kind.name()::equals)
-                            .count());
-        }
+        Map<String, Long> alarms = new LinkedHashMap<>();
+        Stream.of(AlarmKind.values()).forEach(kind -> alarms.put(kind.name(), 0L));
+        log.newestFirst().forEach(alarm -> alarms.merge(alarm.kind(), 1L, Long::sum));
         result.number("falseAlarms", alarms);
     }
 

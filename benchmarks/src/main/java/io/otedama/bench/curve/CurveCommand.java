@@ -1,7 +1,6 @@
 package io.otedama.bench.curve;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.otedama.bench.load.LoadPlan;
@@ -14,7 +13,6 @@ import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ResultFile;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
@@ -60,11 +58,13 @@ public final class CurveCommand extends LoadingCommand {
 
     @Override
     public Integer call() throws IOException {
-        Path measured = draw;
-        JsonNode report = measured == null ? measure() : read(measured);
-        Path picture = svg;
-        if (picture != null) {
-            writePicture(report, picture);
+        JsonNode report = draw == null ? measure() : read(draw);
+        if (svg != null) {
+            try {
+                ResultFile.write(svg, CurvePicture.of(Curve.read(report)));
+            } catch (IllegalArgumentException e) {
+                throw output.wrong("--draw: " + e.getMessage());
+            }
         }
         return 0;
     }
@@ -85,9 +85,8 @@ public final class CurveCommand extends LoadingCommand {
         }
         output.out().println(HEAD);
         output.out().flush();
-        return new ObjectMapper()
-                .valueToTree(load(plan, (run, into) -> measure(run, parsed, into), result -> {})
-                        .toMap());
+        return load(plan, (run, into) -> measure(run, parsed, into), result -> {})
+                .toJson();
     }
 
     /** Saturation, then each step: everything on the same connections. A cold server would seem to saturate too early. */
@@ -104,7 +103,7 @@ public final class CurveCommand extends LoadingCommand {
         run.requireConnections();
         if (saturated.accepted() == 0) {
             throw new IllegalStateException("the server accepted none of " + saturated.submitted() + " shares"
-                    + (saturated.unexpected().isEmpty() ? "" : ": " + saturated.unexpected()));
+                    + (saturated.tally().example.isEmpty() ? "" : ": " + saturated.tally().example));
         }
         ArrayNode reports = JsonNodeFactory.instance.arrayNode();
         into.number("steps", reports); // first, so that a step that fails does not take the others with it
@@ -148,21 +147,6 @@ public final class CurveCommand extends LoadingCommand {
         if (svg == null) {
             throw output.wrong("--draw FILE needs --svg FILE");
         }
-        if (!Files.isReadable(measured)) {
-            throw output.wrong("--draw: " + measured + " cannot be read");
-        }
-        return new ObjectMapper().readTree(measured.toFile());
-    }
-
-    private void writePicture(JsonNode report, Path picture) throws IOException {
-        Path directory = picture.toAbsolutePath().getParent();
-        if (directory != null) {
-            Files.createDirectories(directory);
-        }
-        try {
-            Files.writeString(picture, CurvePicture.of(Curve.read(report)));
-        } catch (IllegalArgumentException e) {
-            throw output.wrong("--draw: " + e.getMessage());
-        }
+        return output.read("--draw", measured);
     }
 }

@@ -1,17 +1,16 @@
 package io.otedama.bench.curve;
 
-import io.otedama.bench.curve.Panel.SeriesPoint;
-import io.otedama.bench.curve.SvgWriter.Anchor;
-import io.otedama.bench.curve.SvgWriter.Point;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
- * Draws a curve as an SVG document of its own: no scripts, nothing fetched, on a light ground of its own so that it reads on
- * dark pages too. One thread.
+ * Draws a curve as an SVG document of its own: no scripts, nothing fetched, on a light ground of its own so that it reads on dark pages
+ * too. One thread.
  *
  * <pre>
  *   title, setup, the figures at half of saturation
@@ -32,28 +31,50 @@ final class CurvePicture {
     private static final double LATENCY_HEIGHT = 288;
     private static final double CORES_TOP = 446;
     private static final double CORES_HEIGHT = 98;
+    private static final double LEGEND_LINE = 34;
+    private static final int RATE_TICKS = 10;
+    private static final int CORE_TICKS = 4;
 
     /** Letters of a title in large type, and in small type. */
     private static final int TITLE_LETTERS = 60;
 
     private static final int MAX_LETTERS = 88;
-    private static final int RATE_TICKS = 10;
-    private static final int CORE_TICKS = 4;
-    private static final String GROUND = "rx=\"8\" fill=\"#fff\" stroke=\"#d0d7de\"";
-    private static final String SATURATION = "stroke=\"#1f2328\" stroke-width=\"1.4\" stroke-dasharray=\"2 4\"";
 
+    private static final String FONTS = "system-ui, 'Segoe UI', Helvetica, Arial, sans-serif";
+    private static final String LABEL = "font-size='12' fill='#4a4f57'";
+    private static final String NAME = "font-size='13' fill='#24292f'";
+    private static final String GRID = "stroke='#d8dce1'";
+    private static final String SATURATION = "stroke='#1f2328' stroke-width='1.4' stroke-dasharray='2 4'";
+
+    /** Markers around the point 0, 0. */
+    private static final String CIRCLE = "circle r='4'";
+
+    private static final String SQUARE = "rect x='-4' y='-4' width='8' height='8'";
+    private static final String TRIANGLE = "polygon points='0,-5 5,4 -5,4'";
+
+    /** The lines: colours that colour-blind people tell apart, and markers that differ without colour. */
+    private static final Series P50 = new Series("p50", "/latencyMicros/p50", "#0072b2", "none", CIRCLE);
+
+    private static final Series P99 = new Series("p99", "/latencyMicros/p99", "#d55e00", "none", SQUARE);
+    private static final Series P999 = new Series("p99.9", "/latencyMicros/p999", "#8e2a8b", "none", TRIANGLE);
+    private static final Series SERVER = new Series("server", "/serverCores", "#00795b", "none", CIRCLE);
+    private static final Series GENERATOR = new Series("load generator", "/generatorCores", "#6e7781", "5 4", SQUARE);
+
+    private final StringBuilder svg = new StringBuilder();
     private final Curve curve;
-    private final SvgWriter svg;
     private final Scale rates;
+
+    /** @param pointer where a step has its value */
+    private record Series(String label, String pointer, String colour, String dashes, String marker) {
+        String look() {
+            return "stroke='" + colour + "' stroke-width='2' stroke-linejoin='round' stroke-dasharray='" + dashes + "'";
+        }
+    }
 
     private CurvePicture(Curve curve) {
         this.curve = curve;
-        this.svg = new SvgWriter(WIDTH, HEIGHT, title(curve));
-        double most = curve.points().stream()
-                .mapToDouble(CurvePoint::offeredPerSecond)
-                .max()
-                .orElse(0);
-        this.rates = LinearScale.upTo(Math.max(most, curve.saturatedPerSecond()), RATE_TICKS);
+        double most = curve.steps().stream().mapToDouble(Curve.Step::offered).reduce(curve.saturated(), Math::max);
+        this.rates = Scale.linear(most, RATE_TICKS);
     }
 
     /** The document. */
@@ -61,155 +82,157 @@ final class CurvePicture {
         return new CurvePicture(curve).draw();
     }
 
-    private static String title(Curve curve) {
-        return "Saturation curve: " + curve.name();
-    }
-
     private String draw() {
-        svg.rectangle(0.5, 0.5, WIDTH - 1, HEIGHT - 1, GROUND);
-        drawTitle();
-        svg.text(new Point(LEFT, 60), Anchor.START, Panel.NAME, curve.setup());
-        curve.half().ifPresent(half -> svg.text(new Point(LEFT, 80), Anchor.START, Panel.NAME, sentence(half)));
+        String title = curve.title();
+        add(
+                "<svg xmlns='http://www.w3.org/2000/svg' width='%1$s' height='%2$s' viewBox='0 0 %1$s %2$s' role='img' font-family='%3$s'>",
+                WIDTH, HEIGHT, FONTS);
+        add("<title>%s</title>", title);
+        add(
+                "<rect x='0.5' y='0.5' width='%s' height='%s' rx='8' fill='#fff' stroke='#d0d7de'/>",
+                WIDTH - 1, HEIGHT - 1);
+        String look = "font-weight='600' fill='#1f2328' font-size='" + (title.length() > TITLE_LETTERS ? 14 : 20) + "'";
+        text(
+                LEFT,
+                38,
+                "start",
+                look,
+                title.length() <= MAX_LETTERS ? title : title.substring(0, MAX_LETTERS - 1) + "…");
+        text(LEFT, 60, "start", NAME, curve.setup());
+        curve.steps().stream()
+                .filter(step -> step.at("/percentOfSaturation") == 50)
+                .forEach(this::drawHalf);
         drawLegend();
-        drawLatency();
-        drawCores();
-        svg.text(new Point(LEFT, HEIGHT - 34), Anchor.START, Panel.LABEL, curve.machine());
-        svg.text(new Point(LEFT, HEIGHT - 16), Anchor.START, Panel.LABEL, measured());
-        return svg.toString();
+        drawPanels();
+        text(LEFT, HEIGHT - 34, "start", LABEL, curve.machine());
+        text(LEFT, HEIGHT - 16, "start", LABEL, curve.measured());
+        return svg + "</svg>\n";
     }
 
-    private void drawTitle() {
-        String title = title(curve);
-        boolean isLong = title.length() > TITLE_LETTERS;
-        String look = "font-weight=\"600\" fill=\"#1f2328\" font-size=\"" + (isLong ? 14 : 20) + '"';
-        boolean fits = title.length() <= MAX_LETTERS;
-        svg.text(new Point(LEFT, 38), Anchor.START, look, fits ? title : title.substring(0, MAX_LETTERS - 1) + "…");
-    }
-
-    private String measured() {
-        return "load generator on " + curve.jdk() + "; measured " + curve.date();
-    }
-
-    private static String sentence(CurvePoint half) {
-        String latency = String.format(
-                Locale.ROOT,
-                "At half of saturation: p50 %s, p99 %s, p99.9 %s",
-                LogScale.duration(half.p50Micros()),
-                LogScale.duration(half.p99Micros()),
-                LogScale.duration(half.p999Micros()));
-        return Double.isNaN(half.serverMicrosPerShare())
-                ? latency
-                : latency
-                        + String.format(
-                                Locale.ROOT,
-                                ", %.1f µs of the server's processor time per share",
-                                half.serverMicrosPerShare());
+    private void drawHalf(Curve.Step half) {
+        String latencies = Stream.of(P50, P99, P999)
+                .map(series -> series.label + " " + Scale.duration(half.at(series.pointer)))
+                .collect(Collectors.joining(", "));
+        double micros = half.at("/serverCpuMicrosPerShare");
+        String cost = String.format(Locale.ROOT, ", %.1f µs of the server's processor time per share", micros);
+        text(LEFT, 80, "start", NAME, "At half of saturation: " + latencies + (Double.isNaN(micros) ? "" : cost));
     }
 
     private void drawLegend() {
         double x = LEFT;
         double y = LATENCY_TOP - 24;
-        for (Series series : List.of(Series.P50, Series.P99, Series.P999)) {
-            x = series.drawLegend(svg, x, y);
+        for (Series series : List.of(P50, P99, P999)) {
+            x = legend(series, x, y);
         }
-        if (!curve.points().stream().allMatch(CurvePoint::keptUp)) {
-            svg.circle(new Point(x + 5, y), 4, "fill=\"#fff\" stroke=\"#1f2328\" stroke-width=\"1.6\"");
-            svg.text(new Point(x + 16, y + 4), Anchor.START, Panel.NAME, "hollow: accepted less than it was offered");
+        if (!curve.steps().stream().allMatch(Curve.Step::keptUp)) {
+            marker(CIRCLE, "#1f2328", x + 5, y, false);
+            text(x + 16, y + 4, "start", NAME, "hollow: accepted less than it was offered");
             x += 300;
         }
-        svg.line(new Point(x, y), new Point(x + 34, y), SATURATION);
-        String saturated = String.format(Locale.ROOT, "saturated: %,.0f shares/s", curve.saturatedPerSecond());
-        svg.text(new Point(x + 41, y + 4), Anchor.START, Panel.NAME, saturated);
+        line(x, y, x + LEGEND_LINE, y, SATURATION);
+        text(x + 41, y + 4, "start", NAME, String.format(Locale.ROOT, "saturated: %,.0f shares/s", curve.saturated()));
     }
 
-    private void drawLatency() {
-        double[] all = curve.points().stream()
-                .flatMapToDouble(p -> DoubleStream.of(p.p50Micros(), p.p99Micros(), p.p999Micros()))
-                .filter(micros -> micros > 0)
-                .toArray();
-        LogScale scale = LogScale.around(
-                DoubleStream.of(all).min().orElse(1), DoubleStream.of(all).max().orElse(1));
-        Panel panel = new Panel(svg, LEFT, LATENCY_TOP, PLOT_WIDTH, LATENCY_HEIGHT, rates, scale);
-        panel.drawGrid("latency, from due to answered");
-        panel.drawMark(curve.saturatedPerSecond(), SATURATION);
-        draw(panel, Series.P999, CurvePoint::p999Micros);
-        draw(panel, Series.P99, CurvePoint::p99Micros);
-        draw(panel, Series.P50, CurvePoint::p50Micros);
+    /** A piece of the line and its label; returns where the next may begin, with room for wide fonts. */
+    private double legend(Series series, double x, double y) {
+        line(x, y, x + LEGEND_LINE, y, series.look());
+        marker(series.marker, series.colour, x + LEGEND_LINE / 2, y, true);
+        text(x + 41, y + 4, "start", NAME, series.label);
+        return x + 67 + 7 * series.label.length();
     }
 
-    private void drawCores() {
-        double most = curve.points().stream()
-                .flatMapToDouble(p -> DoubleStream.of(p.serverCores(), p.generatorCores()))
-                .filter(Double::isFinite)
-                .max()
-                .orElse(1);
-        Scale scale = LinearScale.upTo(most, CORE_TICKS);
-        Panel panel = new Panel(svg, LEFT, CORES_TOP, PLOT_WIDTH, CORES_HEIGHT, rates, scale);
-        panel.drawGrid("busy cores");
-        panel.drawXAxis("shares offered per second");
-        panel.drawMark(curve.saturatedPerSecond(), SATURATION);
+    private void drawPanels() {
+        Scale micros = Scale.logarithmic(
+                values(P50, P99, P999).min().orElse(1),
+                values(P50, P99, P999).max().orElse(1));
+        DoubleUnaryOperator latency = panel(LATENCY_TOP, LATENCY_HEIGHT, micros, "latency, from due to answered");
+        List.of(P999, P99, P50).forEach(series -> plot(series, latency));
+
+        Scale busy = Scale.linear(values(SERVER, GENERATOR).max().orElse(1), CORE_TICKS);
+        DoubleUnaryOperator cores = panel(CORES_TOP, CORES_HEIGHT, busy, "busy cores");
         double x = LEFT + 12;
-        if (draw(panel, Series.GENERATOR, CurvePoint::generatorCores)) {
-            x = Series.GENERATOR.drawLegend(svg, x, CORES_TOP + 16);
+        for (Series series : List.of(GENERATOR, SERVER)) {
+            x = plot(series, cores) ? legend(series, x, CORES_TOP + 16) : x;
         }
-        if (draw(panel, Series.SERVER, CurvePoint::serverCores)) {
-            Series.SERVER.drawLegend(svg, x, CORES_TOP + 16);
-        }
+        double bottom = CORES_TOP + CORES_HEIGHT;
+        rates.ticks().forEach((rate, label) -> text(xOf(rate), bottom + 18, "middle", LABEL, label));
+        text(LEFT + PLOT_WIDTH / 2, bottom + 40, "middle", NAME, "shares offered per second");
     }
 
-    /** False when there was nothing to draw. */
-    private boolean draw(Panel panel, Series series, ToDoubleFunction<CurvePoint> value) {
-        List<SeriesPoint> points = new ArrayList<>();
-        for (CurvePoint point : curve.points()) {
-            double y = value.applyAsDouble(point);
-            if (Double.isFinite(y)) {
-                points.add(new SeriesPoint(point.offeredPerSecond(), y, point.keptUp()));
-            }
-        }
-        if (!points.isEmpty()) {
-            panel.drawSeries(series, points);
-        }
-        return !points.isEmpty();
+    private DoubleStream values(Series... of) {
+        return Stream.of(of)
+                .flatMapToDouble(series -> curve.steps().stream().mapToDouble(step -> step.at(series.pointer)))
+                .filter(value -> value > 0);
     }
 
-    /**
-     * From 0 on, in equal steps of 1, 2 or 5 times a power of ten.
-     *
-     * @param end the value at the end of the axis
-     * @param step from one tick to the next
-     */
-    record LinearScale(double end, double step) implements Scale {
-        private static final double[] NICE = {1, 2, 5, 10};
+    private double xOf(double rate) {
+        return LEFT + PLOT_WIDTH * rates.at(rate);
+    }
 
-        /** Up to the first tick that is no less than {@code max}, with at most {@code ticks} steps. */
-        static LinearScale upTo(double max, int ticks) {
-            double rough = Math.max(max, 1e-6) / ticks;
-            double power = Math.pow(10, Math.floor(Math.log10(rough)));
-            double step = 10 * power;
-            for (int i = NICE.length - 1; i >= 0; i--) {
-                step = NICE[i] * power >= rough * (1 - 1e-9) ? NICE[i] * power : step;
-            }
-            return new LinearScale(step * Math.max(1, Math.ceil(max / step - 1e-9)), step);
-        }
+    /** Draws grid, frame and upright axis of a plot area; returns where it has a value. */
+    private DoubleUnaryOperator panel(double top, double height, Scale scale, String name) {
+        DoubleUnaryOperator yOf = value -> top + height * (1 - scale.at(value));
+        scale.minorTicks().forEach(value -> across(yOf.applyAsDouble(value), "stroke='#f0f2f4'"));
+        rates.ticks().keySet().forEach(rate -> line(xOf(rate), top, xOf(rate), top + height, GRID));
+        scale.ticks().forEach((value, label) -> {
+            across(yOf.applyAsDouble(value), GRID);
+            text(LEFT - 8, yOf.applyAsDouble(value) + 4, "end", LABEL, label);
+        });
+        add("<rect x='%s' y='%s' width='%s' height='%s' fill='none' stroke='#8b929b'/>", LEFT, top, PLOT_WIDTH, height);
+        text(-(top + height / 2), LEFT - 62, "middle", NAME + " transform='rotate(-90)'", name);
+        line(xOf(curve.saturated()), top, xOf(curve.saturated()), top + height, SATURATION);
+        return yOf;
+    }
 
-        @Override
-        public double at(double value) {
-            return value / end;
+    /** A line through all steps that have a value, with a marker on each. False when there was none. */
+    private boolean plot(Series series, DoubleUnaryOperator yOf) {
+        List<Curve.Step> steps = curve.steps().stream()
+                .filter(step -> !Double.isNaN(step.at(series.pointer)))
+                .toList();
+        ToDoubleFunction<Curve.Step> y = step -> yOf.applyAsDouble(step.at(series.pointer));
+        if (steps.isEmpty()) {
+            return false;
         }
+        Stream<String> corners =
+                steps.stream().map(step -> number(xOf(step.offered())) + "," + number(y.applyAsDouble(step)));
+        add("<polyline points='%s' " + series.look() + " fill='none'/>", corners.collect(Collectors.joining(" ")));
+        for (Curve.Step step : steps) {
+            marker(series.marker, series.colour, xOf(step.offered()), y.applyAsDouble(step), step.keptUp());
+        }
+        return true;
+    }
 
-        @Override
-        public List<Tick> ticks() {
-            int decimals = (int) Math.max(0, Math.ceil(-Math.log10(step) - 1e-9));
-            List<Tick> ticks = new ArrayList<>();
-            for (int i = 0; i * step <= end * (1 + 1e-9); i++) {
-                ticks.add(new Tick(i * step, String.format(Locale.ROOT, "%,." + decimals + "f", i * step)));
-            }
-            return ticks;
-        }
+    private void marker(String shape, String colour, double x, double y, boolean filled) {
+        String look = " fill='" + (filled ? colour : "#fff") + "' stroke='" + colour + "' stroke-width='1.6'";
+        add("<" + shape + " transform='translate(%s %s)'" + look + "/>", x, y);
+    }
 
-        @Override
-        public List<Double> minorTicks() {
-            return List.of();
-        }
+    private void across(double y, String look) {
+        line(LEFT, y, LEFT + PLOT_WIDTH, y, look);
+    }
+
+    private void line(double x1, double y1, double x2, double y2, String look) {
+        add("<line x1='%s' y1='%s' x2='%s' y2='%s' " + look + "/>", x1, y1, x2, y2);
+    }
+
+    private void text(double x, double y, String anchor, String look, String content) {
+        add("<text x='%s' y='%s' text-anchor='%s' " + look + ">%s</text>", x, y, anchor, content);
+    }
+
+    /** Adds an element. Its values are lengths, or text that stays text. */
+    private void add(String element, Object... values) {
+        Object[] written = Stream.of(values)
+                .map(value -> value instanceof Double length ? number(length) : escaped(value.toString()))
+                .toArray();
+        svg.append(element.replace('\'', '"').formatted(written)).append('\n');
+    }
+
+    /** A tenth of a unit is finer than any screen. */
+    private static String number(double value) {
+        return String.format(Locale.ROOT, "%.1f", value).replaceFirst("\\.0$", "");
+    }
+
+    private static String escaped(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

@@ -8,23 +8,19 @@ import java.util.List;
  *
  * @param percents of what the server accepts when it is saturated
  */
-public record CurveSteps(List<Integer> percents) {
+record CurveSteps(List<Integer> percents) {
     /** Steps of one curve. */
-    public static final int MAX_STEPS = 100;
+    static final int MAX_STEPS = 100;
 
     /** Ten times what the server can do. */
-    public static final int MAX_PERCENT = 1_000;
-
-    public CurveSteps {
-        percents = List.copyOf(percents);
-    }
+    static final int MAX_PERCENT = 1_000;
 
     /**
      * Reads {@code 10,50,90}.
      *
      * @throws IllegalArgumentException saying what is wrong
      */
-    public static CurveSteps parse(String text) {
+    static CurveSteps parse(String text) {
         List<Integer> percents = new ArrayList<>();
         int before = 0;
         for (String part : text.split(",", -1)) {

@@ -2,15 +2,8 @@
  * The saturation curve of a server: how long answers take, and what they cost, the closer it comes to all that it can do.
  *
  * <pre>
- *   CurveCommand: connect, saturate, then CurveSteps: so many percent of that, one after the other
- *                      |             (load.LoadRun does the work)
- *                      v
- *                  JSON file &lt;-- --draw
- *                      |
- *                      v
- *                    Curve, a CurvePoint per step --&gt; CurvePicture: a Panel of latencies (LogScale)
- *                                                                  a Panel of busy cores (LinearScale)
- *                                                                  Series, SvgWriter
+ *   CurveCommand: connect, saturate, then CurveSteps: so many percent of that, one after the other (load.LoadRun does the work)
+ *        `--&gt; JSON file, which --draw reads --&gt; Curve --&gt; CurvePicture: latencies and busy cores, each on a Scale
  * </pre>
  */
 @NullMarked

@@ -23,8 +23,6 @@ public final class CpuTimeProfiler implements InternalProfiler {
     private final OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     private long beforeNs;
 
-    public CpuTimeProfiler() {}
-
     @Override
     public String getDescription() {
         return "Processor time of all threads per operation";

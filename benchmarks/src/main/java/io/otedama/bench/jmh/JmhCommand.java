@@ -3,6 +3,7 @@ package io.otedama.bench.jmh;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.Main;
@@ -50,16 +51,16 @@ public final class JmhCommand implements Callable<Integer> {
         try {
             options = new CommandLineOptions(forJmh);
         } catch (CommandLineOptionException e) {
-            CommandSpec self = java.util.Objects.requireNonNull(spec);
-            throw new ParameterException(self.commandLine(), e.getMessage());
+            throw new ParameterException(Objects.requireNonNull(spec).commandLine(), e.getMessage());
         }
         if (smoke) {
-            new JmhSmoke(System.out).run(options.getIncludes());
+            JmhSmoke.run(options.getIncludes()).forEach(name -> System.out.println(name + " has run"));
         } else if (onlyTells(options)) {
             Main.main(forJmh);
         } else {
             Collection<RunResult> results = new Runner(withCosts(options)).run();
-            new JmhTable(results.stream().map(JmhScore::of).toList()).print(System.out);
+            System.out.println();
+            new JmhTable(results.stream().map(JmhScore::of).toList()).lines().forEach(System.out::println);
         }
         return 0;
     }

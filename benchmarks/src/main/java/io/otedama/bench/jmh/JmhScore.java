@@ -33,10 +33,6 @@ record JmhScore(
     private static final String BASELINE = "baseline";
     private static final String ALLOCATED = "gc.alloc.rate.norm";
 
-    JmhScore {
-        parameters = Map.copyOf(parameters);
-    }
-
     static JmhScore of(RunResult result) {
         BenchmarkParams params = result.getParams();
         Map<String, String> parameters = new TreeMap<>();
@@ -58,12 +54,8 @@ record JmhScore(
     }
 
     private static @Nullable Double secondary(RunResult result, String name) {
-        for (String label : result.getSecondaryResults().keySet()) {
-            if (label.endsWith(name)) {
-                return result.getSecondaryResults().get(label).getScore();
-            }
-        }
-        return null;
+        Result<?> found = result.getSecondaryResults().get(name);
+        return found == null ? null : found.getScore();
     }
 
     boolean isBaseline() {

@@ -1,15 +1,11 @@
 package io.otedama.bench.jmh;
 
-import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Runner;
@@ -28,31 +24,19 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 final class JmhSmoke {
     private static final TimeValue ITERATION = TimeValue.milliseconds(10);
 
-    private final PrintStream out;
-
-    JmhSmoke(PrintStream out) {
-        this.out = out;
-        System.setProperty("jmh.ignoreLock", "true"); // nothing is measured, so that others may measure meanwhile
-    }
+    private JmhSmoke() {}
 
     /**
      * @param includes regular expressions as JMH takes them; none: everything
      * @return full names of what ran
      * @throws RunnerException when a benchmark throws
      */
-    Set<String> run(Collection<String> includes) throws RunnerException {
-        Map<String, List<BenchmarkListEntry>> suites = select(includes).stream()
-                .collect(Collectors.groupingBy(
-                        BenchmarkListEntry::getUserClassQName, TreeMap::new, Collectors.toList()));
+    static Set<String> run(Collection<String> includes) throws RunnerException {
+        System.setProperty("jmh.ignoreLock", "true"); // nothing is measured, so that others may measure meanwhile
         Set<String> names = new TreeSet<>();
-        for (Map.Entry<String, List<BenchmarkListEntry>> suite : suites.entrySet()) {
-            long start = System.nanoTime();
-            Collection<RunResult> results = new Runner(options(suite.getValue())).run();
-            results.forEach(result -> names.add(result.getParams().getBenchmark()));
-            out.printf(
-                    "%s: %d benchmarks, %d ms%n",
-                    suite.getKey(), results.size(), (System.nanoTime() - start) / 1_000_000);
-        }
+        new Runner(options(includes))
+                .run()
+                .forEach(result -> names.add(result.getParams().getBenchmark()));
         return names;
     }
 
@@ -65,7 +49,7 @@ final class JmhSmoke {
                         List.of());
     }
 
-    private static Options options(List<BenchmarkListEntry> suite) {
+    private static Options options(Collection<String> includes) {
         ChainedOptionsBuilder options = new OptionsBuilder()
                 .forks(0)
                 .warmupIterations(0)
@@ -74,11 +58,11 @@ final class JmhSmoke {
                 .shouldFailOnError(true)
                 .verbosity(VerboseMode.SILENT);
         Map<String, String> smallest = new TreeMap<>(); // a value that is given twice would run twice
-        for (BenchmarkListEntry benchmark : suite) {
-            options.include("^" + Pattern.quote(benchmark.getUsername()) + "$");
+        for (BenchmarkListEntry benchmark : select(includes)) {
             benchmark.getParams().orElse(Map.of()).forEach((name, values) -> smallest.put(name, values[0]));
         }
         smallest.forEach(options::param);
+        includes.forEach(options::include);
         return options.build();
     }
 }

@@ -1,10 +1,9 @@
 package io.otedama.bench.jmh;
 
-import java.io.PrintStream;
+import io.otedama.bench.run.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Collectors;
@@ -19,43 +18,15 @@ import java.util.stream.Collectors;
  *   ShareCheckBenchmark.check         389.1    2.0  ops/ms     2570.0   0.0  0.97 x jdk  0.97 x jdk
  * </pre>
  */
-final class JmhTable {
+record JmhTable(List<JmhScore> scores) {
     private static final List<String> HEAD =
             List.of("benchmark", "score", "error", "unit", "cpu ns/op", "B/op", "ratio", "cpu ratio");
-    private static final Set<Integer> LEFT = Set.of(0, 3, 6, 7);
-
-    private final List<JmhScore> scores;
-
-    JmhTable(List<JmhScore> scores) {
-        this.scores = List.copyOf(scores);
-    }
-
-    void print(PrintStream out) {
-        out.println();
-        lines().forEach(out::println);
-    }
-
     /** Head and one line for each score, without line ends. */
     List<String> lines() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(HEAD);
         scores.forEach(score -> rows.add(row(score)));
-        int[] widths = new int[HEAD.size()];
-        for (List<String> row : rows) {
-            for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
-        }
-        return rows.stream().map(row -> line(row, widths)).toList();
-    }
-
-    private static String line(List<String> row, int[] widths) {
-        StringBuilder line = new StringBuilder();
-        for (int i = 0; i < widths.length; i++) {
-            line.append(String.format(
-                    Locale.ROOT, LEFT.contains(i) ? "%-" + widths[i] + "s  " : "%" + widths[i] + "s  ", row.get(i)));
-        }
-        return line.toString().stripTrailing();
+        return Columns.align(rows, "lrrlrrll");
     }
 
     private List<String> row(JmhScore s) {

@@ -9,6 +9,7 @@ import io.otedama.spi.ShareJournal;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.Retention;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -74,8 +75,8 @@ public class PipelineBenchmark extends ShortRuns {
         private PipelinePool pool;
 
         @Setup
-        public void setUp(PipelineBenchmark shape) {
-            directory = new ScratchDirectory();
+        public void setUp(PipelineBenchmark shape) throws IOException {
+            directory = new ScratchDirectory(null);
             ShareJournal records = journal == Journal.MEMORY
                     ? new InMemoryJournal()
                     : FileJournal.open(
@@ -84,7 +85,7 @@ public class PipelineBenchmark extends ShortRuns {
         }
 
         @TearDown
-        public void tearDown() {
+        public void tearDown() throws IOException {
             pool.close();
             directory.close();
         }

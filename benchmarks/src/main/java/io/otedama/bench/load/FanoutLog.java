@@ -1,5 +1,6 @@
 package io.otedama.bench.load;
 
+import io.otedama.internal.RecentMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,8 @@ import java.util.Map;
 final class FanoutLog {
     /** Blocks that are remembered. */
     private static final int MAX_BLOCKS = 100_000;
+
+    private final Map<String, Wave> blocks = RecentMap.byAge(MAX_BLOCKS);
 
     /**
      * One block's job.
@@ -27,28 +30,9 @@ final class FanoutLog {
         }
     }
 
-    private static final class Growing {
-        long firstNs;
-        long lastNs;
-        int connections;
-    }
-
-    private final Map<String, Growing> blocks = new LinkedHashMap<>();
-    private String newest = "";
-    private Growing current = new Growing();
-
     /** A connection has got the job of the block after {@code previousBlock}. */
     void arrived(String previousBlock, long nowNs) {
-        if (!previousBlock.equals(newest)) {
-            newest = previousBlock;
-            current = blocks.size() < MAX_BLOCKS
-                    ? blocks.computeIfAbsent(previousBlock, block -> new Growing())
-                    : new Growing();
-        }
-        if (current.connections++ == 0) {
-            current.firstNs = nowNs;
-        }
-        current.lastNs = nowNs;
+        blocks.merge(previousBlock, new Wave(nowNs, nowNs, 1), Wave::with);
     }
 
     /** Of all loops together: the jobs that reached at least that many connections. */
@@ -61,8 +45,6 @@ final class FanoutLog {
 
     /** So far, by the previous block. */
     Map<String, Wave> waves() {
-        Map<String, Wave> waves = new LinkedHashMap<>();
-        blocks.forEach((block, g) -> waves.put(block, new Wave(g.firstNs, g.lastNs, g.connections)));
-        return waves;
+        return new LinkedHashMap<>(blocks);
     }
 }

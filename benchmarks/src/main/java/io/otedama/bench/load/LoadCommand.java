@@ -1,15 +1,13 @@
 package io.otedama.bench.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LoopbackAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +19,6 @@ import picocli.CommandLine.Option;
         name = "load",
         description = "Loads any Stratum server with miners, measures what comes back; or compares two reports.")
 public final class LoadCommand extends LoadingCommand {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @Option(
             names = "--rate",
@@ -59,26 +56,16 @@ public final class LoadCommand extends LoadingCommand {
     @Override
     public Integer call() throws IOException {
         PrintWriter out = output.out();
-        List<Path> reports = compare;
-        if (reports != null) {
-            out.print(ReportTable.compare(read(reports.get(0)), read(reports.get(1))));
+        if (compare != null) {
+            out.print(ReportTable.compare(
+                    output.read("--compare", compare.get(0)), output.read("--compare", compare.get(1))));
             out.flush();
             return 0;
         }
         LoadPlan plan = plan();
         Pace pace = pace();
-        load(
-                plan,
-                (run, report) -> run(plan, pace, run, report),
-                report -> out.print(ReportTable.of(JSON.valueToTree(report.toMap()))));
+        load(plan, (run, report) -> run(plan, pace, run, report), report -> out.print(ReportTable.of(report.toJson())));
         return 0;
-    }
-
-    private JsonNode read(Path report) throws IOException {
-        if (!Files.isReadable(report)) {
-            throw output.wrong("--compare: " + report + " cannot be read");
-        }
-        return JSON.readTree(report.toFile());
     }
 
     private void run(LoadPlan plan, Pace pace, LoadRun run, BenchResult report) {
@@ -94,7 +81,7 @@ public final class LoadCommand extends LoadingCommand {
         run.requireConnections();
         report.number("fanout", LoadReport.fanout(run.fanouts().values()));
         if (storm > 0) {
-            ArrayNode storms = JSON.createArrayNode();
+            ArrayNode storms = JsonNodeFactory.instance.arrayNode();
             report.number("storms", storms); // first, so that a round that fails does not take the others with it
             storm(pace, run, storms);
         }

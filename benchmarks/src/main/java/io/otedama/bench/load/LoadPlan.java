@@ -149,10 +149,11 @@ public final class LoadPlan {
      *
      * @throws IllegalArgumentException with every mistake, one per line
      */
-    public static LoadPlan parse(String... options) {
-        return CommandLine.populateCommand(new LoadPlan(), options).check(mistakes -> {
-            throw new IllegalArgumentException(mistakes);
-        });
+    public static LoadPlan parse(String options) {
+        return CommandLine.populateCommand(new LoadPlan(), options.strip().split(" +", -1))
+                .check(mistakes -> {
+                    throw new IllegalArgumentException(mistakes);
+                });
     }
 
     /** @param refuse is told every mistake, one per line, and throws */

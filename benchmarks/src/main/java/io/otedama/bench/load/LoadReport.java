@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.bench.load.FanoutLog.Wave;
 import java.util.Collection;
 import java.util.Locale;
-import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
 
 /** Turns what a run measured into JSON: numbers carry their unit at the end of their name. */
@@ -74,7 +73,7 @@ public final class LoadReport {
         long[] sorted = waves.stream().mapToLong(Wave::spreadNs).sorted().toArray();
         if (sorted.length > 0) {
             node.put("firstToLastMicrosMedian", round(sorted[sorted.length / 2] / NS_PER_MICRO));
-            node.put("firstToLastMicrosMax", round(LongStream.of(sorted).max().orElse(0) / NS_PER_MICRO));
+            node.put("firstToLastMicrosMax", round(sorted[sorted.length - 1] / NS_PER_MICRO));
         }
         return node;
     }

@@ -32,11 +32,6 @@ public record Measurement(
         return tally.latency;
     }
 
-    /** One answer that was not what its share called for, for people; empty when there was none. */
-    public String unexpected() {
-        return tally.example;
-    }
-
     /** Microseconds of the server's processors per accepted share; NaN when unknown. */
     public double serverMicrosPerShare() {
         return serverCpuNs < 0 || accepted() == 0 ? Double.NaN : serverCpuNs / 1e3 / accepted();

@@ -1,80 +1,52 @@
 package io.otedama.bench.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.LinkedHashMap;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.otedama.bench.run.Columns;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** Shows reports to people: one line per number, one or two reports side by side. */
-public final class ReportTable {
+final class ReportTable {
     private ReportTable() {}
 
     /** One line per value: the path of its names, then the value. */
-    public static String of(JsonNode report) {
-        Map<String, JsonNode> values = flatten(report);
-        int width = width(values.keySet());
-        StringBuilder text = new StringBuilder();
-        values.forEach((name, value) ->
-                text.append(String.format(Locale.ROOT, "%-" + width + "s  %s%n", name, value.asText())));
-        return text.toString();
+    static String of(JsonNode report) {
+        List<List<String>> rows = new ArrayList<>();
+        flatten("", report, (name, value) -> rows.add(List.of(name, value.asText())));
+        return String.join("\n", Columns.align(rows, "ll")) + "\n";
     }
 
     /** Two reports and, where both have a number, b / a; -1 stands for none. What describes machine, date and plan is left out when it is alike. */
-    public static String compare(JsonNode a, JsonNode b) {
-        Map<String, JsonNode> left = flatten(a);
-        Map<String, JsonNode> right = flatten(b);
-        Set<String> names = new TreeSet<>(left.keySet());
-        names.addAll(right.keySet());
-        StringBuilder text = new StringBuilder();
-        int width = width(names);
-        String row = "%-" + width + "s  %18s  %18s  %8s%n";
-        text.append(String.format(Locale.ROOT, row, "", "a", "b", "b/a"));
-        for (String name : names) {
-            JsonNode l = left.get(name);
-            JsonNode r = right.get(name);
-            String ratio = ratio(l, r);
-            if (!ratio.isEmpty() || l == null || !l.equals(r)) {
-                text.append(String.format(Locale.ROOT, row, name, shown(l), shown(r), ratio));
+    static String compare(JsonNode a, JsonNode b) {
+        JsonNode none = TextNode.valueOf("-");
+        Map<String, JsonNode[]> pairs = new TreeMap<>();
+        flatten("", a, (name, value) -> pairs.put(name, new JsonNode[] {value, none}));
+        flatten("", b, (name, value) -> pairs.computeIfAbsent(name, only -> new JsonNode[] {none, none})[1] = value);
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("", "a", "b", "b/a")));
+        pairs.forEach((name, pair) -> {
+            boolean hasRatio = pair[0].doubleValue() > 0 && pair[1].isNumber() && pair[1].doubleValue() >= 0;
+            String ratio = String.format(Locale.ROOT, "%.3f", pair[1].doubleValue() / pair[0].doubleValue());
+            if (hasRatio || !pair[0].equals(pair[1])) {
+                rows.add(List.of(name, pair[0].asText(), pair[1].asText(), hasRatio ? ratio : ""));
             }
-        }
-        return text.toString();
+        });
+        return String.join("\n", Columns.align(rows, "lrrr")) + "\n";
     }
 
-    private static String ratio(@Nullable JsonNode l, @Nullable JsonNode r) {
-        return l != null && r != null && l.isNumber() && r.isNumber() && l.doubleValue() > 0 && r.doubleValue() >= 0
-                ? String.format(Locale.ROOT, "%.3f", r.doubleValue() / l.doubleValue())
-                : "";
-    }
-
-    private static String shown(@Nullable JsonNode value) {
-        return value == null ? "-" : value.asText();
-    }
-
-    private static int width(Set<String> names) {
-        return names.stream().mapToInt(String::length).max().orElse(1);
-    }
-
-    private static Map<String, JsonNode> flatten(JsonNode report) {
-        Map<String, JsonNode> values = new LinkedHashMap<>();
-        flatten("", report, values);
-        return values;
-    }
-
-    private static void flatten(String path, JsonNode node, Map<String, JsonNode> into) {
+    private static void flatten(String path, JsonNode node, BiConsumer<String, JsonNode> into) {
         if (node.isArray()) {
             for (int i = 0; i < node.size(); i++) {
                 flatten(path + "[" + i + "]", node.get(i), into);
             }
         } else if (node.isObject()) {
-            node.properties().forEach(entry -> {
-                String name = path.isEmpty() ? entry.getKey() : path + "." + entry.getKey();
-                flatten(name, entry.getValue(), into);
-            });
+            node.forEachEntry((name, value) -> flatten(path.isEmpty() ? name : path + "." + name, value, into));
         } else {
-            into.put(path, node);
+            into.accept(path, node);
         }
     }
 }

@@ -1,15 +1,15 @@
 package io.otedama.bench.load;
 
+import io.otedama.internal.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** The port of a server that may have been started a moment ago. */
 final class ServerPort {
     private static final int CONNECT_MS = 1_000;
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long PAUSE_MS = 100;
 
     private ServerPort() {}
 
@@ -25,11 +25,10 @@ final class ServerPort {
                 probe.connect(server, CONNECT_MS);
                 return;
             } catch (IOException e) {
-                if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+                if (System.nanoTime() - deadline > 0 || !Threads.sleep(PAUSE_MS)) {
                     throw new IllegalStateException(
                             server + " takes no connections after " + seconds + " s: " + e.getMessage(), e);
                 }
-                LockSupport.parkNanos(PAUSE_NS);
             }
         }
     }

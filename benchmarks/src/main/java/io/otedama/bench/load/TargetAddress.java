@@ -8,8 +8,6 @@ import picocli.CommandLine.TypeConversionException;
 /** Whom a generator may load. */
 final class TargetAddress {
 
-    private static final InetSocketAddress NOWHERE = new InetSocketAddress("127.0.0.1", 0);
-
     private TargetAddress() {}
 
     /**
@@ -23,7 +21,7 @@ final class TargetAddress {
             address = LoopbackAddress.parse(text);
         } catch (TypeConversionException e) {
             wrong.add("--server: " + e.getMessage());
-            return NOWHERE;
+            return LoopbackAddress.ANY_PORT;
         }
         if (address.getPort() == 0) {
             wrong.add("--server: '" + text + "' is no HOST:PORT");

@@ -5,11 +5,19 @@ import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.Waits;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.NodeException;
+import io.otedama.internal.Threads;
+import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
@@ -18,7 +26,7 @@ import picocli.CommandLine.Option;
  * How long miners go on with old work after a new block.
  *
  * <pre>
- *   daemon --waitfornewblock--&gt; TipLog: when it named the block --+
+ *   daemon --waitfornewblock--&gt; when it named the block ----------+
  *      |                                                           +--&gt; from the daemon's word to the first and the last miner
  *      +--&gt; pool --work on that block--&gt; LoadRun: idle miners ----+
  * </pre>
@@ -30,6 +38,7 @@ public final class TipCommand extends LoadingCommand {
     /** Seldom: whoever looks disturbs the miners. */
     private static final long LOOK_MILLIS = 100;
 
+    private static final Duration WAIT = Duration.ofSeconds(5);
     private static final long LONGEST_NS = TimeUnit.HOURS.toNanos(1);
 
     @Option(
@@ -46,14 +55,19 @@ public final class TipCommand extends LoadingCommand {
     @Option(names = "--seconds", paramLabel = "S", description = "Ends after so long in any case.")
     private int seconds = 600;
 
+    /** By block: when the daemon named it, to a thread that does nothing but wait for that. */
+    private final Map<String, Long> toldNs = new ConcurrentHashMap<>();
+
+    private volatile @Nullable NodeException failure;
+
     @Override
     public Integer call() throws IOException {
         output.require("--blocks", blocks, 1, 10_000);
         output.require("--seconds", seconds, 1, LoadPlan.MAX_SECONDS);
         NodeEndpoint daemon = daemon();
         LoadPlan plan = plan("");
-        try (TipLog tips = new TipLog(daemon)) {
-            load(plan, (run, report) -> measure(tips, run, report), output.out()::println);
+        try (JsonRpcClient client = new JsonRpcClient(daemon, RpcLimits.DEFAULT)) {
+            load(plan, (run, report) -> measure(new CoinRpc(client), run, report), output.out()::println);
         }
         return 0;
     }
@@ -67,32 +81,57 @@ public final class TipCommand extends LoadingCommand {
         }
     }
 
-    private void measure(TipLog tips, LoadRun run, BenchResult report) {
+    /** Ends when the daemon fails, or its client is closed. */
+    private void listen(CoinRpc daemon) {
+        try {
+            while (true) {
+                long askedNs = System.nanoTime();
+                String tip = String.valueOf(daemon.awaitBlock(WAIT).orElse(null));
+                long now = System.nanoTime();
+                if (now - askedNs < WAIT.toNanos()) { // else it has only ended the wait
+                    toldNs.putIfAbsent(tip, now);
+                }
+            }
+        } catch (NodeException e) {
+            failure = e;
+        }
+    }
+
+    /** Those waves whose block the daemon has named here. */
+    private Map<String, Wave> named(LoadRun run) {
+        Map<String, Wave> waves = run.fanouts();
+        waves.keySet().retainAll(toldNs.keySet());
+        return waves;
+    }
+
+    private void measure(CoinRpc daemon, LoadRun run, BenchResult report) {
         run.connect();
-        tips.start();
+        Threads.of("tips", () -> listen(daemon)).start();
         long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (!tips.isOver() && tips.among(run.fanouts()).size() < blocks && System.nanoTime() - endNs < 0) {
+        while (failure == null && named(run).size() < blocks && System.nanoTime() - endNs < 0) {
             Waits.millis(LOOK_MILLIS);
         }
-        tips.requireNode();
+        if (failure != null) {
+            throw new IllegalStateException("--node: " + failure.getMessage(), failure);
+        }
         run.requireConnections();
-        Map<Long, Wave> measured = tips.among(run.fanouts());
+        Map<String, Wave> measured = named(run);
         if (measured.isEmpty()) {
             throw new IllegalStateException("no new block came in " + seconds
                     + " s that both the daemon and the server's miners heard of. Does the server use this daemon?");
         }
         Histogram first = new Histogram(LONGEST_NS, 3);
         Histogram last = new Histogram(LONGEST_NS, 3);
-        measured.forEach((toldNs, wave) -> {
-            first.recordValue(between(toldNs, wave.firstNs()));
-            last.recordValue(between(toldNs, wave.lastNs()));
+        measured.forEach((block, wave) -> {
+            first.recordValue(between(block, wave.firstNs()));
+            last.recordValue(between(block, wave.lastNs()));
         });
         report.number("tipToFirstMinerMicros", LoadReport.quantiles(first));
         report.number("tipToLastMinerMicros", LoadReport.quantiles(last));
     }
 
     /** A server may hear of the block a moment before we do. */
-    private static long between(long toldNs, long arrivedNs) {
-        return Math.min(LONGEST_NS, Math.max(0, arrivedNs - toldNs));
+    private long between(String block, long arrivedNs) {
+        return Math.min(LONGEST_NS, Math.max(0, arrivedNs - toldNs.getOrDefault(block, arrivedNs)));
     }
 }

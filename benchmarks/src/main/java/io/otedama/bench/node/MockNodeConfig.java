@@ -1,6 +1,7 @@
 package io.otedama.bench.node;
 
 import io.otedama.bench.run.LoopbackAddress;
+import io.otedama.bench.run.ResultOutput;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import java.net.InetSocketAddress;
@@ -42,13 +43,8 @@ public record MockNodeConfig(
      * @throws IllegalArgumentException saying which value makes no sense
      */
     public MockNodeConfig {
-        if (listen.isUnresolved() || !listen.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException("a mock node listens on loopback only, not on " + listen);
-        }
-        if (transactions < 0 || transactions > MAX_TRANSACTIONS) {
-            throw new IllegalArgumentException(
-                    "transactions are 0 to " + MAX_TRANSACTIONS + " per template, found " + transactions);
-        }
+        LoopbackAddress.require(listen, "a mock node listens on loopback only, not on " + listen);
+        ResultOutput.requireRange("transactions", transactions, 0, MAX_TRANSACTIONS);
         if (blockEvery.isNegative() || blockEvery.compareTo(MAX_BLOCK_EVERY) > 0) {
             throw new IllegalArgumentException("a block comes every 0 s (never) to 1 day, found " + blockEvery);
         }

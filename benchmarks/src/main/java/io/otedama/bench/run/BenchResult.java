@@ -1,16 +1,15 @@
 package io.otedama.bench.run;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class BenchResult {
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+    static final ObjectMapper JSON = new ObjectMapper();
 
     private final String name;
     private final String date = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
@@ -67,31 +65,28 @@ public final class BenchResult {
         return Map.copyOf(numbers);
     }
 
-    /** Everything, ready to be written as JSON; the date is that of its beginning, in UTC. */
-    public Map<String, Object> toMap() {
-        Map<String, Object> map = new LinkedHashMap<>();
-        map.put("name", name);
-        map.put("date", date);
-        String commit = Commit.ofThisProgram();
+    /** Everything; the date is that of its beginning, in UTC. */
+    public ObjectNode toJson() {
+        ObjectNode json = JSON.createObjectNode().put("name", name).put("date", date);
+        URL program = BenchResult.class.getProtectionDomain().getCodeSource().getLocation();
+        String commit = commitOf(Path.of(URI.create(program.toString())).resolveSibling(""));
         if (!commit.isEmpty()) {
-            map.put("commit", commit);
+            json.put("commit", commit);
         }
-        map.put("machine", JSON.convertValue(machine, Map.class));
-        map.put("parameters", parameters);
-        map.put("numbers", numbers);
-        if (failure != null) {
-            map.put("failed", failure);
-        }
-        return map;
+        json.set("machine", JSON.valueToTree(machine));
+        json.set("parameters", JSON.valueToTree(parameters));
+        json.set("numbers", JSON.valueToTree(numbers));
+        return failure == null ? json : json.put("failed", failure);
     }
 
-    /** Writes everything to a file, replacing what was there. */
-    public void write(Path file) throws IOException {
-        Path parent = file.toAbsolutePath().getParent();
-        if (parent != null) {
-            Files.createDirectories(parent);
+    /** Of the tree in which this program was built, as git says. Empty where there is no repository, or no git. */
+    static String commitOf(Path directory) {
+        try {
+            return Programs.output(List.of("git", "-C", directory.toString(), "rev-parse", "--verify", "HEAD"))
+                    .strip();
+        } catch (IOException e) {
+            return "";
         }
-        Files.writeString(file, JSON.writeValueAsString(toMap()) + "\n");
     }
 
     /** One line per number, for people. */
@@ -103,42 +98,5 @@ public final class BenchResult {
         numbers.forEach(
                 (key, value) -> text.append("\n  ").append(key).append(' ').append(value));
         return text.toString();
-    }
-
-    /** Which commit a number was measured with, as git says. */
-    static final class Commit {
-        private Commit() {}
-
-        /** That of the tree in which this program was built; empty where it lies elsewhere. */
-        static String ofThisProgram() {
-            try {
-                Path program = Path.of(Commit.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .toURI());
-                Path directory = program.getParent();
-                return directory == null ? "" : of(directory);
-            } catch (URISyntaxException e) {
-                return "";
-            }
-        }
-
-        /** Empty where there is no repository, or no git. */
-        static String of(Path directory) {
-            try {
-                Process git = new ProcessBuilder("git", "rev-parse", "--verify", "--quiet", "HEAD")
-                        .directory(directory.toFile())
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-                String hash = new String(git.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
-                return git.waitFor() == 0 ? hash : "";
-            } catch (IOException e) {
-                return "";
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return "";
-            }
-        }
     }
 }

@@ -70,7 +70,7 @@ public final class ExamplePool implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         processes.forEach(PoolProcess::close);
         node.close();
         directory.close();

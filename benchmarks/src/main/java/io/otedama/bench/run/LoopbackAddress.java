@@ -1,6 +1,7 @@
 package io.otedama.bench.run;
 
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -18,6 +19,13 @@ public final class LoopbackAddress implements ITypeConverter<InetSocketAddress> 
             throw new TypeConversionException("'" + text + "' is not an address of this machine alone; use 127.0.0.1");
         }
         return address;
+    }
+
+    /** @throws IllegalArgumentException with that message, of an address that is not this machine's alone */
+    public static void require(@Nullable InetSocketAddress address, String message) {
+        if (address != null && (address.isUnresolved() || !address.getAddress().isLoopbackAddress())) {
+            throw new IllegalArgumentException(message);
+        }
     }
 
     /**

@@ -24,7 +24,7 @@ public final class PoolProcess implements AutoCloseable {
         output = Files.createTempFile(settings.resolveSibling(""), "pool", ".out");
         log = Files.createTempFile(settings.resolveSibling(""), "pool", ".log");
         List<String> command = new ArrayList<>();
-        command.add(java());
+        command.add(Programs.ofJdk("java"));
         command.addAll(flags);
         command.addAll(List.of("-jar", jar.toString(), "run", "--config", settings.toString()));
         command.addAll(List.of(options));
@@ -32,11 +32,6 @@ public final class PoolProcess implements AutoCloseable {
                 .redirectOutput(output.toFile())
                 .redirectError(log.toFile())
                 .start();
-    }
-
-    /** The program that runs this process, too. */
-    public static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     /** Where it says that it listens; null when it does not say so in time, or has ended. */

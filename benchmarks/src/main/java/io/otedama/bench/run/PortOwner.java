@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
@@ -78,19 +77,16 @@ final class PortOwner {
     }
 
     private static boolean holdsOneOf(Set<String> sockets, long pid) throws IOException {
-        List<Path> files;
-        try (Stream<Path> all = Files.list(PROC.resolve(pid + "/fd"))) {
-            files = all.toList();
+        try (Stream<Path> files = Files.list(PROC.resolve(pid + "/fd"))) {
+            return files.anyMatch(file -> sockets.contains(linked(file)));
         }
-        for (Path file : files) {
-            try {
-                if (sockets.contains(Files.readSymbolicLink(file).toString())) {
-                    return true;
-                }
-            } catch (NoSuchFileException closedMeanwhile) {
-                // the others count
-            }
+    }
+
+    private static String linked(Path file) {
+        try {
+            return Files.readSymbolicLink(file).toString();
+        } catch (IOException closedMeanwhile) {
+            return "";
         }
-        return false;
     }
 }

@@ -1,12 +1,12 @@
 package io.otedama.bench.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -37,7 +37,7 @@ public final class ResultOutput {
 
     /** Adds what is known at the end only. */
     public void finish(BenchResult result) {
-        others.cores().ifPresent(cores -> result.number("otherProcessesCores", cores));
+        others.report(result);
     }
 
     /** Prints the result and writes it. */
@@ -51,8 +51,16 @@ public final class ResultOutput {
     /** Writes the result to the file, if one is named. */
     public void write(BenchResult result) throws IOException {
         if (json != null) {
-            result.write(json);
+            ResultFile.write(json, result.toJson().toPrettyString() + "\n");
         }
+    }
+
+    /** A result that an option names. */
+    public JsonNode read(String option, Path file) throws IOException {
+        if (!Files.isReadable(file)) {
+            throw wrong(option + ": " + file + " cannot be read");
+        }
+        return BenchResult.JSON.readTree(file.toFile());
     }
 
     public boolean hasFile() {
@@ -96,6 +104,13 @@ public final class ResultOutput {
         }
     }
 
+    /** @throws IllegalArgumentException when a setting is out of range */
+    public static void requireRange(String setting, int value, int least, int most) {
+        if (value < least || value > most) {
+            throw new IllegalArgumentException(setting + " is " + least + " to " + most + ", found " + value);
+        }
+    }
+
     private CommandSpec spec() {
         return Objects.requireNonNull(mixee);
     }
@@ -103,7 +118,6 @@ public final class ResultOutput {
     /** Processors that were taken from a measurement: the machine's busy time less that of the measured processes, from Linux's {@code /proc}. */
     private static final class OtherProcesses {
         private static final Path MACHINE = Path.of("/proc/stat");
-        private static final long NS_PER_TICK = 10_000_000;
 
         /** Of the first line: time idle, and idle while a disk works. */
         private static final int IDLE = 4;
@@ -123,13 +137,13 @@ public final class ResultOutput {
             startOthersNs = othersNs();
         }
 
-        /** On average since the beginning; empty where nobody tells, or a server is gone. */
-        OptionalDouble cores() {
+        /** On average since the beginning; nothing where nobody tells, or a server is gone. */
+        void report(BenchResult result) {
             long now = othersNs();
             double cores = (now - startOthersNs) / (double) (System.nanoTime() - startNs);
-            return now < 0 || startOthersNs < 0
-                    ? OptionalDouble.empty()
-                    : OptionalDouble.of(Math.max(0, Math.round(cores * 100) / 100.0));
+            if (now >= 0 && startOthersNs >= 0) {
+                result.number("otherProcessesCores", Math.max(0, Math.round(cores * 100) / 100.0));
+            }
         }
 
         private long othersNs() {
@@ -139,7 +153,7 @@ public final class ResultOutput {
                         .filter(i -> i != IDLE && i != IDLE + 1)
                         .map(i -> Long.parseLong(times[(int) i]))
                         .sum();
-                return ticks * NS_PER_TICK - measured.cpuNs();
+                return ticks * ServerProcess.NS_PER_TICK - measured.cpuNs();
             } catch (IOException | IllegalStateException e) {
                 return -1;
             }

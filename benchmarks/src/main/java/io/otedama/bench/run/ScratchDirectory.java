@@ -3,11 +3,9 @@ package io.otedama.bench.run;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,21 +13,12 @@ import org.jspecify.annotations.Nullable;
 public final class ScratchDirectory implements AutoCloseable {
     private final Path path;
 
-    /** Under {@code java.io.tmpdir}. */
-    public ScratchDirectory() {
-        this(null);
-    }
-
     /**
      * @param parent on the disk that is to be measured; null: {@code java.io.tmpdir}
      */
-    public ScratchDirectory(@Nullable Path parent) {
+    public ScratchDirectory(@Nullable Path parent) throws IOException {
         Path place = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
-        try {
-            path = Files.createTempDirectory(place, "otedama-bench");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        path = Files.createTempDirectory(place, "otedama-bench");
     }
 
     public Path path() {
@@ -42,14 +31,11 @@ public final class ScratchDirectory implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         try (Stream<Path> all = Files.walk(path)) {
-            List<Path> deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
-            for (Path file : deepestFirst) {
+            for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,22 +14,13 @@ import java.util.stream.Collectors;
  * Processor time and memory of the processes of a server and of all that they have started, from Linux's {@code /proc}. Processor time is in ticks of 10 ms:
  * measure for seconds.
  */
-public final class ServerProcess {
-    private static final long NS_PER_TICK = 10_000_000;
+public record ServerProcess(List<Long> pids) {
+    static final long NS_PER_TICK = 10_000_000;
 
     /** Of the fields behind the name: time in user and system mode, its own and that of children that have ended. */
     private static final int FIRST_TIME = 11;
 
     private static final int LAST_TIME = 14;
-
-    private final List<Long> pids;
-
-    /**
-     * @param pids may be empty: then nothing is known
-     */
-    public ServerProcess(List<Long> pids) {
-        this.pids = pids;
-    }
 
     /** Whether its processor time can be read. */
     public static boolean exists(long pid) {
@@ -56,9 +46,10 @@ public final class ServerProcess {
      */
     public long cpuNs() {
         long ticks = 0;
-        for (String stat : readAll("stat")) {
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            for (int i = FIRST_TIME; i <= LAST_TIME; i++) {
+        for (long pid : family()) {
+            String stat = stat(pid);
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
+            for (int i = FIRST_TIME; i <= LAST_TIME && i < fields.length; i++) {
                 ticks += Long.parseLong(fields[i]);
             }
         }
@@ -98,26 +89,21 @@ public final class ServerProcess {
     Set<Long> family() {
         Set<Long> all = new LinkedHashSet<>(pids);
         for (long pid : pids) {
-            ProcessHandle.of(pid).stream()
-                    .flatMap(ProcessHandle::descendants)
-                    .map(ProcessHandle::pid)
-                    .forEach(all::add);
+            ProcessHandle.of(pid).ifPresent(named -> named.descendants().forEach(child -> all.add(child.pid())));
         }
         return all;
     }
 
-    private List<String> readAll(String name) {
-        List<String> texts = new ArrayList<>();
-        for (long pid : family()) {
-            try {
-                texts.add(Files.readString(Path.of("/proc", Long.toString(pid), name)));
-            } catch (IOException e) {
-                if (pids.contains(pid)) {
-                    throw new IllegalStateException(
-                            "process " + pid + " of the server cannot be read: " + e.getMessage(), e);
-                }
+    /** Empty of one that has ended and was not named. */
+    private String stat(long pid) {
+        try {
+            return Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
+        } catch (IOException e) {
+            if (pids.contains(pid)) {
+                throw new IllegalStateException(
+                        "process " + pid + " of the server cannot be read: " + e.getMessage(), e);
             }
+            return "";
         }
-        return texts;
     }
 }

@@ -7,21 +7,60 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The JSON files of one directory, read once each. One thread. */
-final class Results {
+/** The JSON files of one directory. */
+record Results(Path directory) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Path directory;
-    private final Map<String, JsonNode> files = new HashMap<>();
+    /** One file. A path in it is a JSON pointer without its first slash; numbers that are not there are an {@link IllegalStateException}. */
+    record Result(Path file, JsonNode json) {
+        double number(String path) {
+            return required(json.at("/numbers/" + path), path);
+        }
 
-    Results(Path directory) {
-        this.directory = directory;
+        /** Of the next larger unit: milliseconds where the file has microseconds. */
+        double thousands(String path) {
+            return number(path) / 1e3;
+        }
+
+        double parameter(String key) {
+            return required(json.at("/parameters/" + key), key);
+        }
+
+        String text(String path) {
+            return json.at("/" + path).asText();
+        }
+
+        /**
+         * Of JMH's own file.
+         *
+         * @param benchmark end of its name
+         * @param parameters that it must have, as far as it has them
+         */
+        double score(String benchmark, Map<String, String> parameters) {
+            for (JsonNode one : json) {
+                boolean alike = parameters.entrySet().stream()
+                        .allMatch(p -> one.at("/params/" + p.getKey())
+                                .asText(p.getValue())
+                                .equals(p.getValue()));
+                if (alike && one.path("benchmark").asText().endsWith("." + benchmark)) {
+                    return required(one.at("/primaryMetric/score"), benchmark);
+                }
+            }
+            throw new IllegalStateException(file + " has no " + benchmark + " with " + parameters);
+        }
+
+        private double required(JsonNode value, String what) {
+            if (!value.isNumber()) {
+                throw new IllegalStateException(file + " has no number at " + what);
+            }
+            return value.doubleValue();
+        }
     }
 
     /**
@@ -48,95 +87,31 @@ final class Results {
     String origins() {
         Map<String, List<String>> files = new TreeMap<>();
         for (String name : names()) {
-            String date = text(name, "/date"); // JMH's own file has none
+            Result one = get(name);
+            String date = one.text("date"); // JMH's own file has none
             if (!date.isEmpty()) {
-                String origin = date.substring(0, date.indexOf('T')) + ", " + text(name, "/machine/cores")
-                        + " cores of " + text(name, "/machine/cpuModel");
+                String origin = date.substring(0, date.indexOf('T')) + ", " + one.text("machine/cores") + " cores of "
+                        + one.text("machine/cpuModel");
                 files.computeIfAbsent(origin, first -> new ArrayList<>()).add(name);
             }
         }
-        if (files.size() < 2) {
-            return "";
-        }
         StringBuilder text = new StringBuilder("These results are of several days or machines:\n\n");
-        files.forEach((origin, names) -> text.append("- ")
-                .append(origin)
-                .append(": ")
-                .append(String.join(", ", names))
-                .append('\n'));
-        return text.append('\n').toString();
+        files.forEach((origin, names) -> text.append("- " + origin + ": " + String.join(", ", names) + "\n"));
+        return files.size() < 2 ? "" : text + "\n";
     }
 
-    boolean has(String name) {
-        return Files.exists(file(name)) && !read(name).has("failed");
+    /** Empty when it is missing, or its run has failed. */
+    Optional<Result> find(String name) {
+        return Optional.of(name).filter(names()::contains).map(this::get).filter(one -> !one.json.has("failed"));
     }
 
-    /**
-     * A number of one of our own results.
-     *
-     * @param name of the file, without {@code .json}
-     * @param pointer where in {@code numbers}, as a JSON pointer
-     * @throws IllegalStateException when it is not there
-     */
-    double number(String name, String pointer) {
-        return required(name, read(name).at("/numbers" + pointer), pointer);
-    }
-
-    /** As {@link #number}, of what older results do not have. */
-    double numberOrZero(String name, String pointer) {
-        return read(name).at("/numbers" + pointer).asDouble();
-    }
-
-    /** A number that was asked for, in one of our own results. */
-    double parameter(String name, String key) {
-        return required(name, read(name).at("/parameters/" + key), key);
-    }
-
-    /** How many entries a list in {@code numbers} has. */
-    int count(String name, String pointer) {
-        return read(name).at("/numbers" + pointer).size();
-    }
-
-    /** Text of one of our own results. */
-    String text(String name, String pointer) {
-        return read(name).at(pointer).asText();
-    }
-
-    /**
-     * The score of a JMH benchmark.
-     *
-     * @param benchmark end of its name
-     * @param parameters that it must have
-     */
-    double score(String benchmark, Map<String, String> parameters) {
-        for (JsonNode one : read("jmh")) {
-            boolean alike = parameters.entrySet().stream()
-                    .allMatch(p -> one.at("/params/" + p.getKey()).asText().equals(p.getValue()));
-            if (alike && one.path("benchmark").asText().endsWith("." + benchmark)) {
-                return required("jmh", one.at("/primaryMetric/score"), benchmark);
-            }
+    /** @param name of the file, without {@code .json} */
+    Result get(String name) {
+        Path file = directory.resolve(name + ".json");
+        try {
+            return new Result(file, JSON.readTree(file.toFile()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        throw new IllegalStateException(file("jmh") + " has no " + benchmark + " with " + parameters);
-    }
-
-    private double required(String name, JsonNode value, String what) {
-        if (!value.isNumber()) {
-            throw new IllegalStateException(file(name) + " has no number at " + what);
-        }
-        return value.doubleValue();
-    }
-
-    private JsonNode read(String name) {
-        return files.computeIfAbsent(name, missing -> {
-            try {
-                return JSON.readTree(file(name).toFile());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
-    }
-
-    private Path file(String name) {
-        return directory.resolve(name + ".json");
     }
 }

@@ -1,394 +1,262 @@
 package io.otedama.bench.summary;
 
+import io.otedama.bench.summary.Results.Result;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** One row per measurement. A row whose files are missing is left out; numbers come from the files and nowhere else. */
+/**
+ * The main table: one row per measurement. A row whose files are missing is left out; numbers come from the files and nowhere else. The last
+ * column is the step of {@code benchmarks/performance.sh} that measures the row.
+ */
 final class Summary {
-    private static final String CPU = "processor time of the pool per accepted share, %,.0f connections";
-    private static final String DRILL = "drill";
-    private static final String ALONE = "replica-alone";
-    private static final String LEADER = "replica-leader";
-    private static final String STORM = "storm-otedama";
-    private static final List<String> LINE_HEAD =
-            List.of("line", "bytes per share", "of these up", "bytes per job", "bytes per hour", "times less than V1");
+    private static final String CPU = "processor time of the pool per accepted share, %,.0f connections, ";
+    private static final List<Integer> DEPTHS = List.of(1, 8);
 
     private final Results results;
-    private final StringBuilder text = new StringBuilder();
+    private final StringBuilder text = new StringBuilder("| what | measured | beside it | step |\n|---|---|---|---|\n");
 
     Summary(Results results) {
         this.results = results;
     }
 
-    /** The last column is the step of {@code benchmarks/performance.sh} that measures the row. */
     String markdown() {
-        line("| what | measured | beside it | step |");
-        line("|---|---|---|---|");
         processorTime();
-        secondProtocol();
         speed();
-        pieces();
-        storms();
+        results.find("jmh").ifPresent(this::pieces);
+        both("fanout-otedama", "fanout-bare", this::fanout);
+        one(
+                "tip",
+                tip -> row(
+                        "tip",
+                        f("a new block of the daemon, until the last of %,.0f miners has work on it", connections(tip)),
+                        tip(tip),
+                        ""));
+        one("storm-otedama", this::storm);
         cases();
+        one("restart", this::restart);
+        one("restart-miners", this::restartUnderMiners);
         otherPool();
         return text.toString();
     }
 
     private void processorTime() {
-        row(CPU + ", 1 in flight", "load", "load-50x1", () -> againstBare("load-50x1"));
-        if (results.has("load-50x1-alone")) {
-            double alone = cpu("load-50x1-alone");
-            cells(
-                    "the same with `http: off`: no pages, no store for them, no metrics",
-                    f("%.1f µs | %.2f × `bare`", alone, alone / cpu("load-50x1-bare")),
-                    "load");
-        }
-        row(CPU + ", 8 in flight", "load", "load-50x8", () -> againstBare("load-50x8"));
-        row(CPU + ", 1 in flight", "load", "load-15000", () -> {
-            double many = cpu("load-15000-otedama");
-            return againstBare("load-15000") + f(", %.2f × that of 50 connections", many / cpu("load-50x1-otedama"));
+        both("load-50x1-otedama", "load-50x1-bare", (ours, bare) -> againstBare(ours, bare, "1 in flight", ""));
+        both(
+                "load-50x1-alone",
+                "load-50x1-bare",
+                (alone, bare) -> row(
+                        "load",
+                        "the same with `http: off`: no pages, no store for them, no metrics",
+                        micros(alone),
+                        f("%.2f × `bare`", cpu(alone) / cpu(bare))));
+        both("load-50x8-otedama", "load-50x8-bare", (ours, bare) -> againstBare(ours, bare, "8 in flight", ""));
+        both("load-15000-otedama", "load-15000-bare", (ours, bare) -> {
+            double few = cpu(results.get("load-50x1-otedama"));
+            againstBare(ours, bare, "1 in flight", f(", %.2f × that of 50 connections", cpu(ours) / few));
         });
-        if (results.has("load-half-otedama") && results.has("load-half-bare")) {
-            atFixedRate("load-half-otedama", againstBare("load-half"), "load");
-        }
-        if (results.has(STORM)) {
-            atFixedRate(STORM, f("%.1f µs | ", cpu(STORM)), "storm");
+        both("load-half-otedama", "load-half-bare", (ours, bare) -> againstBare(ours, bare, rate(ours), ""));
+        one("storm-otedama", ours -> row("storm", f(CPU, connections(ours)) + rate(ours), micros(ours), ""));
+        for (int depth : DEPTHS) {
+            String what = "processor time of the pool per accepted Stratum V2 share, encrypted, 50 connections, "
+                    + depth + " in flight";
+            both(
+                    "sv2-50x" + depth + "-v1",
+                    "sv2-50x" + depth + "-v2",
+                    (v1, v2) ->
+                            row("sv2", what, micros(v2), f("%.2f × Stratum V1 in the same run", cpu(v2) / cpu(v1))));
         }
     }
 
-    private void atFixedRate(String name, String measured, String step) {
-        double rate = Double.parseDouble(results.text(name, "/parameters/rate"));
-        cells(f(CPU + ", %,.0f shares a second", connections(name), rate), measured, step);
-    }
-
-    private void secondProtocol() {
-        for (String shape : new String[] {"50x1", "50x8"}) {
-            String v1 = "sv2-" + shape + "-v1";
-            String v2 = "sv2-" + shape + "-v2";
-            String what = "processor time of the pool per accepted Stratum V2 share, encrypted, "
-                    + shape.replace("x", " connections, ") + " in flight";
-            if (results.has(v1) && results.has(v2)) {
-                cells(what, f("%.1f µs | %.2f × Stratum V1 in the same run", cpu(v2), cpu(v2) / cpu(v1)), "sv2");
-            }
-        }
+    private void againstBare(Result ours, Result bare, String how, String more) {
+        String beside = f("%.2f × `bare` (%s)", cpu(ours) / cpu(bare), micros(bare));
+        row("load", f(CPU, connections(ours)) + how, micros(ours), beside + more);
     }
 
     private void speed() {
-        for (String depth : new String[] {"1", "8"}) {
-            String name = "load-50x" + depth;
-            row("most accepted shares per second, %,.0f connections, " + depth + " in flight", "load", name, () -> {
-                double ours = perSecond(name + "-otedama");
-                double bare = perSecond(name + "-bare");
-                return f("%,.0f | %.2f × `bare` (%,.0f)", ours, ours / bare, bare);
+        for (int depth : DEPTHS) {
+            both("load-50x" + depth + "-otedama", "load-50x" + depth + "-bare", (ours, bare) -> {
+                String what =
+                        f("most accepted shares per second, %,.0f connections, %d in flight", connections(ours), depth);
+                String beside = f("%.2f × `bare` (%,.0f)", perSecond(ours) / perSecond(bare), perSecond(bare));
+                row("load", what, f("%,.0f", perSecond(ours)), beside);
             });
         }
+        both("load-half-otedama", "load-half-bare", (ours, bare) -> {
+            String what = "answer to a share at half of the rate that saturates 1 in flight";
+            row("load", what, latency(ours), "`bare` at that rate: " + latency(bare));
+        });
+    }
+
+    private void pieces(Result jmh) {
+        double check = jmh.score("ShareCheckBenchmark.check", Map.of());
+        double digest = jmh.score("ShareCheckBenchmark.baselineJdk", Map.of());
+        String beside = f("%.2f × a bare `MessageDigest` loop over the same bytes", check / digest);
+        row("jmh", "share check on one core", f("%.0f,000/s", check), beside);
+        double scrypt = jmh.score("ScryptBenchmark.header", Map.of());
+        double castle = jmh.score("ScryptBenchmark.baselineBouncyCastle", Map.of());
+        beside = f("%.2f × BouncyCastle (%,.0f/s)", scrypt / castle, castle);
+        row("jmh", "scrypt hashes on one core, one header at a time", f("%,.0f/s", scrypt), beside);
+        one("scrypt-c", inC -> {
+            double together = jmh.score("ScryptBenchmark.together", Map.of());
+            double c = inC.number("hashesPerSecond");
+            String both = f("%.1f × one at a time, %.2f × a C loop (%,.0f/s)", together / scrypt, together / c, c);
+            row("jmh", "the same, several headers at once", f("%,.0f/s", together), both);
+        });
+        for (String waitMode : List.of("BLOCKING", "YIELDING")) {
+            Map<String, String> shape = Map.of("waitMode", waitMode, "producers", "2", "journal", "MEMORY");
+            double ours = jmh.score("PipelineBenchmark.shares", shape);
+            double empty = jmh.score("PipelineBenchmark.baselineEmpty", shape);
+            String what = "shares through the pipeline alone, journal in memory, 2 producers, ";
+            beside = f("%.2f × an empty Disruptor of the same shape", ours / empty);
+            row("jmh", what + waitMode.toLowerCase(Locale.ROOT), f("%.2f million/s", ours / 1e3), beside);
+        }
+    }
+
+    private void fanout(Result pool, Result floor) {
+        double ours = pool.thousands("fanout/firstToLastMicrosMedian");
+        double bare = floor.thousands("fanout/firstToLastMicrosMedian");
+        String what = f("a new job to %,.0f connections, first to last", connections(pool));
+        row("fanout", what, f("%.0f ms", ours), f("%.2f × `bare` (%.0f ms)", ours / bare, bare));
+    }
+
+    private void storm(Result storm) {
+        Function<String, DoubleSummaryStatistics> rounds = pointer -> storm.json()
+                .at("/numbers/storms")
+                .valueStream()
+                .mapToDouble(round -> round.at(pointer).asDouble())
+                .summaryStatistics();
+        DoubleSummaryStatistics seconds = rounds.apply("/newcomers/untilAllHaveWorkSeconds");
+        double inPool = rounds.apply("/poolP99AtMostMillis").getMax();
+        String others = f(
+                "those connected before keep %.0f %% of their rate; their p99 goes from %.1f ms to %.0f ms",
+                100 * rounds.apply("/established/acceptedPerSecond").getMin() / perSecond(storm),
+                storm.thousands("load/latencyMicros/p99"),
+                rounds.apply("/established/latencyMicros/p99").getMax() / 1e3);
         row(
-                "answer to a share at half of the rate that saturates 1 in flight",
-                "load",
-                "load-half",
-                () -> latency("load-half-otedama") + " | `bare` at that rate: " + latency("load-half-bare"));
-    }
-
-    private void pieces() {
-        if (!results.has("jmh")) {
-            return;
-        }
-        double check = results.score("ShareCheckBenchmark.check", Map.of());
-        double digest = results.score("ShareCheckBenchmark.baselineJdk", Map.of());
-        double scrypt = results.score("ScryptBenchmark.header", Map.of());
-        double castle = results.score("ScryptBenchmark.baselineBouncyCastle", Map.of());
-        cells(
-                "share check on one core",
-                f("%.0f,000/s | %.2f × a bare `MessageDigest` loop over the same bytes", check, check / digest),
-                "jmh");
-        cells(
-                "scrypt hashes on one core, one header at a time",
-                f("%,.0f/s | %.2f × BouncyCastle (%,.0f/s)", scrypt, scrypt / castle, castle),
-                "jmh");
-        if (results.has("scrypt-c")) {
-            double together = results.score("ScryptBenchmark.together", Map.of());
-            double c = results.number("scrypt-c", "/hashesPerSecond");
-            String beside = f("%.1f × one at a time, %.2f × a C loop (%,.0f/s)", together / scrypt, together / c, c);
-            cells("the same, several headers at once", f("%,.0f/s | ", together) + beside, "jmh");
-        }
-        pipeline("BLOCKING");
-        pipeline("YIELDING");
-    }
-
-    private void pipeline(String waitMode) {
-        Map<String, String> shape = Map.of("waitMode", waitMode, "producers", "2", "journal", "MEMORY");
-        double ours = results.score("PipelineBenchmark.shares", shape);
-        double empty = results.score("PipelineBenchmark.baselineEmpty", Map.of("waitMode", waitMode, "producers", "2"));
-        cells(
-                "shares through the pipeline alone, journal in memory, 2 producers, "
-                        + waitMode.toLowerCase(Locale.ROOT),
-                f("%.2f million/s | %.2f × an empty Disruptor of the same shape", ours / 1e3, ours / empty),
-                "jmh");
-    }
-
-    private void storms() {
-        row(
-                "a new job to %,.0f connections, first to last",
-                "fanout", "fanout", () -> {
-                    double ours = results.number("fanout-otedama", "/fanout/firstToLastMicrosMedian") / 1e3;
-                    double bare = results.number("fanout-bare", "/fanout/firstToLastMicrosMedian") / 1e3;
-                    return f("%.0f ms | %.2f × `bare` (%.0f ms)", ours, ours / bare, bare);
-                });
-        if (results.has("tip")) {
-            cells(
-                    f("a new block of the daemon, until the last of %,.0f miners has work on it", connections("tip")),
-                    tip("tip") + " | ",
-                    "tip");
-        }
-        if (results.has(STORM)) {
-            storm(results.count(STORM, "/storms"));
-        }
-    }
-
-    private void storm(int rounds) {
-        double slowest = 0;
-        double rate = Double.MAX_VALUE;
-        double p99 = 0;
-        double inPool = 0;
-        for (int round = 0; round < rounds; round++) {
-            String at = "/storms/" + round;
-            slowest = Math.max(slowest, results.number(STORM, at + "/newcomers/untilAllHaveWorkSeconds"));
-            rate = Math.min(rate, results.number(STORM, at + "/established/acceptedPerSecond"));
-            p99 = Math.max(p99, results.number(STORM, at + "/established/latencyMicros/p99"));
-            inPool = Math.max(inPool, results.numberOrZero(STORM, at + "/poolP99AtMostMillis"));
-        }
-        cells(
-                f(
-                        "%,.0f miners connect at once, until each has work",
-                        results.number(STORM, "/storms/0/newcomers/connections")),
-                f("%.1f s, the slowest of %d", slowest, rounds)
-                        + f(" | those connected before keep %.0f %% of their rate", 100 * rate / perSecond(STORM))
-                        + f(
-                                "; their p99 goes from %.1f ms to %.0f ms",
-                                results.number(STORM, "/load/latencyMicros/p99") / 1e3, p99 / 1e3)
-                        + (inPool > 0 ? f("; by the pool's own clock it stays below %.0f ms", inPool) : ""),
-                "storm");
+                "storm",
+                f("%,.0f miners connect at once, until each has work", storm.number("storms/0/newcomers/connections")),
+                f("%.1f s, the slowest of %d", seconds.getMax(), seconds.getCount()),
+                others + (inPool > 0 ? f("; by the pool's own clock it stays below %.0f ms", inPool) : ""));
     }
 
     private void cases() {
         one(
                 "sessions",
-                () -> f(
-                        "memory with %,.0f sessions | %.0f MiB resident | %.0f MiB of heap after a collection",
-                        results.parameter("sessions", "sessions"),
-                        results.number("sessions", "/residentBeforeCollectionMiB"),
-                        results.number("sessions", "/heapMiB")));
-        one(
-                "allocation",
-                () -> f(
-                        "allocated per accepted share, from decoding to the answer | %.2f bytes | ",
-                        results.number("allocation", "/poolBytesPerShare")));
-        one(
-                "block",
-                () -> f(
-                        "block found, %,.0f transactions: until the first byte of `submitblock` | p50 %.1f ms, p99"
-                                + " %.1f ms | ",
-                        results.parameter("block", "transactions"),
-                        results.number("block", "/submitToFirstByteP50Micros") / 1e3,
-                        results.number("block", "/submitToFirstByteP99Micros") / 1e3));
-        relay();
-        restart();
-        restartUnderMiners();
+                it -> row(
+                        "cases",
+                        f("memory with %,.0f sessions", it.parameter("sessions")),
+                        f("%.0f MiB resident", it.number("residentBeforeCollectionMiB")),
+                        f("%.0f MiB of heap after a collection", it.number("heapMiB"))));
+        one("allocation", it -> {
+            String what = "allocated per accepted share, from decoding to the answer";
+            row("cases", what, f("%.2f bytes", it.number("poolBytesPerShare")), "");
+        });
+        String until = ": until the first byte of `submitblock`";
+        one("block", it -> {
+            String what = f("block found, %,.0f transactions", it.parameter("transactions"));
+            row("cases", what + until, percentiles(it, "submitToFirstByte"), "");
+        });
+        one("relay", it -> {
+            String what = f("block of %.1f MB found by another pool of the federation", it.number("blockBytes") / 1e6);
+            String beside = f("%.1f kB between the two pools", it.thousands("wireBytesPerBlock"));
+            row("cases", what + until, percentiles(it, "foundToFirstByte"), beside);
+        });
     }
 
-    private void relay() {
-        one(
-                "relay",
-                () -> f(
-                        "block of %.1f MB found by another pool of the federation: until the first byte of"
-                                + " `submitblock` | p50 %.1f ms, p99 %.1f ms | %.1f kB between the two pools",
-                        results.number("relay", "/blockBytes") / 1e6,
-                        results.number("relay", "/foundToFirstByteP50Micros") / 1e3,
-                        results.number("relay", "/foundToFirstByteP99Micros") / 1e3,
-                        results.number("relay", "/wireBytesPerBlock") / 1e3));
+    private void restart(Result it) {
+        String what =
+                f("start with %,.0f shares in the journal, until the first accepted share", it.parameter("shares"));
+        Function<String, String> time = start -> f("%.1f s", it.thousands(start + "FirstShareMillis"));
+        row("cases", what, time.apply("withoutSnapshots"), "from a snapshot " + time.apply("fromSnapshot"));
+        what = "memory of that start, resident at most, and heap in use";
+        Function<String, String> memory =
+                start -> f("%.0f MiB, %.0f MiB", it.number(start + "PeakResidentMiB"), it.number(start + "HeapMiB"));
+        row("cases", what, memory.apply("withoutSnapshots"), "from a snapshot " + memory.apply("fromSnapshot"));
     }
 
-    private void restart() {
-        one(
-                "restart",
-                () -> f(
-                        "start with %,.0f shares in the journal, until the first accepted share"
-                                + " | %.1f s | from a snapshot %.1f s",
-                        results.parameter("restart", "shares"),
-                        results.number("restart", "/withoutSnapshotsFirstShareMillis") / 1e3,
-                        results.number("restart", "/fromSnapshotFirstShareMillis") / 1e3));
-        one(
-                "restart",
-                () -> f(
-                        "memory of that start, resident at most, and heap in use"
-                                + " | %.0f MiB, %.0f MiB | from a snapshot %.0f MiB, %.0f MiB",
-                        results.number("restart", "/withoutSnapshotsPeakResidentMiB"),
-                        results.number("restart", "/withoutSnapshotsHeapMiB"),
-                        results.number("restart", "/fromSnapshotPeakResidentMiB"),
-                        results.number("restart", "/fromSnapshotHeapMiB")));
-    }
-
-    private void restartUnderMiners() {
-        one(
-                "restart-miners",
-                () -> f(
-                        "restart under %,.0f miners: from the stop signal to the next accepted share"
-                                + " | %.1f s | 99 %% are back after %.1f s; a bare JVM starts in %.1f s",
-                        results.parameter("restart-miners", "miners"),
-                        results.number("restart-miners", "/signalToFirstShareMillis") / 1e3,
-                        results.number("restart-miners", "/signalTo99PercentBackMillis") / 1e3,
-                        results.number("restart-miners", "/bareJvmStartMillis") / 1e3));
-    }
-
-    /** What a share costs on one machine, and on one that asks others; the files are those of the step {@code replica}. */
-    String replica() {
-        return f(
-                        "| %,.0f connections, %s shares a second | alone | leads a second pool and a witness |\n|---|---:|---:|\n",
-                        connections(LEADER), results.text(LEADER, "/parameters/rate"))
-                + f("| processor time of the pool per accepted share | %.1f µs | %.1f µs |\n", cpu(ALONE), cpu(LEADER))
-                + f("| answer to a share, median | %.1f ms | %.1f ms |\n", answer("p50", ALONE), answer("p50", LEADER))
-                + f("| 99 %% | %.1f ms | %.1f ms |\n", answer("p99", ALONE), answer("p99", LEADER));
-    }
-
-    private double answer(String part, String name) {
-        return results.number(name, "/load/latencyMicros/" + part) / 1e3;
-    }
-
-    /** What {@code drill.json} says: its first column is the fault. */
-    String drill() {
-        StringBuilder rows = new StringBuilder("| fault | rounds | next leader, median | its first share, median | 90 %"
-                + " | longest |\n|---|---:|---:|---:|---:|---:|\n");
-        for (String fault : List.of("kill", "pause", "cut", "all")) {
-            String at = "/faults/" + fault;
-            if (results.numberOrZero(DRILL, at + "/rounds") > 0) {
-                rows.append(f(
-                        "| %s | %.0f | %.1f s | %.1f s | %.1f s | %.1f s |\n",
-                        fault,
-                        results.number(DRILL, at + "/rounds"),
-                        results.number(DRILL, at + "/electedMedianMs") / 1e3,
-                        results.number(DRILL, at + "/medianMs") / 1e3,
-                        results.number(DRILL, at + "/in90PercentMs") / 1e3,
-                        results.number(DRILL, at + "/longestMs") / 1e3));
-            }
-        }
-        return rows.append(f(
-                        "\nOf %,.0f accepted shares %.0f were lost and %.0f credited twice; %.0f base units were paid twice.\n",
-                        results.number(DRILL, "/accepted"),
-                        results.number(DRILL, "/lost"),
-                        results.number(DRILL, "/twice"),
-                        results.number(DRILL, "/unbooked")))
-                .toString();
+    private void restartUnderMiners(Result it) {
+        row(
+                "cases",
+                f(
+                        "restart under %,.0f miners: from the stop signal to the next accepted share",
+                        it.parameter("miners")),
+                f("%.1f s", it.thousands("signalToFirstShareMillis")),
+                f("99 %% are back after %.1f s", it.thousands("signalTo99PercentBackMillis"))
+                        + f("; a bare JVM starts in %.1f s", it.thousands("bareJvmStartMillis")));
     }
 
     private void otherPool() {
-        for (String depth : new String[] {"1", "8"}) {
-            String name = "ckpool-50x" + depth;
-            if (results.has(name + "-otedama") && results.has(name + "-ckpool")) {
-                double ours = cpu(name + "-otedama");
-                double theirs = cpu(name + "-ckpool");
-                cells(
-                        "beside ckpool: processor time per accepted share, 50 connections, " + depth + " in flight",
-                        f("%.1f µs | ckpool %.1f µs, %.1f times as much", ours, theirs, theirs / ours),
-                        "ckpool");
-                cells(
-                        "beside ckpool: most accepted shares per second, " + depth + " in flight",
-                        f("%,.0f | ckpool %,.0f", perSecond(name + "-otedama"), perSecond(name + "-ckpool")),
-                        "ckpool");
-            }
+        for (int depth : DEPTHS) {
+            both("ckpool-50x" + depth + "-otedama", "ckpool-50x" + depth + "-ckpool", (ours, theirs) -> {
+                String what =
+                        "beside ckpool: processor time per accepted share, 50 connections, " + depth + " in flight";
+                row(
+                        "ckpool",
+                        what,
+                        micros(ours),
+                        f("ckpool %s, %.1f times as much", micros(theirs), cpu(theirs) / cpu(ours)));
+                what = "beside ckpool: most accepted shares per second, " + depth + " in flight";
+                row("ckpool", what, f("%,.0f", perSecond(ours)), f("ckpool %,.0f", perSecond(theirs)));
+            });
         }
-        if (results.has("ckpool-tip-otedama") && results.has("ckpool-tip-ckpool")) {
-            cells(
-                    "beside ckpool: a new block, until the last of 500 miners has work on it",
-                    tip("ckpool-tip-otedama") + " | ckpool " + tip("ckpool-tip-ckpool"),
-                    "ckpool");
-        }
+        both("ckpool-tip-otedama", "ckpool-tip-ckpool", (ours, theirs) -> {
+            String what = "beside ckpool: a new block, until the last of 500 miners has work on it";
+            row("ckpool", what, tip(ours), "ckpool " + tip(theirs));
+        });
     }
 
-    private String tip(String name) {
-        return f(
-                "p50 %.0f ms, p99 %.0f ms",
-                results.number(name, "/tipToLastMinerMicros/p50") / 1e3,
-                results.number(name, "/tipToLastMinerMicros/p99") / 1e3);
+    private static String tip(Result it) {
+        String last = "tipToLastMinerMicros/";
+        return f("p50 %.0f ms, p99 %.0f ms", it.thousands(last + "p50"), it.thousands(last + "p99"));
     }
 
-    private String againstBare(String name) {
-        double ours = cpu(name + "-otedama");
-        double bare = cpu(name + "-bare");
-        return f("%.1f µs | %.2f × `bare` (%.1f µs)", ours, ours / bare, bare);
+    private static String percentiles(Result it, String name) {
+        return f("p50 %.1f ms, p99 %.1f ms", it.thousands(name + "P50Micros"), it.thousands(name + "P99Micros"));
     }
 
-    private String latency(String name) {
-        return f(
-                "p99 %.1f ms, p99.9 %.1f ms",
-                results.number(name, "/load/latencyMicros/p99") / 1e3,
-                results.number(name, "/load/latencyMicros/p999") / 1e3);
+    private static String latency(Result it) {
+        String latency = "load/latencyMicros/";
+        return f("p99 %.1f ms, p99.9 %.1f ms", it.thousands(latency + "p99"), it.thousands(latency + "p999"));
     }
 
-    private double cpu(String name) {
-        return results.number(name, "/load/serverCpuMicrosPerShare");
+    private static String rate(Result it) {
+        return f("%,.0f shares a second", Double.parseDouble(it.text("parameters/rate")));
     }
 
-    private double perSecond(String name) {
-        return results.number(name, "/load/acceptedPerSecond");
+    static String micros(Result it) {
+        return f("%.1f µs", cpu(it));
     }
 
-    private double connections(String name) {
-        return results.parameter(name, "connections");
+    private static double cpu(Result it) {
+        return it.number("load/serverCpuMicrosPerShare");
     }
 
-    /**
-     * Of a measurement that the floor was given, too.
-     *
-     * @param what with a place for the number of connections, if it says that
-     */
-    private void row(String what, String step, String name, Supplier<String> measured) {
-        if (results.has(name + "-otedama") && results.has(name + "-bare")) {
-            cells(f(what, connections(name + "-otedama")), measured.get(), step);
-        }
+    private static double perSecond(Result it) {
+        return it.number("load/acceptedPerSecond");
     }
 
-    private void one(String name, Supplier<String> cells) {
-        if (results.has(name)) {
-            line("| " + cells.get() + " | `cases` |");
-        }
+    static double connections(Result it) {
+        return it.parameter("connections");
     }
 
-    private void cells(String what, String measured, String step) {
-        line("| " + what + " | " + measured + " | `" + step + "` |");
+    private void one(String name, Consumer<Result> rows) {
+        results.find(name).ifPresent(rows);
     }
 
-    private void line(String row) {
-        text.append(row).append('\n');
+    private void both(String first, String second, BiConsumer<Result, Result> rows) {
+        one(first, a -> one(second, b -> rows.accept(a, b)));
     }
 
-    private static String f(String format, Object... values) {
+    private void row(String step, String what, String measured, String beside) {
+        text.append(f("| %s | %s | %s | `%s` |\n", what, measured, beside, step));
+    }
+
+    static String f(String format, Object... values) {
         return String.format(Locale.ROOT, format, values);
-    }
-
-    /** What {@code bandwidth.json} says. */
-    String bandwidth() {
-        return "| " + String.join(" | ", LINE_HEAD) + " |\n|---" + "|---:".repeat(LINE_HEAD.size() - 1) + "|\n"
-                + line("v1", "Stratum V1")
-                + line("v2_standard", "Stratum V2, standard channel")
-                + line("v2_extended", "Stratum V2, extended channel")
-                + line("proxied", "Stratum V1 behind the edge proxy, from the proxy to the pool");
-    }
-
-    private String line(String kind, String title) {
-        return String.format(
-                Locale.ROOT,
-                "| %s | %.0f | %.0f | %,.0f | %,.0f | %.1f |\n",
-                title,
-                bandwidth(kind, "bytesPerShare"),
-                bandwidth(kind, "bytesPerShareUp"),
-                bandwidth(kind, "bytesPerJob"),
-                bandwidth(kind, "bytesPerHour"),
-                bandwidth(kind, "factor"));
-    }
-
-    private double bandwidth(String kind, String what) {
-        return results.number("bandwidth", "/" + kind + "." + what);
     }
 }

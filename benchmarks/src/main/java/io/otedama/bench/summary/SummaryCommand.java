@@ -23,27 +23,14 @@ public final class SummaryCommand implements Callable<Integer> {
     public Integer call() {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         Results results = new Results(Objects.requireNonNull(directory));
-        if (results.has("withholding")) {
-            WithholdingTable detection = new WithholdingTable(results);
-            out.println(detection.power());
-            out.println(detection.honest());
-            out.println();
-            out.println(detection.falseAlarms());
-        }
-        out.print(results.origins());
-        Summary summary = new Summary(results);
-        out.println(summary.markdown());
-        if (results.has("bandwidth")) {
-            out.print(summary.bandwidth());
-        }
-        if (results.has("drill")) {
-            out.println();
-            out.print(summary.drill());
-        }
-        if (results.has("replica-leader")) {
-            out.println();
-            out.print(summary.replica());
-        }
+        results.find("withholding")
+                .ifPresent(it ->
+                        out.println(Tables.power(it) + "\n" + Tables.honest(it) + "\n\n" + Tables.falseAlarms(it)));
+        out.println(results.origins() + new Summary(results).markdown());
+        results.find("bandwidth").map(Tables::bandwidth).ifPresent(out::println);
+        results.find("drill").map(Tables::drill).ifPresent(out::println);
+        results.find("replica-leader")
+                .ifPresent(leader -> out.print(Tables.replica(results.get("replica-alone"), leader)));
         out.flush();
         return 0;
     }

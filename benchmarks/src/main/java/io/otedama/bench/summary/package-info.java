@@ -2,7 +2,7 @@
  * What all measurements together say.
  *
  * <pre>
- *   results/*.json -> Results: numbers by file and name -> Summary, WithholdingTable -> Markdown
+ *   results/*.json -> Results: numbers by file and name -> Summary, Tables -> Markdown
  * </pre>
  */
 @NullMarked

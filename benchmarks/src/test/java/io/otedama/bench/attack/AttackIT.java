@@ -58,7 +58,7 @@ class AttackIT {
     void startAPool() throws Exception {
         System.out.println("seed " + SEED);
         pool = new AttackPool();
-        session = new AttackSession(pool.victim(), HONEST, LIMITS, QUIET_SECONDS, SECONDS, SEED);
+        session = new AttackSession(pool.victim(), HONEST, LIMITS, QUIET_SECONDS, SEED);
         session.warmUp(0.5);
     }
 
@@ -88,10 +88,10 @@ class AttackIT {
         assertThat(outcome).isNotNull();
 
         assertThat(outcome.quiet().isFlawless())
-                .as("quiet: %s", outcome.quiet().toMap())
+                .as("quiet: %s", outcome.quiet().toJson())
                 .isTrue();
         assertThat(outcome.under().isFlawless())
-                .as("attacked: %s", outcome.under().toMap())
+                .as("attacked: %s", outcome.under().toJson())
                 .isTrue();
         assertThat(outcome.under().tally().accepted()).isPositive();
         assertThat(outcome.heap().growthBytes()).isLessThan(MOST_HEAP_GROWTH_BYTES);

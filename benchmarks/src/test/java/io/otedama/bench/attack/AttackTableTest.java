@@ -17,7 +17,7 @@ class AttackTableTest {
         for (long latency : latenciesNs) {
             tally.latency.recordValue(latency);
         }
-        return new HonestPhase(seconds, tally, new Tally(), unanswered);
+        return new HonestPhase(seconds, tally, tally, unanswered);
     }
 
     @Test

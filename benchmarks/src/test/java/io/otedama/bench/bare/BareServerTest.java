@@ -64,8 +64,7 @@ class BareServerTest {
     @Test
     void itsVerdictsAreThoseOfAMinersOwnArithmetic() throws Exception {
         try (BareServer server = new BareServer(config("0.0000000004", Duration.ZERO))) {
-            server.start();
-            try (Miner miner = Miner.at(server, Handshake.BIP320_MASK);
+            try (Miner miner = Miner.at(server, BareConnection.BIP320_MASK);
                     Miner other = Miner.at(server, 0)) {
                 verify(miner, 0x1fffe000);
                 verify(other, 0);
@@ -103,7 +102,6 @@ class BareServerTest {
     @Test
     void aNewJobReplacesTheOldOne() throws Exception {
         try (BareServer server = new BareServer(config(BareConfig.DEFAULT_DIFFICULTY, Duration.ZERO))) {
-            server.start();
             try (Miner miner = Miner.at(server, 0)) {
                 StratumJob first = miner.job();
                 server.newJob();
@@ -124,7 +122,6 @@ class BareServerTest {
     @Test
     void jobsComeByThemselvesWhenAsked() throws Exception {
         try (BareServer server = new BareServer(config(BareConfig.DEFAULT_DIFFICULTY, Duration.ofMillis(30)))) {
-            server.start();
             try (Miner miner = Miner.at(server, 0)) {
                 assertThat(miner.job().id()).isNotEqualTo(miner.job().id());
             }
@@ -134,7 +131,6 @@ class BareServerTest {
     @Test
     void linesMayComeInPieces() throws Exception {
         try (BareServer server = new BareServer(config(BareConfig.DEFAULT_DIFFICULTY, Duration.ZERO))) {
-            server.start();
             try (Miner miner = Miner.at(server, 0)) {
                 StratumJob job = miner.job();
                 miner.client().sendRaw("{\"id\":900,\"method\":\"mining.su".getBytes(StandardCharsets.US_ASCII));

@@ -35,7 +35,7 @@ class BlockCaseTest {
 
     @Test
     void percentilesAreOfTheSmallestValueThatIsEnough() {
-        Latencies latencies = new Latencies(100);
+        Latencies latencies = new Latencies();
         for (int i = 100; i > 0; i--) {
             latencies.add(i * 1_000L);
         }

@@ -16,6 +16,6 @@ class JmhSmokeIT {
         Set<String> all = JmhSmoke.select(List.of()).stream()
                 .map(BenchmarkListEntry::getUsername)
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(new JmhSmoke(System.out).run(List.of())).isEqualTo(all);
+        assertThat(JmhSmoke.run(List.of())).isEqualTo(all);
     }
 }

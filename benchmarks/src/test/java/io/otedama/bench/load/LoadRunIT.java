@@ -154,7 +154,7 @@ class LoadRunIT {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Void> closing = CompletableFuture.runAsync(() -> closeAll(server));
             LoadPlan plan = LoadPlan.parse(
-                    "--server=127.0.0.1:" + server.getLocalPort(), "--connections=2", "--connect-seconds=3600");
+                    "--server=127.0.0.1:" + server.getLocalPort() + " --connections=2 --connect-seconds=3600");
             try (LoadRun run = new LoadRun(plan)) {
                 assertThatThrownBy(run::connect)
                         .hasMessageContaining("only 0 of 2 connections had work when one ended");

@@ -53,9 +53,7 @@ public final class TestPool implements AutoCloseable {
                         mix,
                         premine,
                         ProcessHandle.current().pid());
-        return LoadPlan.parse((line + " --source-addresses=7 --ramp=1000 --threads=2 " + String.join(" ", more))
-                .strip()
-                .split(" +", -1));
+        return LoadPlan.parse(line + " --source-addresses=7 --ramp=1000 --threads=2 " + String.join(" ", more));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.otedama.bench.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.bench.run.BenchResult.Commit;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -31,22 +30,21 @@ class BenchResultTest {
     @Test
     void theCommitIsThatOfTheRepositoryIfThereIsOne() throws Exception {
         int repository = git("init");
-        assertThat(Commit.of(directory)).isEmpty();
+        assertThat(BenchResult.commitOf(directory)).isEmpty();
         if (repository != 0) {
             return;
         }
         assertThat(git("commit", "--allow-empty", "--no-gpg-sign", "-m", "first"))
                 .isZero();
-        assertThat(Commit.of(directory)).matches("[0-9a-f]{40,64}");
+        assertThat(BenchResult.commitOf(directory)).matches("[0-9a-f]{40,64}");
     }
 
     @Test
     void aFailureIsSaidBesideWhatWasMeasured() {
         BenchResult result = new BenchResult("x").number("a", 1);
-        assertThat(result.toMap()).doesNotContainKey("failed");
+        assertThat(result.toJson().has("failed")).isFalse();
         result.failed(new IllegalStateException("the server has gone"));
-        assertThat(result.toMap())
-                .containsEntry("failed", "the server has gone")
-                .containsKey("numbers");
+        assertThat(result.toJson().path("failed").asText()).isEqualTo("the server has gone");
+        assertThat(result.toJson().at("/numbers/a").asInt()).isOne();
     }
 }

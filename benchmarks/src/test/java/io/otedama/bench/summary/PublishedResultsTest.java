@@ -29,9 +29,9 @@ class PublishedResultsTest {
         assertThat(Files.readString(PAGE))
                 .as("run: java -jar benchmarks/target/otedama-bench.jar summary benchmarks/results")
                 .contains(table)
-                .contains(new Summary(results).bandwidth())
-                .contains(new Summary(results).drill())
-                .contains(new Summary(results).replica());
+                .contains(Tables.bandwidth(results.get("bandwidth")))
+                .contains(Tables.drill(results.get("drill")))
+                .contains(Tables.replica(results.get("replica-alone"), results.get("replica-leader")));
     }
 
     @Test
@@ -40,8 +40,8 @@ class PublishedResultsTest {
         assertThat(ROOT.resolve("benchmarks/results/curve.svg")).exists();
         Results results = new Results(ROOT.resolve("benchmarks/results"));
         for (String name : List.of("load-50x1-otedama", "load-50x1-bare", "curve", "block", "restart")) {
-            assertThat(results.text(name, "/machine/cores")).as(name).isNotEmpty();
-            assertThat(results.text(name, "/date")).as(name).startsWith("20");
+            assertThat(results.get(name).text("machine/cores")).as(name).isNotEmpty();
+            assertThat(results.get(name).text("date")).as(name).startsWith("20");
         }
     }
 }

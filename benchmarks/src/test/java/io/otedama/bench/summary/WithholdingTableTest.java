@@ -22,25 +22,25 @@ class WithholdingTableTest {
     @Test
     void thePublishedTablesAreMadeOfIt() throws IOException {
         Results results = new Results(ROOT.resolve("benchmarks/results"));
-        WithholdingTable tables = new WithholdingTable(results);
+
         assertThat(Files.readString(ROOT.resolve("benchmarks/README.md")))
                 .as("run: java -jar benchmarks/target/otedama-bench.jar summary benchmarks/results")
-                .contains(tables.power())
-                .contains(tables.falseAlarms())
-                .contains(tables.honest());
-        assertThat(tables.power().lines()).hasSize(6);
-        assertThat(results.text("withholding", "/parameters/seed")).isEqualTo("2011");
+                .contains(Tables.power(results.get("withholding")))
+                .contains(Tables.falseAlarms(results.get("withholding")))
+                .contains(Tables.honest(results.get("withholding")));
+        assertThat(Tables.power(results.get("withholding")).lines()).hasSize(6);
+        assertThat(results.get("withholding").text("parameters/seed")).isEqualTo("2011");
     }
 
     @Test
     void whatIsPromisedIsKept() {
         Results results = new Results(ROOT.resolve("benchmarks/results"));
-        double promised = results.number("withholding", "/promisedBetweenFalseAlarms");
-        assertThat(results.number("withholding", "/honest/expectedBlocksBetween"))
+        double promised = results.get("withholding").number("promisedBetweenFalseAlarms");
+        assertThat(results.get("withholding").number("honest/expectedBlocksBetween"))
                 .isGreaterThan(promised);
-        assertThat(results.number("withholding", "/wald/honestFoundGuiltyPercent"))
+        assertThat(results.get("withholding").number("wald/honestFoundGuiltyPercent"))
                 .isLessThan(1.3);
-        assertThat(results.number("withholding", "/wald/withheld50FoundGuiltyPercent"))
+        assertThat(results.get("withholding").number("wald/withheld50FoundGuiltyPercent"))
                 .isGreaterThan(98.7);
     }
 }

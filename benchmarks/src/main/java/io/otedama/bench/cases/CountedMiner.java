@@ -1,6 +1,7 @@
 package io.otedama.bench.cases;
 
-import io.otedama.pow.ProofOfWork;
+import io.otedama.bench.run.LoopbackAddress;
+import io.otedama.internal.SafeClose;
 import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.client.CpuMiner;
@@ -12,42 +13,49 @@ import io.otedama.stratum.proxy.EdgeProxy;
 import io.otedama.stratum.proxy.ProxyConfig;
 import io.otedama.stratum.proxy.UpstreamAddress;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One miner, and the relay between it and the pool. */
-final class Line {
+/** The product's own client and CPU miner, and the relay that counts their bytes on the way to the pool. */
+final class CountedMiner implements AutoCloseable {
     /** How a miner speaks. */
     enum Kind {
         V1,
         V2_STANDARD,
         V2_EXTENDED,
-        /** Stratum V1 to an edge proxy; the line is the one from there to the pool. */
+        /** Stratum V1 to an edge proxy; counted is what goes from there to the pool. */
         PROXIED
     }
 
-    private static final ProofOfWork ALGORITHM = new Sha256dProofOfWork();
-    private static final String USER = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080.rig01";
+    /** Bytes towards the pool and from it, and jobs. */
+    record Traffic(long up, long down, long jobs) {}
+
+    private static final String USER = MeasuredPool.ADDRESS + ".rig01";
     private static final int MIN_EXTRANONCE = 8;
+
+    /** Tries one hash a second once it is started. */
+    final CpuMiner miner;
 
     private final CountingRelay relay;
     private final AtomicLong jobs = new AtomicLong();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final MiningSource source;
-    private final CpuMiner miner;
+    private Traffic before = new Traffic(0, 0, 0);
 
-    Line(Kind kind, StratumServer server, long hashesPerSecond) throws IOException {
-        relay = new CountingRelay(server.localAddress());
-        open.push(relay);
+    CountedMiner(Kind kind, StratumServer server) throws IOException {
+        relay = opened(new CountingRelay(server.localAddress()));
         source = connect(kind, server);
         source.addWorkListener(job -> jobs.addAndGet(job == null ? 0 : 1));
-        miner = CpuMiner.builder(source, ALGORITHM)
-                .hashesPerSecond(hashesPerSecond)
-                .build();
-        open.push(miner);
+        miner = opened(CpuMiner.builder(source, new Sha256dProofOfWork())
+                .hashesPerSecond(1)
+                .build());
+    }
+
+    private <T extends AutoCloseable> T opened(T part) {
+        open.push(part);
+        return part;
     }
 
     private MiningSource connect(Kind kind, StratumServer server) {
@@ -55,12 +63,8 @@ final class Line {
             int port = kind == Kind.V1
                     ? relay.port()
                     : proxy(server).localAddress().getPort();
-            StratumClient client = StratumClient.builder()
-                    .server("127.0.0.1", port)
-                    .user(USER)
-                    .proofOfWork(ALGORITHM)
-                    .build();
-            open.push(client);
+            StratumClient client = opened(
+                    StratumClient.builder().server("127.0.0.1", port).user(USER).build());
             client.start().join();
             return client;
         }
@@ -68,28 +72,16 @@ final class Line {
                 .server("127.0.0.1", relay.port())
                 .authority(server.authorityKey())
                 .user(USER);
-        Sv2Client client = (kind == Kind.V2_STANDARD ? settings.standard() : settings.extended(MIN_EXTRANONCE)).build();
-        open.push(client);
+        Sv2Client client = opened((kind == Kind.V2_STANDARD ? settings : settings.extended(MIN_EXTRANONCE)).build());
         client.start().join();
         return client;
     }
 
     private EdgeProxy proxy(StratumServer server) {
-        EdgeProxy proxy = new EdgeProxy(ProxyConfig.of(
-                new InetSocketAddress("127.0.0.1", 0),
-                List.of(new UpstreamAddress("127.0.0.1", relay.port(), server.authorityKey()))));
+        UpstreamAddress pool = new UpstreamAddress("127.0.0.1", relay.port(), server.authorityKey());
+        EdgeProxy proxy = opened(new EdgeProxy(ProxyConfig.of(LoopbackAddress.ANY_PORT, List.of(pool))));
         proxy.start();
-        open.push(proxy);
         return proxy;
-    }
-
-    void mine() {
-        miner.start();
-    }
-
-    /** Ends the search; what was submitted is still answered and counted. */
-    void stop() {
-        miner.close();
     }
 
     /** True while there is no work yet, or a share without an answer. */
@@ -97,30 +89,17 @@ final class Line {
         return source.currentJob() == null || miner.counts().outstanding() > 0;
     }
 
-    /** Changes whenever something has come or gone. */
-    long traffic() {
-        return relay.up() + relay.down() + jobs.get();
+    /** Counts from now on. Once. */
+    void begin() {
+        before = traffic();
     }
 
-    long jobs() {
-        return jobs.get();
+    Traffic traffic() {
+        return new Traffic(relay.up() - before.up, relay.down() - before.down, jobs.get() - before.jobs);
     }
 
-    long shares() {
-        return miner.counts().submitted();
-    }
-
-    long up() {
-        return relay.up();
-    }
-
-    long down() {
-        return relay.down();
-    }
-
-    void close() throws Exception {
-        while (!open.isEmpty()) {
-            open.pop().close();
-        }
+    @Override
+    public void close() {
+        open.forEach(SafeClose::close);
     }
 }

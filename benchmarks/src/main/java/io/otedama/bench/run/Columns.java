@@ -1,0 +1,21 @@
+package io.otedama.bench.run;
+
+import java.util.List;
+
+/** Tables for people: each column as wide as its widest cell. */
+public final class Columns {
+    private Columns() {}
+
+    /** @param sides a letter for each column: {@code l} for cells that stand left, {@code r} for right */
+    public static List<String> align(List<List<String>> rows, String sides) {
+        StringBuilder format = new StringBuilder();
+        for (int i = 0; i < sides.length(); i++) {
+            int column = i;
+            int width = rows.stream().mapToInt(row -> row.get(column).length()).reduce(1, Math::max);
+            format.append(sides.charAt(i) == 'l' ? "%-" : "%").append(width).append("s  ");
+        }
+        return rows.stream()
+                .map(row -> format.toString().formatted(row.toArray()).stripTrailing())
+                .toList();
+    }
+}

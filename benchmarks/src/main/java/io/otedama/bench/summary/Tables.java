@@ -1,0 +1,112 @@
+package io.otedama.bench.summary;
+
+import static io.otedama.bench.summary.Summary.connections;
+import static io.otedama.bench.summary.Summary.f;
+import static io.otedama.bench.summary.Summary.micros;
+
+import io.otedama.bench.summary.Results.Result;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The results that have a table of their own, in Markdown. */
+final class Tables {
+    private static final List<Integer> MARKS = List.of(10, 15, 20, 30, 50, 100, 200, 500);
+
+    private final StringBuilder text = new StringBuilder();
+
+    /** Numbers stand right, the first column left. */
+    private Tables(String head) {
+        text.append("| " + head + " |\n|---|" + "---:|".repeat(head.split("\\|", -1).length - 1) + "\n");
+    }
+
+    private Tables row(String cells, Object... values) {
+        text.append("| " + f(cells, values) + " |\n");
+        return this;
+    }
+
+    static String bandwidth(Result it) {
+        Tables table = new Tables(
+                "line | bytes per share | of these up | bytes per job | bytes per hour | times less than V1");
+        BiConsumer<String, String> line = (kind, title) -> table.row(
+                "%s | %.0f | %.0f | %,.0f | %,.0f | %.1f",
+                title,
+                it.number(kind + ".bytesPerShare"),
+                it.number(kind + ".bytesPerShareUp"),
+                it.number(kind + ".bytesPerJob"),
+                it.number(kind + ".bytesPerHour"),
+                it.number(kind + ".factor"));
+        line.accept("v1", "Stratum V1");
+        line.accept("v2_standard", "Stratum V2, standard channel");
+        line.accept("v2_extended", "Stratum V2, extended channel");
+        line.accept("proxied", "Stratum V1 behind the edge proxy, from the proxy to the pool");
+        return table.text.toString();
+    }
+
+    static String drill(Result it) {
+        Tables table = new Tables("fault | rounds | next leader, median | its first share, median | 90 % | longest");
+        it.json().at("/numbers/faults").fieldNames().forEachRemaining(fault -> {
+            String at = "faults/" + fault;
+            String times = Stream.of("/electedMedianMs", "/medianMs", "/in90PercentMs", "/longestMs")
+                    .map(time -> f(" | %.1f s", it.thousands(at + time)))
+                    .collect(Collectors.joining());
+            table.row("%s | %.0f%s", fault, it.number(at + "/rounds"), times);
+        });
+        return table.text
+                + f("\nOf %,.0f accepted shares %.0f were lost", it.number("accepted"), it.number("lost"))
+                + f(
+                        " and %.0f credited twice; %.0f base units were paid twice.\n",
+                        it.number("twice"), it.number("unbooked"));
+    }
+
+    /** What a share costs on one machine, and on one that asks others. */
+    static String replica(Result alone, Result leader) {
+        String load = f("%,.0f connections, %s shares a second", connections(leader), leader.text("parameters/rate"));
+        String answer = "load/latencyMicros/";
+        return new Tables(load + " | alone | leads a second pool and a witness")
+                .row("processor time of the pool per accepted share | %s | %s", micros(alone), micros(leader))
+                .row(
+                        "answer to a share, median | %.1f ms | %.1f ms",
+                        alone.thousands(answer + "p50"), leader.thousands(answer + "p50"))
+                .row("99 %% | %.1f ms | %.1f ms", alone.thousands(answer + "p99"), leader.thousands(answer + "p99"))
+                .text
+                .toString();
+    }
+
+    /** Alarms after so many expected blocks, by the part withheld. */
+    static String power(Result withholding) {
+        String marks = MARKS.stream().map(mark -> mark + " | ").collect(Collectors.joining());
+        Tables table = new Tables("of its blocks a miner withholds | " + marks + "median");
+        for (int part : List.of(25, 50, 75, 100)) {
+            String found = MARKS.stream()
+                    .map(mark -> withholding.number("withheld" + part + "/foundPercentByExpectedBlocks/" + mark))
+                    .map(percent -> f("%.0f %% | ", percent))
+                    .collect(Collectors.joining());
+            table.row("%d %% | %s%.0f", part, found, withholding.number("withheld" + part + "/medianExpectedBlocks"));
+        }
+        return table.text.toString();
+    }
+
+    /** False alarms of every kind. */
+    static String falseAlarms(Result withholding) {
+        Tables table =
+                new Tables(f("alarm | false alarms in %,.0f honest worker-days", withholding.number("workerDays")));
+        withholding
+                .json()
+                .at("/numbers/falseAlarms")
+                .forEachEntry((kind, count) -> table.row("`%s` | %s", kind, count));
+        return table.text.toString();
+    }
+
+    /** The honest miner, in a sentence. */
+    static String honest(Result withholding) {
+        return f(
+                "In %,.0f simulated expected blocks of honest work there were %,.0f false alarms: one in %,.0f. At"
+                        + " most one in %,.0f is promised.",
+                withholding.number("honest/expectedBlocks"),
+                withholding.number("honest/falseAlarms"),
+                withholding.number("honest/expectedBlocksBetween"),
+                withholding.number("promisedBetweenFalseAlarms"));
+    }
+}
