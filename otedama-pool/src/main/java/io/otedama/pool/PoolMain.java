@@ -72,27 +72,6 @@ public final class PoolMain extends CommandGroup {
     /** System property that names a file of chains. */
     private static final String CHAINS = "otedama.chains";
 
-    /** In the order of the help. */
-    private static final List<Class<? extends PoolCommand>> COMMANDS = List.of(
-            DemoCommand.class,
-            MineCommand.class,
-            ProxyCommand.class,
-            RunCommand.class,
-            GatewayCommand.class,
-            CheckCommand.class,
-            BackupCommand.class,
-            RestoreCommand.class,
-            Journal.class,
-            Ledger.class,
-            PayoutCommands.class,
-            Store.class,
-            GuardCommands.class,
-            FederationCommands.class,
-            ReplicaCommands.class,
-            DrillCommand.class,
-            Notify.class,
-            ProfileCommand.class);
-
     private final CommandOutput output;
     private final StopSignal stop;
 
@@ -160,13 +139,9 @@ public final class PoolMain extends CommandGroup {
         return commandLine("");
     }
 
-    /** With this command alone, if it is one: to read the options of all takes half a second, and miners wait for a pool that starts. */
     private CommandLine commandLine(String first) {
         CommandLine line = new CommandLine(this);
-        List<Class<? extends PoolCommand>> named = COMMANDS.stream()
-                .filter(command -> command.getAnnotation(Command.class).name().equals(first))
-                .toList();
-        (named.isEmpty() ? COMMANDS : named).forEach(line::addSubcommand);
+        commands(first).forEach(line::addSubcommand);
         listSubcommands(line);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOptionsCaseInsensitive(true);
@@ -177,6 +152,36 @@ public final class PoolMain extends CommandGroup {
         line.setParameterExceptionHandler(new WrongCommandLine());
         line.setExecutionExceptionHandler((e, command, parsed) -> explain(e));
         return line;
+    }
+
+    /** This command alone, if it is one: to read the options of all takes half a second. Else all, in the order of the help. */
+    private static List<Class<? extends PoolCommand>> commands(String first) {
+        if (first.equals("run")) {
+            return List.of(RunCommand.class); // miners wait for a pool that starts: no other command is even loaded
+        }
+        List<Class<? extends PoolCommand>> all = List.of(
+                DemoCommand.class,
+                MineCommand.class,
+                ProxyCommand.class,
+                RunCommand.class,
+                GatewayCommand.class,
+                CheckCommand.class,
+                BackupCommand.class,
+                RestoreCommand.class,
+                Journal.class,
+                Ledger.class,
+                PayoutCommands.class,
+                Store.class,
+                GuardCommands.class,
+                FederationCommands.class,
+                ReplicaCommands.class,
+                DrillCommand.class,
+                Notify.class,
+                ProfileCommand.class);
+        List<Class<? extends PoolCommand>> named = all.stream()
+                .filter(command -> command.getAnnotation(Command.class).name().equals(first))
+                .toList();
+        return named.isEmpty() ? all : named;
     }
 
     /** In the first line of each help. */

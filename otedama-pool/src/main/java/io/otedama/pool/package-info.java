@@ -16,6 +16,9 @@
  *                                  console   what they see
  * </pre>
  *
+ * <p>Each command extends {@code PoolCommand}, which gives it its output and its signal to stop. {@code embed} runs the same pool inside an
+ * application.
+ *
  * <p>Standard output carries only lines for scripts ({@code CommandOutput#contract}); everything else goes to standard
  * error.
  */

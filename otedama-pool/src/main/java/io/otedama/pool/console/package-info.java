@@ -1,5 +1,5 @@
 /**
- * What every command shares at the terminal: output, exit codes, signals and logs.  Sees no other package of the pool.
+ * What every command shares at the terminal: output, exit codes, signals and logs. Sees no other package of the pool.
  *
  * <pre>
  *   PoolCommand -- CommandOutput.contract --&gt; standard output: lines for scripts

@@ -57,7 +57,7 @@ record RecordReader(Section section, Problems problems, Map<String, String> name
             entry(Path.class, (section, name, unset) -> or(section.path(name), unset)),
             entry(
                     RateLimit.class,
-                    (section, name, unset) -> section.rate(name, (RateLimit) Objects.requireNonNull(unset))),
+                    (section, name, unset) -> rate(section, name, (RateLimit) Objects.requireNonNull(unset))),
             entry(Difficulty.class, (section, name, unset) -> or(section.difficulty(name), unset)),
             entry(InetSocketAddress.class, parsed(Section::text, ListenAddress::parse)),
             entry(ProofOfWork.class, parsed(Section::word, ProofOfWorks::byName)),
@@ -124,6 +124,22 @@ record RecordReader(Section section, Problems problems, Map<String, String> name
         Duration usual = (Duration) Objects.requireNonNull(unset);
         int seconds = section.seconds(name, usual);
         return seconds == usual.toSeconds() ? usual : Duration.ofSeconds(seconds);
+    }
+
+    /** A token bucket's terms, or {@code unset} when there are none. */
+    private static RateLimit rate(Section section, String name, RateLimit unset) {
+        String text = section.text(name);
+        if (text == null) {
+            return unset;
+        }
+        String[] parts = text.split("/", -1);
+        Long burst = WrittenNumber.whole(parts[0]);
+        Long perSecond = parts.length == 2 ? WrittenNumber.whole(parts[1]) : null;
+        if (burst != null && perSecond != null) {
+            return new RateLimit(burst, perSecond);
+        }
+        section.wrong(name, "is no rate", "Write BURST/PER_SECOND, default " + unset.burst() + "/" + unset.perSecond());
+        return unset;
     }
 
     private static @Nullable Object or(@Nullable Object read, @Nullable Object unset) {

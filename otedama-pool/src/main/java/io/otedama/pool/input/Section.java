@@ -3,7 +3,6 @@ package io.otedama.pool.input;
 import io.otedama.chain.Difficulty;
 import io.otedama.error.NearestKey;
 import io.otedama.security.AddressRange;
-import io.otedama.security.RateLimit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -293,22 +292,6 @@ public final class Section {
             wrong(name, "'" + text + "' does not exist", "Use " + all);
         }
         return chosen;
-    }
-
-    /** A token bucket's terms, or {@code unset} when there are none. */
-    RateLimit rate(String name, RateLimit unset) {
-        String text = text(name);
-        if (text == null) {
-            return unset;
-        }
-        String[] parts = text.split("/", -1);
-        Long burst = WrittenNumber.whole(parts[0]);
-        Long perSecond = parts.length == 2 ? WrittenNumber.whole(parts[1]) : null;
-        if (burst != null && perSecond != null) {
-            return new RateLimit(burst, perSecond);
-        }
-        wrong(name, "is no rate", "Write BURST/PER_SECOND, default " + unset.burst() + "/" + unset.perSecond());
-        return unset;
     }
 
     /** Networks, such as {@code 10.0.0.0/8}; one alone need not be a list. */
