@@ -62,11 +62,14 @@ public record OfflineCoin(String chain, String ticker) {
     }
 
     /**
-     * Every merged coin that the journal or a snapshot knows, by the names of their chains.
+     * Every merged coin that the journal or a snapshot knows, by the names of their chains. The {@link #journal} of a merged coin has none.
      *
      * @param unknown told of each whose chain is not known here, so that its books cannot be recomputed
      */
     public static List<OfflineCoin> all(JournalSource journal, LedgerStore snapshots, Consumer<String> unknown) {
+        if (!journal.isPoolPaid()) {
+            return List.of(); // its wrapped records only hold the places of what is about other chains
+        }
         Map<String, OfflineCoin> found = new TreeMap<>();
         StoredSnapshots stored =
                 new StoredSnapshots(snapshots, journal, note -> {}); // an audit of the pool's own books tells
