@@ -27,11 +27,13 @@
     <module>otedama-gateway</module>
     <module>otedama-testkit</module>
     <module>otedama-pool</module>
+    <module>otedama-spring-boot-starter</module>
     <module>examples</module>
     <module>examples/plain-java</module>
     <module>examples/custom-payout</module>
     <module>examples/wasm-algorithm</module>
     <module>examples/integrator</module>
+    <module>examples/spring-boot</module>
     <module>benchmarks</module>
     <module>release</module>
   </modules>

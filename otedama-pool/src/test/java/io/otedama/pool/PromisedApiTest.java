@@ -1,4 +1,5 @@
 package io.otedama.pool;
+import io.otedama.pool.embed.ConfiguredPool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -96,7 +97,8 @@ class PromisedApiTest {
                 "io.otedama.gateway.notify.NotifyTarget",
                 "io.otedama.gateway.view.PoolCard",
                 "io.otedama.gateway.view.PoolSource"),
-        P2P(Federation.class, "io.otedama.p2p");
+        P2P(Federation.class, "io.otedama.p2p"),
+ POOL(ConfiguredPool.class, "io.otedama.pool.embed");
 
         private final Class<?> member;
         private final List<String> used;
