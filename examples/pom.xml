@@ -71,6 +71,18 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.otedama</groupId>
+      <artifactId>otedama-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- its jar goes into the folder plugins of a test -->
+      <groupId>io.otedama.examples</groupId>
+      <artifactId>integrator</artifactId>
+      <version>1.0</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,5 +1,4 @@
 package io.otedama.pool;
-import io.otedama.pool.embed.ConfiguredPool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import io.otedama.gateway.Gateway;
 import io.otedama.node.CoreNode;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.p2p.Federation;
+import io.otedama.pool.embed.ConfiguredPool;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.StratumServer;
 import java.io.File;
@@ -98,7 +98,7 @@ class PromisedApiTest {
                 "io.otedama.gateway.view.PoolCard",
                 "io.otedama.gateway.view.PoolSource"),
         P2P(Federation.class, "io.otedama.p2p"),
- POOL(ConfiguredPool.class, "io.otedama.pool.embed");
+        POOL(ConfiguredPool.class, "io.otedama.pool.embed");
 
         private final Class<?> member;
         private final List<String> used;
