@@ -1,32 +1,33 @@
 package io.otedama.examples;
-import java.sql.SQLException;
-import java.time.Duration;
-import java.util.Objects;
-import java.security.MessageDigest;
-import io.otedama.node.regtest.RegtestServer;
-import java.nio.file.Path;
-import java.util.HexFormat;
-import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
-import java.net.InetSocketAddress;
-import io.otedama.node.regtest.RegtestChain;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.io.InputStream;
-import java.io.IOException;
-import java.sql.DriverManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
 import com.example.integrator.CustomersPlugin;
-import io.otedama.test.TestMiner;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.testkit.PoolProcess;
-import java.sql.Connection;
-import java.sql.Statement;
+import io.otedama.test.TestMiner;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Objects;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The runnable jar as an integrator runs it: with the jar of examples/integrator in its folder plugins. */
 class IntegratorIT {
@@ -46,36 +47,55 @@ class IntegratorIT {
         try (RegtestServer node = RegtestServer.start(chain);
                 PoolProcess run = PoolProcess.startJar(jar, "run", "--config", settings(node))) {
             InetSocketAddress port = new InetSocketAddress("127.0.0.1", run.awaitPort());
-            assertThatThrownBy(() -> new TestMiner(chain, port, "alice.rig", "guess")).hasMessageContaining("unknown user or password");
+            assertThatThrownBy(() -> new TestMiner(chain, port, "alice.rig", "guess"))
+                    .hasMessageContaining("unknown user or password");
             addCustomer("bob", BOB); // while the pool runs
             try (TestMiner alice = new TestMiner(chain, port, "alice.rig", "secret of alice");
-                    TestMiner bob = await().pollInterval(Duration.ofSeconds(1)).ignoreException(IllegalStateException.class)
+                    TestMiner bob = await().pollInterval(Duration.ofSeconds(1))
+                            .ignoreException(IllegalStateException.class)
                             .until(() -> new TestMiner(chain, port, "bob.rig", "secret of bob"), Objects::nonNull)) {
                 alice.mineShares(3);
                 String block = bob.mineBlock().toString();
-                await().untilAsserted(() -> assertThat(sql("SELECT hash || ' ' || worker || ' ' || status FROM blocks")).isEqualTo(block + " bob.rig IN_CHAIN"));
+                await().untilAsserted(() -> assertThat(sql("SELECT hash || ' ' || worker || ' ' || status FROM blocks"))
+                        .isEqualTo(block + " bob.rig IN_CHAIN"));
             }
-            String http = run.awaitLine(line -> line.startsWith("http: listening on ")).replaceFirst(".* ", "http://");
+            String http = run.awaitLine(line -> line.startsWith("http: listening on "))
+                    .replaceFirst(".* ", "http://");
             try (InputStream metrics = URI.create(http + "/metrics").toURL().openStream()) {
-                assertThat(metrics).asString(StandardCharsets.UTF_8).contains("otedama_block_in_chain 1", "component=\"customers\"");
+                assertThat(metrics)
+                        .asString(StandardCharsets.UTF_8)
+                        .contains("otedama_block_in_chain 1", "component=\"customers\"");
             }
             run.terminate();
             assertThat(run.awaitExit()).as(run.err()).isZero();
-            assertThat(run.err()).contains(CustomersPlugin.class.getName() + " in " + directory.toRealPath().resolve("plugins/integrator.jar")).doesNotContain("ERROR", "shop.db");
+            assertThat(run.err())
+                    .contains(CustomersPlugin.class.getName() + " in "
+                            + directory.toRealPath().resolve("plugins/integrator.jar"))
+                    .doesNotContain("ERROR", "shop.db");
         }
         assertThat(directory.resolve("pool.metrics")).content().contains("shares.accepted=4");
-        try (PoolProcess show = PoolProcess.startJar(jar, "ledger", "show", "--data", directory.resolve("data").toString())) {
+        try (PoolProcess show = PoolProcess.startJar(
+                jar, "ledger", "show", "--data", directory.resolve("data").toString())) {
             assertThat(show.awaitExit()).as(show.err()).isZero();
-            assertThat(String.join("\n", show.out())).containsPattern(ALICE + ".* 37\\.5").containsPattern(BOB + ".* 12\\.5");
+            assertThat(String.join("\n", show.out()))
+                    .containsPattern(ALICE + ".* 37\\.5")
+                    .containsPattern(BOB + ".* 12\\.5");
         }
     }
 
     /** Before the phase package, a build has the sample's classes in a folder. */
     private Path install() throws Exception {
-        Path sample = Path.of(CustomersPlugin.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path sample = Path.of(CustomersPlugin.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         Path plugin = Files.createDirectory(directory.resolve("plugins")).resolve("integrator.jar");
         if (Files.isDirectory(sample)) {
-            assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "cf", plugin.toString(), "-C", sample.toString(), ".")).isZero();
+            assertThat(ToolProvider.findFirst("jar")
+                            .orElseThrow()
+                            .run(System.out, System.err, "cf", plugin.toString(), "-C", sample.toString(), "."))
+                    .isZero();
         } else {
             Files.copy(sample, plugin);
         }
@@ -95,7 +115,8 @@ class IntegratorIT {
                 listeners:
                   - block-table:url=%3$s
                 metrics: metrics-file:file=%2$s/pool.metrics
-                """.formatted(node.url(), directory, database())).toString();
+                """.formatted(node.url(), directory, database()))
+                .toString();
     }
 
     private String database() {
@@ -103,8 +124,10 @@ class IntegratorIT {
     }
 
     private void addCustomer(String name, String address) throws Exception {
-        byte[] hash = MessageDigest.getInstance("SHA-256").digest(("secret of " + name).getBytes(StandardCharsets.UTF_8));
-        sql("INSERT INTO customers VALUES ('%s', '%s', '%s')".formatted(name, HexFormat.of().formatHex(hash), address));
+        byte[] hash =
+                MessageDigest.getInstance("SHA-256").digest(("secret of " + name).getBytes(StandardCharsets.UTF_8));
+        sql("INSERT INTO customers VALUES ('%s', '%s', '%s')"
+                .formatted(name, HexFormat.of().formatHex(hash), address));
     }
 
     /** The first value of the answer; empty when there is none. */

@@ -8,6 +8,9 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 final class PoolFailureAnalyzer extends AbstractFailureAnalyzer<PoolException> {
     @Override
     protected FailureAnalysis analyze(Throwable failure, PoolException reason) {
- return new FailureAnalysis("The mining pool does not start: " + reason.getMessage(), "Mend that, or leave the pool out with otedama.enabled=false.", reason);
+        return new FailureAnalysis(
+                "The mining pool does not start: " + reason.getMessage(),
+                "Mend that, or leave the pool out with otedama.enabled=false.",
+                reason);
     }
 }
