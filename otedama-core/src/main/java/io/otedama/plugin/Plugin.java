@@ -6,7 +6,8 @@ package io.otedama.plugin;
  *
  * <p>The part that it opens is closed after the pool has ended, if it is {@link AutoCloseable}; the pool waits ten seconds for that. If it is
  * a {@link io.otedama.spi.PoolComponent}, it is started too, and its health is part of the pool's. A machine of a group opens it each time
- * it begins to lead. {@code check} opens and closes it, perhaps beside a pool that has it open.
+ * it begins to lead. {@code check}, {@code run --replace} and a machine that follows open and close it on trial, perhaps beside a pool
+ * that has it open.
  *
  * @param <O> what opens the part
  */

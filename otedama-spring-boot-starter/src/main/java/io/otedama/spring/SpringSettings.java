@@ -40,6 +40,11 @@ final class SpringSettings {
     static final String ENABLED = "otedama.enabled";
 
     private static final String PREFIX = "otedama.";
+
+    /** No settings: the switch, and system properties that our modules and contract tests read themselves. */
+    private static final Pattern OTHERS =
+            Pattern.compile("(?i)otedama\\.(enabled|lastDay|replicaEntries|replicaSegment|seed|long-runs)");
+
     private static final Pattern INDEX = Pattern.compile("\\[\\d{1,4}].*");
 
     /** As Spring writes an element of a list. Kubernetes has variables such as {@code OTEDAMA_PORT_80_TCP}. */
@@ -93,7 +98,8 @@ final class SpringSettings {
                     .replaceAll("_(\\d+)(?=_|$)", "[$1]")
                     .replace('_', '.');
         }
-        if (!property.regionMatches(true, 0, PREFIX, 0, PREFIX.length()) || property.equalsIgnoreCase(ENABLED)) {
+        if (!property.regionMatches(true, 0, PREFIX, 0, PREFIX.length())
+                || OTHERS.matcher(property).matches()) {
             return;
         }
         String variable = INDEX.matcher(property)

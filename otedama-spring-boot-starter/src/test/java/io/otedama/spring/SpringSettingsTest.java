@@ -71,6 +71,7 @@ class SpringSettingsTest {
         yaml("""
                 otedama:
                   enabled: true
+                  lastDay: 2026-01-01
                   sv2:
                   data: ~
                   coinbase-tag: ""

@@ -4,6 +4,7 @@ import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.metrics.MetricsSnapshot;
 import io.otedama.spi.MetricsSink;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,7 +24,9 @@ final class MetricsFile implements MetricsSink, AutoCloseable {
 
     MetricsFile(Path file, long seconds) throws IOException {
         this.file = file;
-        write();
+        if (!Files.isWritable(file.toAbsolutePath().resolveSibling(""))) {
+            throw new AccessDeniedException(file.toString());
+        }
         var unused = writer.scheduleWithFixedDelay(this::writeAgain, seconds, seconds, TimeUnit.SECONDS);
     }
 
@@ -70,6 +73,9 @@ final class MetricsFile implements MetricsSink, AutoCloseable {
     @Override
     public void close() throws IOException {
         writer.shutdown();
-        write();
+        // check opens and closes the plug-in too, and must leave the file of a running pool alone
+        if (!numbers.snapshot().counters().isEmpty()) {
+            write();
+        }
     }
 }
