@@ -212,6 +212,12 @@ address: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080
 #   maxWorkers: 131072
 #   maxBans: 16384
 
+# Plug-ins from the folder plugins beside otedama-pool.jar; these are those of examples/integrator.
+# login: customers:url=jdbc:sqlite:shop.db,every=10
+# listeners:
+#   - block-table:url=jdbc:sqlite:shop.db
+# metrics: metrics-file:file=pool.metrics
+
 # The engine's share pipeline. The defaults depend on the number of cores; these are those of 2 cores.
 # pipeline:
 #   ringSize: 8192                      # shares under way, a power of two

@@ -74,6 +74,11 @@ class IntegratorIT {
                     .doesNotContain("ERROR", "shop.db");
         }
         assertThat(directory.resolve("pool.metrics")).content().contains("shares.accepted=4");
+        requireThreeQuartersForAlice(jar);
+    }
+
+    /** Another command finds the scheme too. */
+    private void requireThreeQuartersForAlice(Path jar) throws Exception {
         try (PoolProcess show = PoolProcess.startJar(
                 jar, "ledger", "show", "--data", directory.resolve("data").toString())) {
             assertThat(show.awaitExit()).as(show.err()).isZero();

@@ -38,7 +38,7 @@ class SnippetsTest {
     private static final Pattern IMPORT = Pattern.compile("(?m)^import [^;]+;");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package ");
     private static final Pattern NOT_EXPORTED =
-            Pattern.compile("io\\.otedama\\.(internal|accounting|pool|examples|bench).*");
+            Pattern.compile("io\\.otedama\\.(internal|accounting|pool|examples|spring|bench).*|com\\.example\\..*");
     private static final List<String> OF_THE_JDK =
             List.of("java.math", "java.net", "java.nio.file", "java.security", "java.time", "java.util");
 

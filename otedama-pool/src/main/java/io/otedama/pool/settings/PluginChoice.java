@@ -52,8 +52,8 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
         for (Written one : written(root, setting)) {
             // behind a parameter, an unknown name may be the rest of a password
             String shown = before.isEmpty() ? "'" + one.name + "'" : "what follows the parameters of " + before;
-            PluginChoice<O> choice =
-                    problems.attempt(key -> key, () -> configure(setting, one, find(setting, kind, one.name, shown)));
+            PluginChoice<O> choice = problems.attempt(
+                    key -> key, () -> configure(setting, one, find(setting, kind, one.name, shown), problems));
             before = one.given.isEmpty() && before.isEmpty() ? "" : choice == null ? setting : one.name;
             if (choice != null) {
                 chosen.add(choice);
@@ -103,7 +103,7 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
                                 + WRITE));
     }
 
-    private static <O> PluginChoice<O> configure(String setting, Written written, Plugin<O> plugin) {
+    private static <O> PluginChoice<O> configure(String setting, Written written, Plugin<O> plugin, Problems problems) {
         String key = setting + "." + written.name;
         String origin = Providers.describe(plugin);
         PluginParameters parameters = new PluginParameters(key, written.given);
@@ -114,11 +114,9 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
             throw new ConfigurationException(
                     key, failure(origin + " cannot be configured", e, parameters), Providers.remedy(e));
         }
-        if (!parameters.problems().isEmpty()) {
-            throw new ConfigurationException(parameters.problems().stream()
-                    .map(p -> new ConfigProblem(p.key(), p.problem() + " (" + origin + ")", p.remedy()))
-                    .toList());
-        }
+        problems.addFurther(parameters.problems().stream()
+                .map(p -> new ConfigProblem(p.key(), p.problem() + " (" + origin + ")", p.remedy()))
+                .toList());
         return new PluginChoice<>(key, origin, opener, parameters);
     }
 

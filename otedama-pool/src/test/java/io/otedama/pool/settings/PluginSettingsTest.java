@@ -103,6 +103,16 @@ class PluginSettingsTest {
     }
 
     @Test
+    void aVariableThatIsNotSetIsOneMistake() {
+        assertThat(catchThrowableOfType(
+                                ConfigurationException.class, () -> read("login: customers:url=${URL}", Map.of()))
+                        .problems())
+                .singleElement()
+                .asString()
+                .startsWith("login.customers.url: the environment variable ${URL} is not set");
+    }
+
+    @Test
     void aPasswordInAFileThatEverybodyReadsIsNoticed() throws IOException {
         Path file = Files.createFile(directory.resolve("open.yaml"));
         assertThat(file.toFile().setReadable(true, false)).isTrue();
