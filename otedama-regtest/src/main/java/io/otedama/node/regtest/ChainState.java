@@ -51,7 +51,7 @@ final class ChainState {
 
         this.relayRules = new RelayRules(consensus);
         this.tree = new BlockTree(
-                Genesis.of(consensus.network(), names),
+                Genesis.of(consensus.network()),
                 new HeaderRules(consensus, settings.proofOfWork().newHasher()),
                 new BlockRules(new TransactionRules(consensus), consensus.segwit()),
                 new BlockConnector(consensus, coins));

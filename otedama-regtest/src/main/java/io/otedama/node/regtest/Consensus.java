@@ -67,12 +67,14 @@ record Consensus(Network network, int bits, int coinbaseMaturity, int chainId) {
         if (!network.hasSubsidyRule()) {
             return OTHER_SUBSIDY;
         }
-        int halvings = height / network.subsidyHalvingInterval();
-        return halvings >= Long.SIZE ? 0 : INITIAL_SUBSIDY >> halvings;
+        int halvings = network.subsidyHalvingInterval() == 0 ? 0 : height / network.subsidyHalvingInterval();
+        halvings +=
+                network.rules().extraHalving() > 0 && height >= network.rules().extraHalving() ? 1 : 0;
+        return halvings >= Long.SIZE ? 0 : network.rules().firstSubsidy() >> halvings;
     }
 
     long maxMoney() {
-        if (!network.hasSubsidyRule()) {
+        if (network.rules().firstSubsidy() != INITIAL_SUBSIDY) {
             return Amount.MAX_UNITS;
         }
         return (isLitecoin() ? LITECOIN_COINS : BITCOIN_COINS) * Amount.UNITS_PER_COIN;

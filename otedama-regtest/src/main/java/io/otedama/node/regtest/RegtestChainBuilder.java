@@ -1,10 +1,12 @@
 package io.otedama.node.regtest;
 
+import io.otedama.chain.ChainRules;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.node.regtest.rpc.Json;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.pow.Sha256dProofOfWork;
@@ -39,8 +41,9 @@ public final class RegtestChainBuilder {
     RegtestChainBuilder() {}
 
     /**
-     * {@link Network#BITCOIN_REGTEST} (the default), {@link Network#LITECOIN_REGTEST}, or the regtest network of Bitcoin Cash, Dogecoin
-     * or Pepecoin, which have no segwit; AuxPoW is not checked.
+     * {@link Network#BITCOIN_REGTEST} (the default), another regtest network, or a coin that has none, such as one that {@link
+     * io.otedama.chain.Chains} has read from a text. Its addresses, subsidy, maturity and segwit hold; what else it asks of a coinbase
+     * does not.
      */
     public RegtestChainBuilder network(Network regtest) {
         network = regtest;
@@ -186,11 +189,18 @@ public final class RegtestChainBuilder {
     }
 
     private void checkNetwork(List<ConfigProblem> problems) {
-        if (!Genesis.NETWORKS.contains(network.name())) {
-            problems.add(new ConfigProblem(
-                    "network",
-                    network.name() + " is not a regtest network",
-                    "Choose " + String.join(", ", Genesis.NETWORKS)));
+        String name = network.name();
+        String regtest = name.replaceFirst("-testnet\\d*$", "") + "-regtest";
+        ChainRules.Landmark landmark = network.rules().landmark();
+        if (Network.named(regtest).isPresent()) {
+            problems.add(new ConfigProblem("network", name + " has a regtest of its own", "Choose " + regtest));
+        } else if (landmark != null) {
+            String problem = name + " is recognised by its block " + landmark.height() + ", which no other chain has";
+            problems.add(new ConfigProblem("network", problem, "Describe " + regtest + " without the line block"));
+        } else if (network.rules().decimals() != Json.COIN_DECIMALS) {
+            String problem =
+                    name + " writes amounts with " + network.rules().decimals() + " decimals, this chain with 8";
+            problems.add(new ConfigProblem("network", problem, "Try it with its own daemon"));
         }
         if (!network.algorithm().equals(proofOfWork.name())) {
             problems.add(new ConfigProblem(

@@ -27,7 +27,7 @@ import java.util.concurrent.ThreadPoolExecutor;
  * Serves a {@link RegtestChain} as a coin daemon would: JSON-RPC over HTTP with basic authentication, on a free port of
  * the loopback address. Several servers may serve the same chain, as several nodes that are always in step.
  *
- * <p>Any thread. {@link #close()} ends every thread, waiting long polls included; the chain lives on.
+ * <p>Any thread. {@link #close()} ends every thread, waiting long polls included; the chain lives on. None of them keeps a program alive.
  */
 public final class RegtestServer implements AutoCloseable {
     /** Requests worked on at a time, long polls included. */
@@ -79,7 +79,10 @@ public final class RegtestServer implements AutoCloseable {
         methods.put("help", a -> help(names, Funding.options(consensus), a));
         http.createContext("/", new RpcEndpoint(user, password, new RpcMethods(methods), faults));
         http.setExecutor(threads);
-        http.start();
+        Thread starter =
+                Threads.of("regtest-start", http::start); // the server's own thread is a daemon when this one is
+        starter.start();
+        Threads.awaitEnd(starter);
     }
 
     /** The names of all calls, or what one of them can be told. */

@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +44,25 @@ class RegtestServerIT {
     void stop() {
         server.close();
         pool.shutdownNow();
+    }
+
+    @Test
+    void aServerThatNobodyClosesKeepsNoProgramAlive() throws Exception {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        FutureTask<RegtestServer> start = new FutureTask<>(
+                () -> RegtestServer.start(RegtestChain.builder().build()));
+        Thread main = new Thread(start);
+        main.setDaemon(false);
+        main.start();
+        main.join();
+        try (RegtestServer forgotten = start.get()) {
+            new RpcCaller(forgotten).result("getblockcount");
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .filteredOn(thread -> !before.contains(thread)
+                            && thread.getName().matches("HTTP-Dispatcher|regtest.*|.*timeout-task"))
+                    .isNotEmpty()
+                    .allMatch(Thread::isDaemon);
+        }
     }
 
     @Test

@@ -19,7 +19,7 @@ public final class Json {
     /** Hex of the largest block, and room to spare; a longer request is refused unread. */
     public static final int MAX_REQUEST_BYTES = 10 * 1024 * 1024;
 
-    private static final int COIN_DECIMALS = 8;
+    public static final int COIN_DECIMALS = 8;
     private static final JsonMapper MAPPER = mapper();
 
     private Json() {}
