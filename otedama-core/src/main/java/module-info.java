@@ -11,6 +11,7 @@ module io.otedama.core {
     requires jdk.jfr;
 
     exports io.otedama;
+    exports io.otedama.annotation;
     exports io.otedama.block;
     exports io.otedama.chain;
     exports io.otedama.error;

@@ -36,6 +36,7 @@ class ArchitectureTest {
 
     /** Each package sees its own classes and lower ranks only. A new package enters here first. */
     private static final List<Set<String>> RANKS = List.of(
+            Set.of("annotation"),
             Set.of("error"),
             Set.of("internal"),
             Set.of("chain"),

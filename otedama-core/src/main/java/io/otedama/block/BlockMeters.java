@@ -1,5 +1,6 @@
 package io.otedama.block;
 
+import io.otedama.annotation.Internal;
 import io.otedama.job.Solution;
 import io.otedama.metrics.BlockSubmissionEvent;
 import io.otedama.metrics.FlightEvents;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** How many blocks were found, and how long they were on their way. Any thread. */
 @SuppressWarnings("removal")
+@Internal
 public final class BlockMeters {
     /** A refused block is a trouble for so long, or until one is taken. */
     private static final long REFUSAL_NS = TimeUnit.DAYS.toNanos(1);

@@ -1,5 +1,6 @@
 package io.otedama.block;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Threads;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * <p>A node gets the end of a block once journal or archive has it, or after {@value #MAX_WAIT_MS} ms. One that refuses it does not end
  * the wait. Without it a process that dies could leave a block in the chain of which nothing is left here.
  */
+@Internal
 public final class BlockSender implements AutoCloseable {
     /** A force of a disk takes a few milliseconds; a block that is this late loses against a rival once in 24,000 times. */
     private static final long MAX_WAIT_MS = 25;

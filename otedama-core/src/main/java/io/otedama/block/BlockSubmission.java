@@ -1,5 +1,6 @@
 package io.otedama.block;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
@@ -25,6 +26,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  * Takes the solved blocks of the pool's own chain, one for each previous block ({@link CompetingBlocks}), and gives them to its
  * {@link BlockSender}. The caller (an event loop or a validator) only checks for a repeat and wakes the nodes' threads, one each.
  */
+@Internal
 public final class BlockSubmission implements SolutionSink, AutoCloseable {
     /** A repeat of one of this many last block hashes does nothing more. */
     public static final int REMEMBERED_HASHES = 1024;

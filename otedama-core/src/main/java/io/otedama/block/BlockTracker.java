@@ -1,5 +1,6 @@
 package io.otedama.block;
 
+import io.otedama.annotation.Internal;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
  *     \______________________\--not in chain, and {@value #ORPHAN_DEPTH} blocks passed--> ORPHANED (watched on: reorg back)
  * </pre>
  */
+@Internal
 public final class BlockTracker implements AutoCloseable {
     /** A block outside the chain is called orphaned when the tip is this much higher than it. */
     public static final int ORPHAN_DEPTH = 2;

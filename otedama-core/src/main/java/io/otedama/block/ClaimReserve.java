@@ -1,5 +1,6 @@
 package io.otedama.block;
 
+import io.otedama.annotation.Internal;
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -12,6 +13,7 @@ import java.nio.file.StandardOpenOption;
  * Room for what must be kept of blocks that are found while the disk is full: files that are there already, {@code reserve/NUMBER}
  * beside it, each of which can become one. Nobody else can take their room meanwhile.
  */
+@Internal
 public final class ClaimReserve {
     /** Blocks that may be found on a full disk. */
     static final int FILES = 16;

@@ -1,5 +1,6 @@
 package io.otedama.block;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
 import io.otedama.internal.Threads;
@@ -20,6 +21,7 @@ import org.slf4j.event.Level;
  * asked again, with growing pauses, until it answers or is given up after a while. Neither other nodes nor later blocks
  * wait for that: a block without an answer lines up behind them.
  */
+@Internal
 public final class NodeSubmitter {
     /** Blocks that may wait for one node; more than any chain has in an hour. */
     static final int MAX_WAITING = 4096;

@@ -1,5 +1,6 @@
 package io.otedama.block;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.error.NodeException;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Shows declared blocks to the pool's nodes, and sends them when they are solved. Any thread. */
+@Internal
 public final class ProposedBlocks implements DeclaredBlocks {
     private final List<BlockSubmitter> nodes;
     private final BlockSubmission submission;

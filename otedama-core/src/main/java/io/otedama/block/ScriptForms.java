@@ -1,5 +1,6 @@
 package io.otedama.block;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hex;
 import io.otedama.internal.NamedThreadFactory;
@@ -28,6 +29,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 @SuppressWarnings("removal")
+@Internal
 public final class ScriptForms {
     /** A job waits no longer for an answer; accounts of that form are owed their part of it. */
     private static final long WAIT_MS = 500;

@@ -1,9 +1,11 @@
 package io.otedama.chain;
 
+import io.otedama.annotation.Internal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /** Decodes small files that people save with an editor or copy on Windows: UTF-8, or what the mark at the beginning names. Pure. */
+@Internal
 public final class SavedText {
     private static final String MARK = "\ufeff";
 

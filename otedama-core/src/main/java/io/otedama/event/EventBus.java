@@ -1,5 +1,6 @@
 package io.otedama.event;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Threads;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 
 /** Carries events to listeners on one thread. Publishing never blocks: when listeners fall behind, events are dropped. */
+@Internal
 public final class EventBus implements AutoCloseable {
     /** Events that may wait for slow listeners; one more is dropped and reported. */
     public static final int MAX_WAITING = 4096;

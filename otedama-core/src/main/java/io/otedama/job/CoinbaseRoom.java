@@ -1,6 +1,9 @@
 package io.otedama.job;
 
+import io.otedama.annotation.Internal;
+
 /** What is left in a coinbase for outputs beside that which gets the rest: bytes and signature operations. One thread. */
+@Internal
 public final class CoinbaseRoom {
     /**
      * Signature operation cost that the outputs may add: what Bitcoin Core leaves free in a template for them

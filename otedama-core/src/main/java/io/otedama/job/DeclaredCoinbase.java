@@ -1,5 +1,6 @@
 package io.otedama.job;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.CoinbaseHeight;
 import io.otedama.chain.RawTransaction;
 import io.otedama.internal.ByteArrays;
@@ -13,6 +14,7 @@ import java.util.Arrays;
  * </pre>
  */
 @SuppressWarnings("removal")
+@Internal
 public final class DeclaredCoinbase {
     /** Longest extranonce that a solution can tell. */
     public static final int MAX_EXTRANONCE_BYTES = 32;

@@ -1,11 +1,13 @@
 package io.otedama.job;
 
+import io.otedama.annotation.Internal;
 import org.agrona.collections.LongArrayQueue;
 
 /**
  * Hands out extranonce1: allocated, never random; unique over all live connections. A released one rests until the
  * previous block has changed, because until then a live job could be solved with it twice. Thread-safe.
  */
+@Internal
 public final class ExtranonceAllocator {
     /** Returned when there is none left: refuse that one connection. */
     public static final long EXHAUSTED = -1;

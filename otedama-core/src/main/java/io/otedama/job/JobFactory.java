@@ -1,5 +1,6 @@
 package io.otedama.job;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.MerkleTree;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Template to job. The merkle branch and the commitment are computed once per template, the coinbases once per job (one
  * for all client classes that are paid alike): its job number makes every job different work. Job thread only.
  */
+@Internal
 public final class JobFactory {
     private static final int BIP9_TOP_BITS = 1;
 

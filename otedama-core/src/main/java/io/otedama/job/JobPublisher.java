@@ -1,9 +1,11 @@
 package io.otedama.job;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 
 /** Makes a new job known: journal, table, front ends, in that order. Called on the job thread. */
 @FunctionalInterface
+@Internal
 public interface JobPublisher {
     void publish(Job job);
 

@@ -1,5 +1,6 @@
 package io.otedama.job;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *   jobs        at most 256 each, so 4 * 256 slots never overwrite a job that counts
  * </pre>
  */
+@Internal
 public final class JobTable {
     /** Jobs per previous block; the follower issues no more until the block changes. */
     public static final int MAX_JOBS_PER_BLOCK = 256;

@@ -1,5 +1,6 @@
 package io.otedama.job;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Threads;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
  *       are made on one previous block, however long it stays.
  * </ul>
  */
+@Internal
 public final class TemplateFollower implements TemplateListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TemplateFollower.class);
     private static final String JOBS = "jobs";

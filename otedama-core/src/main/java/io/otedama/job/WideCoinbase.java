@@ -1,11 +1,13 @@
 package io.otedama.job;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.JobVariant;
 
 /**
  * Coinbases of the pool's jobs with more room for the miner's part of the extranonce, for proxies that share it out among their
  * machines. Only the two lengths in front of the extranonce change.
  */
+@Internal
 public final class WideCoinbase {
     /** The miner's part then: what a share can carry. */
     public static final int EXTRANONCE2_BYTES = CustomJobs.EXTRANONCE2_BYTES;

@@ -1,5 +1,6 @@
 package io.otedama.job;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -13,6 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The output script that commits to all witnesses (BIP 141): {@code 6a24aa21a9ed ‖ dSHA256(witness root ‖ 32 zeros)}. */
+@Internal
 public final class WitnessCommitment {
     private static final byte[] PREFIX = Hex.decode("6a24aa21a9ed");
 

@@ -1,5 +1,6 @@
 package io.otedama.ledger;
 
+import io.otedama.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Map;
  * Accounts and their numbers, in the order in which the journal names them; never removed. The first four are the pool's
  * own. One thread.
  */
+@Internal
 public final class AccountTable {
     /** The pool's fee, and whatever is the pool's own. */
     public static final int POOL = 0;

@@ -1,5 +1,6 @@
 package io.otedama.ledger;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Work;
 import java.util.Arrays;
 import org.agrona.collections.Int2IntHashMap;
@@ -10,6 +11,7 @@ import org.agrona.collections.Int2IntHashMap;
  *
  * <p>Invariant: the sum over all workers equals the total; {@link #checkInvariant()} asserts it.
  */
+@Internal
 public final class CreditBook {
     private final Int2IntHashMap rowByWorker = new Int2IntHashMap(-1);
     private int[] workerIds = new int[64];

@@ -1,5 +1,6 @@
 package io.otedama.ledger;
 
+import io.otedama.annotation.Internal;
 import java.util.Arrays;
 import java.util.TreeMap;
 
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  * <p>One thread. The pool's own accounts may be below zero: fees of payments, a reserve that ran out, and debts that
  * the chain paid twice, until they are repaid, are debts of the pool.
  */
+@Internal
 public final class Ledger {
     private static final Bucket[] BUCKETS = Bucket.values();
 

@@ -1,7 +1,10 @@
 package io.otedama.ledger;
 
+import io.otedama.annotation.Internal;
+
 /** Told of every posting, when its entry is complete. On the ledger's thread. */
 @FunctionalInterface
+@Internal
 public interface PostingListener {
     PostingListener NONE = (sequence, account, bucket, delta) -> {};
 

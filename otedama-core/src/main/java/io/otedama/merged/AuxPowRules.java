@@ -1,5 +1,6 @@
 package io.otedama.merged;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
@@ -23,6 +24,7 @@ import java.util.List;
  *   coinbase ‖ hash 32, never read ‖ n, branch, index ‖ m, branch in the merged tree, slot ‖ parent header 80
  * </pre>
  */
+@Internal
 public final class AuxPowRules {
     /** Longest branch in the merged tree. */
     static final int MAX_BRANCH = 30;

@@ -1,5 +1,6 @@
 package io.otedama.merged;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.MergedNode;
 
 /**
@@ -10,4 +11,5 @@ import io.otedama.spi.MergedNode;
  * @param address of that chain, which its blocks pay
  * @param chainId that the daemon has to name: no two chains of a pool share one
  */
+@Internal
 public record MergedChain(String name, MergedNode node, String address, int chainId) {}

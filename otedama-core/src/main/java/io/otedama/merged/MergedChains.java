@@ -1,5 +1,6 @@
 package io.otedama.merged;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.NodeException;
 import io.otedama.internal.ConfigChecks;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** What can be wrong with a list of merged chains, and with the ids that their daemons name. Pure. */
+@Internal
 public final class MergedChains {
     /** Says in a version that a header has an AuxPoW of its own: some chains take no proof by such a one. */
     private static final int AUXPOW_VERSION_BIT = 0x100;

@@ -1,11 +1,13 @@
 package io.otedama.merged;
 
+import io.otedama.annotation.Internal;
 import io.otedama.block.BlockClaim;
 import io.otedama.spi.MergedWork;
 import io.otedama.spi.SubmitResult;
 import java.util.concurrent.CompletableFuture;
 
 /** Hears of blocks of merged chains, each named by its place in the list of children. Called on the threads of those chains. */
+@Internal
 public interface MergedListener {
     /** The chain builds on another block now. */
     default void onWork(int chain, MergedWork work) {}

@@ -1,5 +1,6 @@
 package io.otedama.merged;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.RecentMap;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * Mines chains along with the pool's own: follows their daemons, names their blocks in each job, and brings them what shares solve.
  * Nothing of the pool's own chain waits for any of it.
  */
+@Internal
 public final class MergedMining implements AutoCloseable {
     private static final int REMEMBERED = 4096;
     private static final long CLOSE_WAIT_MS = 3_000;

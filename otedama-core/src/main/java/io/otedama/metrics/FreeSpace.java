@@ -1,5 +1,6 @@
 package io.otedama.metrics;
 
+import io.otedama.annotation.Internal;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
@@ -11,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Free bytes of a disk, asked for when somebody wants to know, at most every {@value #FRESH_MS} ms and by one thread at a time:
  * on a disk that hangs one caller waits for a while, the others get the last answer at once. Any thread.
  */
+@Internal
 public final class FreeSpace {
     /** With less than this, bytes, an operator should act: at 10,000 shares a second it is a quarter of an hour. */
     public static final long LOW_BYTES = 1L << 30;

@@ -1,11 +1,13 @@
 package io.otedama.metrics;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.MetricsSink.Gauge;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
 
 /** The gauges of one name: their sum is what is shown. Any thread; for the sinks to share. */
+@Internal
 public final class GaugeSum {
     /** Gauges of one name at one time; more is one that is made again and again and never closed. */
     public static final int MAX_PARTS = 1024;

@@ -1,5 +1,6 @@
 package io.otedama.metrics;
 
+import io.otedama.annotation.Internal;
 import jdk.jfr.Category;
 import jdk.jfr.Description;
 import jdk.jfr.Enabled;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 @Enabled(false)
 @StackTrace(false)
 @SuppressWarnings("removal")
+@Internal
 public final class JobBroadcastEvent extends Event {
     private static final JobBroadcastEvent PROBE = new JobBroadcastEvent();
 

@@ -1,5 +1,6 @@
 package io.otedama.metrics;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.MetricsSink;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  *
  * <p>A bucket is at most 1/64 of its lowest value wide, which bounds the relative error of a percentile.
  */
+@Internal
 public final class LatencyHistogram implements MetricsSink.LatencyRecorder {
     /** Durations of 2^42 ns (73 minutes) and more share the last bucket; the maximum stays exact. */
     public static final int MAX_BITS = 42;

@@ -1,9 +1,11 @@
 package io.otedama.metrics;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.MetricsSink;
 import java.util.function.DoubleSupplier;
 
 /** Gives every number to two sinks: the pool's own, which it shows of itself, and the host's. Any thread. */
+@Internal
 public final class TeeMetrics implements MetricsSink {
     private final MetricsSink first;
     private final MetricsSink second;

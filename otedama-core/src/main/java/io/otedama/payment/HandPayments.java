@@ -1,5 +1,6 @@
 package io.otedama.payment;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Amount;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -27,6 +28,7 @@ import java.util.Set;
  * at once, so that no wallet pays it again. For a pool that does not run: a {@link PayoutRun} does not learn of it before the next start.
  * One thread; waits for the books.
  */
+@Internal
 public final class HandPayments {
     /** For so long a transaction that was booked is known: who repeats an order does so soon. Older records are not read for it. */
     static final Duration MEMORY = Duration.ofDays(100);

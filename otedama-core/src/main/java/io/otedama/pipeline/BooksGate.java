@@ -1,6 +1,7 @@
 package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.annotation.Internal;
 import io.otedama.internal.Answers;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordView;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Books that change with the pool's journal: those of its own chain, or of one that is mined along. Any thread but the pipeline's own. */
+@Internal
 public interface BooksGate {
     /**
      * Puts a record about these books into the order of all things.

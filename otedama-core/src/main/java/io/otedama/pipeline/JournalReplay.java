@@ -2,6 +2,7 @@ package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.SnapshotMarks;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import io.otedama.metrics.HashrateEstimate;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Rebuilds everything that lives in memory from the journal, before the pipeline starts: books, duplicate filter, workers
  * with their last difficulty, hashrates. Books that were restored from a snapshot continue behind it. One thread.
  */
+@Internal
 public final class JournalReplay {
     private static final int REMEMBERED_JOBS = 4096;
 

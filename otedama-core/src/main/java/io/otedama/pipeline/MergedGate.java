@@ -2,6 +2,7 @@ package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
+import io.otedama.annotation.Internal;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.RecordView;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The way to the books of a chain that is mined along, through the pool's own pipeline. */
+@Internal
 public final class MergedGate implements BooksGate {
     private final SharePipeline pipeline;
     private final MergedBooks merged;

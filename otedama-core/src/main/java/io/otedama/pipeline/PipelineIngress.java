@@ -1,5 +1,6 @@
 package io.otedama.pipeline;
 
+import io.otedama.annotation.Internal;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.ExtranonceAllocator;
 import io.otedama.job.Job;
@@ -22,6 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The engine's face towards front ends. Thread-safe. */
+@Internal
 public final class PipelineIngress implements MinerIngress {
     private static final long PARK_NS = 1_000_000;
 

@@ -1,6 +1,7 @@
 package io.otedama.pipeline;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.annotation.Internal;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.payout.PayoutBook;
@@ -13,6 +14,7 @@ import org.slf4j.LoggerFactory;
  * Why the pool refuses good shares of every miner: the reserve is spent that pays for each of them, or the duplicate filter is full.
  * The pipeline's threads tell, any thread asks.
  */
+@Internal
 public final class Refusals {
     private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
     private static final String RESERVE = "reserve";

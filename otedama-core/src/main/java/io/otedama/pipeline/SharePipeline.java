@@ -12,6 +12,7 @@ import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.dsl.ProducerType;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
+import io.otedama.annotation.Internal;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.NamedThreadFactory;
 import io.otedama.internal.Threads;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Life: {@link #start}; {@link #drain} lets what is in the ring reach its end; {@link #close} ends the threads. A stage
  * that throws halts all of them and calls the fatal handler once.
  */
+@Internal
 public final class SharePipeline implements BooksGate, AutoCloseable {
     private static final long WAIT_STEP_NS = 100_000;
     private static final long JOIN_MS = TimeUnit.SECONDS.toMillis(5);

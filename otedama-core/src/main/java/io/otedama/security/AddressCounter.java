@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import java.net.InetAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The limits are never exceeded. While a connection is being refused for its address, the last free place of the pool
  * may for an instant seem taken.
  */
+@Internal
 public final class AddressCounter {
     private final int maxPerAddress;
     private final int maxTotal;

@@ -1,6 +1,9 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
+
 /** Whether one more connection is admitted, and if not, which limit it met. */
+@Internal
 public enum AddressVerdict {
     /** Counted; must be released when the connection ends. */
     ADMITTED,

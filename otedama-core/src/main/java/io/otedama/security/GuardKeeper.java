@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import io.otedama.internal.PeriodicSave;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.GuardStore;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
  *   every {@value #CONDUCT_ROUNDS} rounds when there was work or misbehaviour alone
  * </pre>
  */
+@Internal
 public final class GuardKeeper implements AutoCloseable {
     /** From the end of one round to the start of the next: what a crash may cost. */
     public static final long ROUND_MS = PeriodicSave.ROUND_MS;

@@ -1,10 +1,12 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.PoolClock;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Lets a few log lines of one kind pass per period, so that a flood of bad connections cannot fill a disk. Any thread. */
+@Internal
 public final class LogLimiter {
     /** Lines per period. */
     public static final int MAX_LINES = 10;

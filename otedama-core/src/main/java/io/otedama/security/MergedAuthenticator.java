@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * there is no password. They become part of the worker's name, so that nobody who mines under the same user name gets them, or gives
  * others. Any thread.
  */
+@Internal
 public final class MergedAuthenticator implements MinerAuthenticator {
     private final MinerAuthenticator own;
     private final Map<String, Network> chains;

@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A handshake asks three times: for an alias, for the chain of that alias, for the key of that alias. So that no chain is
  * ever used with another key, an alias names one material, and the one before the newest is kept for handshakes under way.
  */
+@Internal
 public final class ReloadingKeys extends X509ExtendedKeyManager {
     private volatile Generation newest;
 

@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import io.otedama.internal.Timeouts;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.slf4j.event.Level;
  *   none any more  for a whole minute: said, if it had repeated. Whether it is over, only its source knows: it may rest
  * </pre>
  */
+@Internal
 public final class RepeatLog {
     /** Kinds that are followed at one time; what is beyond them is counted together. */
     public static final int MAX_KINDS = 32;

@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.PoolException;
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Set;
  * Makes files that hold a secret, for their owner only. Reads them only when nobody else can open them, and only as much as such a
  * file may have. No error shows what is in the file. Any thread; blocks while it reads or writes.
  */
+@Internal
 public final class SecretFile {
     private static final Set<PosixFilePermission> OWNERS = EnumSet.of(
             PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);

@@ -1,5 +1,7 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
+
 /**
  * Counts malformed lines or invalid shares of one connection, and forgets one of them every {@code forgetNs}: a peer that
  * errs rarely is never closed, one that errs faster than it is forgiven soon is. Integer arithmetic. One thread; time is a
@@ -10,6 +12,7 @@ package io.otedama.security;
  *   verdict   NONE              WARN                    CLOSE
  * </pre>
  */
+@Internal
 public final class StrikeCounter {
     private static final long MAX_DEBT_NS = Long.MAX_VALUE / 4;
 

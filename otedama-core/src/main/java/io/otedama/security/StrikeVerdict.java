@@ -1,6 +1,9 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
+
 /** What the recent misbehaviour of a peer amounts to. */
+@Internal
 public enum StrikeVerdict {
     /** Few enough to be bad luck. */
     NONE,

@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * <p>Two files are not replaced in one instant: what has changed is read only once it stands still for a look. Any thread;
  * only {@link #open} and {@link #look} read files, never a thread that serves connections.
  */
+@Internal
 public final class TlsKeeper implements AutoCloseable {
     /** From so long before the end of its validity a certificate shows as degraded, or from its last third on if that is shorter. */
     public static final Duration EXPIRES_SOON = Duration.ofDays(14);

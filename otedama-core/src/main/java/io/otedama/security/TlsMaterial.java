@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.PoolException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A certificate chain and the private key that belongs to it, checked against each other. Immutable; shows no secret. */
+@Internal
 public final class TlsMaterial {
     /** Longest file of either kind. */
     public static final int MAX_FILE_BYTES = 65_536;

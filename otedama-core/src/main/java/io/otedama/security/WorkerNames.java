@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
@@ -8,6 +9,7 @@ import io.otedama.error.AddressException;
  * The one spelling of names that are addresses: a login takes an address in capitals or small letters, and whoever asks for its
  * account later may write it either way.
  */
+@Internal
 public final class WorkerNames {
     private WorkerNames() {}
 

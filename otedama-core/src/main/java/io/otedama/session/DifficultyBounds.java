@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param floor lowest difficulty; lowered to the ceiling where it is above it
  * @param ceiling highest difficulty
  */
+@Internal
 public record DifficultyBounds(Difficulty floor, Difficulty ceiling) {
     public DifficultyBounds {
         floor = floor.min(ceiling);

@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.annotation.Internal;
 import io.otedama.internal.PeriodicSave;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolClock;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
  *   every {@value #LONG_ROUNDS} rounds    store.forget; with more than {@value #SMALL} workers, store.sync only then
  * </pre>
  */
+@Internal
 public final class SessionKeeper implements AutoCloseable {
     /** From the end of one round to the start of the next. */
     public static final long ROUND_MS = PeriodicSave.ROUND_MS;

@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Difficulty;
 import io.otedama.spi.FirmwareTable;
 import io.otedama.spi.MinerAuthenticator;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param firmware what miners can take, by their user agents
  * @param widestMask version bits that blocks may have changed, whoever mines: what Stratum V2 allows when {@code versionMask} allows any
  */
+@Internal
 public record SessionTerms(
         VardiffPolicy vardiff,
         long multiplier,

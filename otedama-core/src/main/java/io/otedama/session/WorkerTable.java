@@ -1,5 +1,6 @@
 package io.otedama.session;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
 import io.otedama.spi.WorkerState;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * connection, or with their last share that is still on its way; credited ones when room is needed and they have not mined for long.
  * One that returns has a new id: the books know workers by their ids, and may have several of one name. Thread-safe.
  */
+@Internal
 public final class WorkerTable {
     /** Between two looks through a table in which nobody may leave. */
     static final long LOOK_MS = 60_000;

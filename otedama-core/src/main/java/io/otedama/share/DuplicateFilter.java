@@ -1,5 +1,6 @@
 package io.otedama.share;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Sets that fall out are emptied and used again, so that in steady state nothing is allocated.
  */
+@Internal
 public final class DuplicateFilter {
     /** Previous blocks whose shares are remembered. */
     public static final int BLOCKS_KEPT = 4;

@@ -1,5 +1,6 @@
 package io.otedama.share;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A share on its way: what the miner claims, what it is judged by, and what came out. Mutable and reused; owned by one
  * thread at a time (an ingress lane's scratch, a ring slot).
  */
+@Internal
 public final class ShareCandidate {
     public @Nullable Job job;
     public @Nullable JobVariant variant;

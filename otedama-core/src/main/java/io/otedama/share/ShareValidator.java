@@ -1,5 +1,6 @@
 package io.otedama.share;
 
+import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The hash is computed first and compared with the network's target, and those of merged chains, before anything may refuse the
  * share: a late or doubtful share can still be a block. Only then the reasons to refuse are looked at.
  */
+@Internal
 public final class ShareValidator {
 
     private final Sha256d sha = new Sha256d();

@@ -1,12 +1,14 @@
 package io.otedama.snapshot;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.annotation.Internal;
 import io.otedama.ledger.Bucket;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.LedgerSnapshot;
 import java.util.Arrays;
 
 /** Says what differs first between books, for whoever has to find out why. */
+@Internal
 public final class BooksDifference {
     private BooksDifference() {}
 

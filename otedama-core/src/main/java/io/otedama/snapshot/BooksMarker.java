@@ -1,6 +1,7 @@
 package io.otedama.snapshot;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.internal.JournalEndedException;
@@ -16,6 +17,7 @@ import org.slf4j.event.Level;
  * Writes into the journal what the books look like, so that every later replay and every audit can tell whether they recompute
  * the same.
  */
+@Internal
 public final class BooksMarker {
     private static final Logger LOG = LoggerFactory.getLogger(BooksMarker.class);
 

@@ -1,6 +1,7 @@
 package io.otedama.snapshot;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
@@ -19,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Where the books of a start begin. Before anything runs. */
+@Internal
 public final class BooksStart {
     private static final Logger LOG = LoggerFactory.getLogger(BooksStart.class);
 

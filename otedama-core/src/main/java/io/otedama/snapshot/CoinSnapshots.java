@@ -1,11 +1,13 @@
 package io.otedama.snapshot;
 
+import io.otedama.annotation.Internal;
 import io.otedama.error.LedgerStoreException;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import java.util.List;
 
 /** The snapshots of one coin that is mined along, as the pool's snapshots have them; to be read only. */
+@Internal
 public final class CoinSnapshots implements LedgerStore {
     private final LedgerStore pool;
     private final String chain;

@@ -1,6 +1,7 @@
 package io.otedama.snapshot;
 
 import io.otedama.accounting.MergedBooks;
+import io.otedama.annotation.Internal;
 import io.otedama.chain.Network;
 import io.otedama.spi.CoinState;
 import io.otedama.spi.JournalCursor;
@@ -21,6 +22,7 @@ import java.util.TreeSet;
  * anything runs.
  */
 @SuppressWarnings("removal")
+@Internal
 public final class CoinsStart {
     private final JournalSource journal;
     private final JournalSource told;

@@ -1,6 +1,7 @@
 package io.otedama.snapshot;
 
 import io.otedama.accounting.MergedBooks;
+import io.otedama.annotation.Internal;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.LedgerStoreException;
 import io.otedama.error.PoolException;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
  * <p>A store that fails costs longer starts only. Books that differ from their journal are an error that no retry mends: it is told
  * once, the component stays DOWN, and nothing is kept or deleted until the next start, which goes by the journal.
  */
+@Internal
 public final class SnapshotKeeper implements AutoCloseable {
     /** Snapshots that a start may need: the newest, and the one that it was proved from. */
     public static final int KEPT = 2;

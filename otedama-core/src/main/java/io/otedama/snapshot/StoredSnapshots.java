@@ -2,6 +2,7 @@ package io.otedama.snapshot;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedJournal;
+import io.otedama.annotation.Internal;
 import io.otedama.error.LedgerStoreException;
 import io.otedama.spi.CoinState;
 import io.otedama.spi.JournalCursor;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The snapshots of a store that can be relied on: readable, whole, and continued by a journal. One thread. */
+@Internal
 public final class StoredSnapshots {
     /** Of so many that are taken by the number of records one stays for good: old blocks are explained from there. */
     static final int ONE_STAYS_OF = 20;

@@ -37,16 +37,36 @@ class SnippetsTest {
             Pattern.compile("(?m)^(?:(?:public|final|abstract|sealed) )*(?:class|interface|record|enum) (\\w+)");
     private static final Pattern IMPORT = Pattern.compile("(?m)^import [^;]+;");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package ");
-    private static final Pattern NOT_EXPORTED =
-            Pattern.compile("io\\.otedama\\.(internal|accounting|pool|examples|spring|bench).*|com\\.example\\..*");
+    private static final Pattern NOT_EXPORTED = Pattern.compile(
+            "io\\.otedama\\.(internal|accounting|pool(?!\\.embed)|examples|spring|bench).*|com\\.example\\..*");
     private static final List<String> OF_THE_JDK =
             List.of("java.math", "java.net", "java.nio.file", "java.security", "java.time", "java.util");
 
+    private static final Pattern EXAMPLE = Pattern.compile("(?s)<pre>\\{@code\\R(.*?) \\* }</pre>");
+
     @Test
-    void everySnippetCompiles() throws IOException {
-        String imports = Stream.concat(exported(), OF_THE_JDK.stream())
+    void theFirstTypeOfEachGroupHasAnExampleThatCompiles() throws IOException {
+        String imports = imports();
+        List<Snippet> snippets = new ArrayList<>();
+        for (EmbeddersTypesTest.Group group : EmbeddersTypesTest.groups()) {
+            String source = SourceTree.read(TREE.root().resolve(group.first()));
+            Matcher example = EXAMPLE.matcher(source);
+            assertThat(example.find()).as("an example in %s", group.first()).isTrue();
+            Block block = new Block(1, "java", example.group(1).replaceAll("(?m)^ \\* ?", ""));
+            snippets.add(Snippet.of(new ManualPage(group.first(), source), block, imports));
+        }
+        assertThat(problems(snippets)).isEmpty();
+    }
+
+    private static String imports() {
+        return Stream.concat(exported(), OF_THE_JDK.stream())
                 .map(name -> "import " + name + ".*; ")
                 .collect(Collectors.joining());
+    }
+
+    @Test
+    void everySnippetCompiles() throws IOException {
+        String imports = imports();
         List<Snippet> snippets = new ArrayList<>();
         for (ManualPage page : TREE.pages()) {
             for (Block block : page.blocks()) {

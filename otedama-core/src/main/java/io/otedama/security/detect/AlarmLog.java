@@ -1,5 +1,6 @@
 package io.otedama.security.detect;
 
+import io.otedama.annotation.Internal;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.PoolControl.Alarm;
 import java.util.ArrayDeque;
@@ -13,6 +14,7 @@ import java.util.Map;
  * The newest {@value #MAX_ALARMS} alarms. One about the same subject and of the same kind as another within the interval is not taken, for as
  * long as {@value #MAX_REMEMBERED} newer ones have not pushed that other one out of memory. Any thread.
  */
+@Internal
 public final class AlarmLog {
     /** Alarms that are kept; one more pushes out the oldest. */
     public static final int MAX_ALARMS = 1_000;

@@ -1,5 +1,6 @@
 package io.otedama.security.detect;
 
+import io.otedama.annotation.Internal;
 import io.otedama.spi.PoolControl.Alarm;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Bounded: at most {@code maxWorkers} workers are watched, and no more accounts than workers; who is not in a round is forgotten.
  * One thread, but for {@link #logins()}.
  */
+@Internal
 public final class AttackDetectors {
     /** In the order of the counts of {@link WorkerWatch}. */
     private static final List<AlarmKind> STORMS = List.of(

@@ -1,5 +1,6 @@
 package io.otedama.security.detect;
 
+import io.otedama.annotation.Internal;
 import io.otedama.internal.RecentMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +20,7 @@ import java.util.Map;
  * <p>Bounded: {@value #MAX_ADDRESSES} addresses, the one that has been quiet longest leaves first; {@value #MAX_ACCOUNTS} accounts each,
  * the oldest leaves first. Accounts are kept as 64-bit hashes (FNV-1a); two that collide count as one. Any thread.
  */
+@Internal
 public final class LoginEnumeration {
     /** Addresses that are remembered. */
     public static final int MAX_ADDRESSES = 10_000;

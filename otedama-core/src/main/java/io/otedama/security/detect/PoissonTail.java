@@ -1,5 +1,7 @@
 package io.otedama.security.detect;
 
+import io.otedama.annotation.Internal;
+
 /**
  * How surprising a count is. For X Poisson with mean m, and n &gt; m, Chernoff's bound says
  *
@@ -19,6 +21,7 @@ package io.otedama.security.detect;
  * since (exp(k u) - 1) / u grows with u; the right side is that of a Poisson count of mean r T, and Chernoff's bound uses nothing
  * else.
  */
+@Internal
 public final class PoissonTail {
     private PoissonTail() {}
 

@@ -1,5 +1,7 @@
 package io.otedama.security.detect;
 
+import io.otedama.annotation.Internal;
+
 /**
  * Where a sequential likelihood-ratio test ends, in nats.
  *
@@ -15,6 +17,7 @@ package io.otedama.security.detect;
  * @param upper above 0
  * @param lower not above 0
  */
+@Internal
 public record SprtBounds(double upper, double lower) {
     public SprtBounds {
         if (!(upper > 0 && lower <= 0)) {

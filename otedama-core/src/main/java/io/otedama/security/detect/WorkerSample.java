@@ -1,5 +1,7 @@
 package io.otedama.security.detect;
 
+import io.otedama.annotation.Internal;
+
 /**
  * What a worker has done until now: every count only grows while the worker is known.
  *
@@ -15,6 +17,7 @@ package io.otedama.security.detect;
  * @param other refused for another reason
  * @param seenBefore whether an earlier sample had work of it, perhaps before it was gone for a while
  */
+@Internal
 public record WorkerSample(
         String name,
         String account,

@@ -105,9 +105,9 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         return difference == null ? show(first.verdict(), journal) : differs(difference);
     }
 
-    /** Scripts were promised a line "ledger:" for the coin that is asked about, and behind the pool's own "merged:" for each other. */
+    /** Scripts were promised a line "ledger:" for the coin that is asked about, and "merged:" for each that its journal wraps. */
     private int show(CoinVerdict first, JournalReader journal) {
-        Map<String, CoinVerdict> merged = coin().isOwn() ? merged(journal) : Map.of();
+        Map<String, CoinVerdict> merged = merged(journal);
         if (isJson()) {
             Map<String, Object> all = first.object();
             if (!merged.isEmpty()) {
@@ -139,7 +139,7 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
 
     private Map<String, CoinVerdict> merged(JournalReader journal) {
         Map<String, CoinVerdict> all = new TreeMap<>();
-        List<OfflineCoin> coins = OfflineCoin.all(journal, snapshots(), chain -> {
+        List<OfflineCoin> coins = OfflineCoin.all(coin().journal(journal), coin().snapshots(snapshots()), chain -> {
             isIncomplete = true;
             note("the books of " + chain + " cannot be recomputed: the definition of that chain is missing");
         });

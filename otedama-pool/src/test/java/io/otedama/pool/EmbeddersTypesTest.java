@@ -1,0 +1,89 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import io.otedama.annotation.Internal;
+import io.otedama.testkit.HouseRules;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What an embedder is shown first, and what it is told to leave alone. */
+class EmbeddersTypesTest {
+    private static final SourceTree TREE = SourceTree.ofRepository();
+    private static final Pattern LISTED = Pattern.compile("<h2>To (.*)</h2>|<li>\\{@link [a-z0-9.]+(\\w+)}");
+    private static final Pattern FIRST = Pattern.compile("\\[(\\w+)]\\(\\.\\./(.*?)\\)");
+
+    /** A row of the manual's table. */
+    record Group(String purpose, String module, Path first, List<String> types) {}
+
+    static List<Group> groups() {
+        return new ManualTables("embedding.md")
+                .rowsBelow("The fifty types that you need")
+                .skip(2)
+                .map(row -> {
+                    var first = FIRST.matcher(row.get(2)).results().findFirst().orElseThrow();
+                    List<String> types = Stream.concat(
+                                    Stream.of(first.group(1)), ManualTables.code(row.get(2)).stream())
+                            .toList();
+                    return new Group(row.get(0), row.get(1), Path.of(first.group(2)), types);
+                })
+                .toList();
+    }
+
+    @Test
+    void theyAreFifty() {
+        assertThat(groups().stream().flatMap(group -> group.types().stream()))
+                .doesNotHaveDuplicates()
+                .hasSize(50);
+    }
+
+    @Test
+    void theJavadocOfEachModuleOpensWithItsGroups() {
+        Map<String, List<Group>> byModule = groups().stream().collect(Collectors.groupingBy(Group::module));
+        byModule.forEach((module, groups) -> {
+            String overview =
+                    SourceTree.read(TREE.root().resolve("otedama-" + module + "/src/main/javadoc/overview.html"));
+            assertThat(LISTED.matcher(overview).results().map(found -> found.group(found.group(1) == null ? 2 : 1)))
+                    .containsExactlyElementsOf(groups.stream()
+                            .flatMap(group -> Stream.concat(Stream.of(group.purpose()), group.types().stream()))
+                            .toList());
+        });
+    }
+
+    @Test
+    void neitherTheirMethodsNorSamplesNeedAnInternalType() {
+        List<String> shown =
+                groups().stream().flatMap(group -> group.types().stream()).toList();
+        List<JavaClass> classes = List.copyOf(HouseRules.mainClasses());
+        List<JavaClass> internal = classes.stream()
+                .filter(type -> type.isAnnotatedWith(Internal.class))
+                .toList();
+        assertThat(internal).isNotEmpty();
+
+        assertThat(classes.stream()
+                        .filter(type -> shown.contains(type.getSimpleName()) && type.isTopLevelClass())
+                        .flatMap(type -> type.getMethods().stream())
+                        .filter(EmbeddersTypesTest::isOffered))
+                .isNotEmpty()
+                .allSatisfy(method -> assertThat(method.getAllInvolvedRawTypes())
+                        .as(method.getFullName())
+                        .doesNotContainAnyElementsOf(internal));
+        assertThat(TREE.main().stream().filter(file -> file.path().startsWith("examples")))
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(internal)
+                        .as(file.name())
+                        .noneMatch(type -> file.text().contains(type.getName() + ";")));
+    }
+
+    private static boolean isOffered(JavaMethod method) {
+        return method.getModifiers().contains(JavaModifier.PUBLIC) && !method.isAnnotatedWith(Deprecated.class);
+    }
+}
