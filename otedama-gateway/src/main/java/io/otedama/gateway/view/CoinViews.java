@@ -15,7 +15,10 @@ import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredRound;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -172,5 +175,39 @@ public final class CoinViews {
         Optional<Network> chain =
                 outlook().filter(CoinOutlook::hasAddresses).flatMap(coin -> Network.named(name().chain()));
         return AddressView.of(typed, chain.orElse(null));
+    }
+
+    /**
+     * The newest rounds of a store: what luck and the effort of blocks are told from.
+     *
+     * @param newest newest first, the one that goes on included
+     * @param byBlock each by the block that ended it
+     */
+    private record RoundBook(List<StoredRound> newest, Map<Hash256, StoredRound> byBlock) {
+        /** Rounds that are known; older blocks are shown without effort. */
+        static final int MAX_ROUNDS = 2_000;
+
+        /** Of a pool without a store. */
+        static final RoundBook NONE = new RoundBook(List.of(), Map.of());
+
+        static RoundBook read(PoolQuery query) {
+            List<StoredRound> all = new ArrayList<>();
+            long before = PoolQuery.NEWEST;
+            while (all.size() < MAX_ROUNDS) {
+                List<StoredRound> page = query.rounds(before, PoolQuery.MAX_PAGE);
+                all.addAll(page);
+                if (page.size() < PoolQuery.MAX_PAGE) {
+                    break;
+                }
+                before = page.get(page.size() - 1).firstSequence();
+            }
+            Map<Hash256, StoredRound> byBlock = new HashMap<>();
+            for (StoredRound round : all) {
+                if (round.block() != null) {
+                    byBlock.put(round.block(), round);
+                }
+            }
+            return new RoundBook(List.copyOf(all), byBlock);
+        }
     }
 }

@@ -5,9 +5,11 @@ import io.otedama.p2p.Federation;
 import io.otedama.p2p.FederationBuilder;
 import io.otedama.pool.input.Section;
 import io.otedama.stratum.StratumServer;
+import io.otedama.stratum.TlsUse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -139,6 +141,42 @@ public record FederationSettings(
                     "Use a name of at most " + most + ", such as an alias (CNAME) of this one");
         } else if (!root.has("payout")) {
             section.wrong("publicHost", "offers a pool that pays no miners", "Set payout, or leave it out");
+        }
+    }
+
+    /** Where miners of other pools can connect: the host that the operator has named, with the ports in use. Any thread. */
+    private record PublicAddresses(String host, PoolSettings settings, StratumServer server) {
+
+        /** As URLs; none as long as no port is open. */
+        List<String> urls() {
+            if (!server.isAccepting()) {
+                return List.of();
+            }
+            try {
+                return urls(OpenPort.of(settings, server));
+            } catch (IllegalStateException e) {
+                return List.of(); // it has just been closed
+            }
+        }
+
+        private List<String> urls(List<OpenPort> open) {
+            List<String> urls = new ArrayList<>();
+            for (OpenPort port : open) {
+                if (!port.isTls()) {
+                    urls.add(url("stratum+tcp", port.bound()));
+                }
+                if (port.wished().tls() != TlsUse.OFF && settings.ports().tls() != null) {
+                    urls.add(url("stratum+ssl", port.bound()));
+                }
+            }
+            if (settings.sv2() != null) {
+                urls.add(url("stratum2+tcp", server.sv2Address()) + "/" + server.authorityKey());
+            }
+            return urls;
+        }
+
+        private String url(String protocol, InetSocketAddress open) {
+            return protocol + "://" + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + open.getPort();
         }
     }
 }
