@@ -126,6 +126,8 @@
     <test.settings>${maven.multiModuleProjectDirectory}/otedama-core/src/test/resources</test.settings>
     <!-- Netty watches every buffer, but keeps no note of who touched it: that takes longer than the tests themselves -->
     <test.leaks>-Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</test.leaks>
+    <!-- only the core is a named module, and Ratis has a jar that cannot be on a module path -->
+    <javadoc.classpath>true</javadoc.classpath>
     <!-- more warnings that a module does without, each with a comma before -->
     <lint.more />
     <!-- every warning is an error with the JDK that the project is checked with; later ones know others -->
@@ -816,6 +818,8 @@
             <configuration>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
+              <legacyMode>${javadoc.classpath}</legacyMode>
+              <detectOfflineLinks>false</detectOfflineLinks> <!-- they would lead to pages below the project's address -->
             </configuration>
             <executions>
               <execution>

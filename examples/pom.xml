@@ -241,6 +241,7 @@
                   <arg>--add-exports=java.base/jdk.internal.module=ALL-UNNAMED</arg>
                   <arg>--add-opens=java.base/java.nio=ALL-UNNAMED</arg>
                   <arg>--add-opens=java.base/sun.nio.ch=ALL-UNNAMED</arg>
+                  <arg>--enable-native-access=ALL-UNNAMED</arg>
                   <arg>-XX:MaxRAMPercentage=50</arg>
                   <arg>-cp</arg>
                   <arg>/app/classpath/*:/app/libs/*:/var/lib/otedama/plugins/*</arg>

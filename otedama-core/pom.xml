@@ -13,6 +13,7 @@
   <properties>
     <test.forks>3</test.forks>
     <test.unit.forks>2</test.unit.forks>
+    <javadoc.classpath>false</javadoc.classpath>
   </properties>
 
   <dependencies>

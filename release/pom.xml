@@ -113,4 +113,104 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>release</id>
+      <!-- only so that this module comes last -->
+      <dependencies>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-stratum-v1</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-testkit</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.otedama</groupId>
+          <artifactId>otedama-spring-boot-starter</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- what Maven Central's portal takes -->
+                <id>bundle</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete file="${release.directory}/otedama-${project.version}-maven.zip" />
+                    <zip destfile="${release.directory}/otedama-${project.version}-maven.zip" filesonly="true" whenempty="skip">
+                      <fileset dir="${release.directory}/maven" includes="**/${project.version}/*" erroronmissingdir="false" />
+                    </zip>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- also where the other tests are skipped -->
+                <id>release-check</id>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <test>ReleaseCheck</test>
+                  <skipITs>false</skipITs>
+                  <redirectTestOutputToFile>false</redirectTestOutputToFile>
+                  <systemPropertyVariables>
+                    <release.directory>${release.directory}</release.directory>
+                    <release.unsigned>${gpg.skip}</release.unsigned>
+                    <release.maven>${maven.home}</release.maven>
+                    <release.local>${settings.localRepository}</release.local>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

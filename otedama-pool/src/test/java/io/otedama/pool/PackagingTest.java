@@ -204,17 +204,6 @@ class PackagingTest {
                         .isEmpty());
     }
 
-    @Test
-    void theBomHasEveryModuleInTheVersionOfTheBuild() throws IOException {
-        SourceTree tree = SourceTree.ofRepository();
-        String bom = Files.readString(tree.root().resolve("otedama-bom/pom.xml"));
-
-        assertThat(tree.modules())
-                .filteredOn(module -> module.startsWith("otedama-"))
-                .allSatisfy(module -> assertThat(bom).contains("<artifactId>" + module + "</artifactId>"));
-        assertThat(version(bom)).isEqualTo(version(Files.readString(tree.root().resolve("pom.xml"))));
-    }
-
     /** Else a release has no Javadoc. */
     @Test
     void noDrawingHasAnArrowThatJavadocTakesForATag() {
@@ -222,9 +211,5 @@ class PackagingTest {
                 .filteredOn(file -> file.name().equals("package-info"))
                 .hasSizeGreaterThan(50)
                 .noneMatch(file -> file.text().matches("(?s).*<[-=].*"));
-    }
-
-    private static String version(String pom) {
-        return pom.replaceFirst("(?s).*?<version>(.*?)</version>.*", "$1");
     }
 }

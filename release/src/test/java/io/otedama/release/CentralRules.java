@@ -1,0 +1,94 @@
+package io.otedama.release;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What <a href="https://central.sonatype.org/publish/requirements">Maven Central asks</a> of a component. Each method lists what is wrong. */
+final class CentralRules {
+    private static final List<String> OWN = List.of("artifactId", "name", "description");
+    private static final List<String> INHERITED = List.of(
+            "groupId",
+            "version",
+            "url",
+            "licenses/license/name",
+            "licenses/license/url",
+            "developers/developer/name",
+            "scm/connection",
+            "scm/developerConnection",
+            "scm/url");
+
+    private CentralRules() {}
+
+    /** @param parents finds a POM by its artifact id */
+    static List<String> ofPom(Pom pom, Function<String, Pom> parents) {
+        List<Pom> line = Stream.iterate(
+                        pom,
+                        next -> next != null,
+                        child -> child.all("parent").isEmpty() ? null : parents.apply(child.first("parent/artifactId")))
+                .toList();
+        Stream<String> missing = Stream.concat(
+                OWN.stream().filter(path -> pom.first(path).isEmpty()),
+                INHERITED.stream()
+                        .filter(path ->
+                                line.stream().allMatch(any -> any.first(path).isEmpty())));
+        List<String> problems =
+                new ArrayList<>(missing.map(path -> pom + " has no " + path).toList());
+        if (!pom.all("repositories | pluginRepositories | .//systemPath").isEmpty()) {
+            problems.add(pom + " needs something that is not on Central");
+        }
+        return problems;
+    }
+
+    /** Of a release, which neither is a snapshot nor needs one. */
+    static List<String> ofVersions(Pom pom) {
+        return pom.all(".//version | properties/*").stream()
+                .filter(version -> version.endsWith("-SNAPSHOT"))
+                .map(version -> pom + " names " + version)
+                .toList();
+    }
+
+    /** Of the files beside a deployed POM. Whether a signature is right, only gpg can say. */
+    static List<String> ofFiles(Pom pom, boolean signed) throws IOException, NoSuchAlgorithmException {
+        List<String> problems = new ArrayList<>();
+        String base = pom.file().toString().replaceFirst("\\.pom$", "");
+        List<Path> needed = new ArrayList<>();
+        if (!pom.first("packaging").equals("pom")) {
+            Stream.of(".jar", "-sources.jar", "-javadoc.jar").forEach(end -> needed.add(Path.of(base + end)));
+        }
+        for (Path file : artifacts(pom)) {
+            if (signed) {
+                needed.add(Path.of(file + ".asc"));
+            }
+            for (String digest : List.of("MD5", "SHA1")) {
+                Path sum = Path.of(file + "." + digest.toLowerCase(Locale.ROOT));
+                String right = HexFormat.of()
+                        .formatHex(MessageDigest.getInstance(digest).digest(Files.readAllBytes(file)));
+                needed.add(sum);
+                if (Files.exists(sum) && !Files.readString(sum).strip().equals(right)) {
+                    problems.add(sum.getFileName() + " is wrong");
+                }
+            }
+        }
+        needed.stream().filter(Files::notExists).forEach(file -> problems.add(file.getFileName() + " is missing"));
+        return problems;
+    }
+
+    /** A deployed POM and what lies beside it, without checksums and signatures. */
+    static List<Path> artifacts(Pom pom) throws IOException {
+        try (Stream<Path> files = Files.list(pom.file().getParent())) {
+            return files.filter(
+                            file -> !file.getFileName().toString().matches("maven-metadata.*|.*\\.(asc|md5|sha\\d+)"))
+                    .sorted()
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.otedama.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** What can be known of a release without making one. */
+class PomsTest {
+    private static final String OURS = "dependency[starts-with(groupId, 'io.otedama')]";
+    private static final Pom BOM = Modules.named("otedama-bom");
+    private static final List<String> PUBLISHED = Modules.names(Modules.PUBLISHED);
+
+    @Test
+    void publishedPomsMeetCentralsRules() {
+        assertThat(Modules.PUBLISHED.stream().flatMap(pom -> CentralRules.ofPom(pom, Modules::named).stream()))
+                .isEmpty();
+    }
+
+    @Test
+    void theLibrariesArePublishedAndNothingElse() {
+        assertThat(PUBLISHED)
+                .containsExactlyInAnyOrderElementsOf(Modules.names(Modules.ALL.stream()
+                        .filter(pom -> pom.equals(Modules.ROOT)
+                                || Modules.CHECKOUT
+                                        .relativize(pom.file())
+                                        .toString()
+                                        .startsWith("otedama-"))
+                        .toList()));
+    }
+
+    @Test
+    void theBomHasEveryPublishedJar() {
+        String listed = "dependencyManagement/dependencies/dependency";
+
+        assertThat(BOM.all(listed + "[not(type)]/artifactId"))
+                .containsExactlyInAnyOrderElementsOf(Modules.names(Modules.PUBLISHED.stream()
+                        .filter(pom -> !pom.first("packaging").equals("pom"))
+                        .toList()));
+        assertThat(BOM.all(listed + "[type = 'test-jar']/artifactId"))
+                .containsExactlyInAnyOrderElementsOf(Modules.names(Modules.PUBLISHED.stream()
+                        .filter(pom -> pom.all(".//goal").contains("test-jar"))
+                        .toList()));
+        assertThat(BOM.all("parent"))
+                .as("whose versions would come with an import")
+                .isEmpty();
+    }
+
+    @Test
+    void allModulesHaveOneVersion() {
+        assertThat(Modules.ALL)
+                .filteredOn(pom -> !Modules.SAMPLES.contains(pom))
+                .allSatisfy(
+                        pom -> assertThat(pom.all("version | parent/version")).containsOnly(BOM.version()));
+    }
+
+    @Test
+    void whatIsPublishedNeedsNothingThatIsNot() {
+        assertThat(Modules.PUBLISHED)
+                .allSatisfy(pom -> assertThat(pom.all("dependencies/" + OURS + "/artifactId"))
+                        .isSubsetOf(PUBLISHED));
+    }
+
+    @Test
+    void samplesKnowOnlyWhatIsPublished() {
+        assertThat(Modules.names(Modules.SAMPLES)).contains("plain-java", "spring-boot-pool", "integrator");
+        assertThat(Modules.SAMPLES).allSatisfy(sample -> {
+            assertThat(sample.first("parent/groupId")).isNotEqualTo("io.otedama");
+            assertThat(sample.all(".//" + OURS + "/artifactId"))
+                    .contains("otedama-bom")
+                    .isSubsetOf(PUBLISHED);
+            assertThat(sample.all(".//" + OURS + "/version")).containsOnly(BOM.version());
+            assertThat(sample.file()).content().doesNotContain("../", "multiModuleProjectDirectory");
+        });
+    }
+
+    /** Else {@link ReleaseCheck} could look before a module is in the folder. */
+    @Test
+    void thisModuleIsBuiltAfterAllThatArePublished() {
+        Set<String> before = new TreeSet<>();
+        List<String> open = new ArrayList<>(Modules.named("otedama-release").all(".//" + OURS + "/artifactId"));
+        while (!open.isEmpty()) {
+            String module = open.remove(0);
+            if (before.add(module)) {
+                open.addAll(Modules.named(module).all("parent/artifactId | dependencies/" + OURS + "/artifactId"));
+            }
+        }
+
+        assertThat(before).containsAll(PUBLISHED);
+    }
+}

@@ -1,0 +1,170 @@
+package io.otedama.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** The folder of a release, as Maven Central and other programs would find it. The last step of {@code ./mvnw -Prelease deploy}. */
+class ReleaseCheck {
+    private static final Path RELEASE = Path.of(System.getProperty("release.directory"));
+    private static final Path REPOSITORY = RELEASE.resolve("maven");
+    private static final Path GROUP = REPOSITORY.resolve("io/otedama");
+    private static final String VERSION = Modules.ROOT.version();
+    private static final boolean SNAPSHOT = VERSION.endsWith("-SNAPSHOT");
+    private static final boolean SIGNED = !Boolean.getBoolean("release.unsigned");
+    private static final List<String> PUBLISHED = Modules.names(Modules.PUBLISHED);
+
+    private static Pom deployed(String module) {
+        List<Path> poms = list(GROUP.resolve(module).resolve(VERSION)).stream()
+                .filter(file -> file.toString().endsWith(".pom"))
+                .toList();
+        assertThat(poms).as("POMs of " + module).hasSize(1);
+        return Pom.read(poms.get(0));
+    }
+
+    private static List<Path> list(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @AfterAll
+    static void sayWhatCentralWouldMiss() {
+        if (SNAPSHOT || !SIGNED) {
+            System.out.println(REPOSITORY + " is not for Maven Central."
+                    + (SNAPSHOT
+                            ? " It holds a snapshot: set a version with ./mvnw versions:set -DnewVersion=VERSION."
+                            : "")
+                    + (SIGNED ? "" : " It is unsigned: that takes a key (gpg --gen-key), and no -Dgpg.skip.")
+                    + " See docs/releasing.md.");
+        }
+    }
+
+    @ParameterizedTest
+    @FieldSource("PUBLISHED")
+    void meetsCentralsRules(String module) throws Exception {
+        Pom pom = deployed(module);
+
+        assertThat(pom.version()).isEqualTo(VERSION);
+        assertThat(CentralRules.ofPom(pom, ReleaseCheck::deployed)).isEmpty();
+        assertThat(CentralRules.ofFiles(pom, SIGNED)).isEmpty();
+        if (!SNAPSHOT) {
+            assertThat(CentralRules.ofVersions(pom)).isEmpty();
+        }
+        if (SIGNED) {
+            for (Path file : CentralRules.artifacts(pom)) {
+                verify(file);
+            }
+        }
+    }
+
+    private static void verify(Path file) throws Exception {
+        String home = System.getProperty("gpg.homedir");
+        List<String> words = new ArrayList<>(List.of(System.getProperty("gpg.executable", "gpg"), "--batch"));
+        if (home != null) {
+            words.add("--homedir=" + home);
+        }
+        words.addAll(List.of("--verify", file + ".asc", file.toString()));
+        Command.run(Modules.CHECKOUT, words);
+    }
+
+    @ParameterizedTest
+    @FieldSource("PUBLISHED")
+    void everyJarHasTheLicence(String module) throws Exception {
+        for (Path file : CentralRules.artifacts(deployed(module))) {
+            if (file.toString().endsWith(".jar")) {
+                try (ZipFile jar = new ZipFile(file.toFile())) {
+                    ZipEntry licence = jar.getEntry("META-INF/LICENSE");
+                    assertThat(licence)
+                            .as("the licence in " + file.getFileName())
+                            .isNotNull();
+                    assertThat(jar.getInputStream(licence))
+                            .hasBinaryContent(Files.readAllBytes(Modules.CHECKOUT.resolve("LICENSE")));
+                }
+            }
+        }
+    }
+
+    @Test
+    void theBundleHasThePublishedModulesAndNothingElse() throws IOException {
+        List<String> files = PUBLISHED.stream()
+                .flatMap(module -> list(GROUP.resolve(module).resolve(VERSION)).stream())
+                .map(file -> REPOSITORY.relativize(file).toString())
+                .toList();
+
+        try (ZipFile bundle =
+                new ZipFile(RELEASE.resolve("otedama-" + VERSION + "-maven.zip").toFile())) {
+            assertThat(bundle.stream().map(ZipEntry::getName)).containsExactlyInAnyOrderElementsOf(files);
+        }
+    }
+
+    @Test
+    void theSamplesAreBuiltAndTestedOutsideTheCheckout(@TempDir Path outside) throws Exception {
+        Path local = Files.createDirectories(outside.resolve("repository/io")).getParent();
+        List<Path> links = linkOthersInto(local);
+        try {
+            for (Pom sample : Modules.SAMPLES) {
+                Path copy = copy(sample, outside);
+                String maven = Path.of(System.getProperty("release.maven"), "bin", "mvn")
+                        .toString();
+
+                String output = Command.run(copy, List.of(maven, "-B", "-C", "-Dmaven.repo.local=" + local, "verify"));
+
+                assertThat(output).containsPattern("Tests run: [1-9]").doesNotContain("for io.otedama");
+            }
+        } finally {
+            for (Path link : links) {
+                Files.delete(link);
+            }
+        }
+        assertThat(outside.resolve("plain-java/target/surefire-reports/TEST-io.otedama.examples.ListenerTest.xml"))
+                .content()
+                .as("the class path on which it mined")
+                .contains(local.resolve("io/otedama/otedama-stratum/").toString())
+                .doesNotContain("secp256k1", "kotlin", "bouncycastle");
+    }
+
+    /** The user's local repository without our group: other libraries need not be loaded again, and ours must be. */
+    private static List<Path> linkOthersInto(Path local) throws IOException {
+        Path users = Path.of(System.getProperty("release.local"));
+        List<Path> links = new ArrayList<>();
+        for (Path group : Stream.concat(list(users).stream(), list(users.resolve("io")).stream())
+                .toList()) {
+            if (!users.resolve("io/otedama").startsWith(group)) {
+                links.add(Files.createSymbolicLink(local.resolve(users.relativize(group)), group));
+            }
+        }
+        return links;
+    }
+
+    /** Its sources and its POM, which gets the folder as a repository. */
+    private static Path copy(Pom sample, Path outside) throws IOException {
+        Path from = sample.file().getParent();
+        Path to = Files.createDirectory(outside.resolve(from.getFileName()));
+        try (Stream<Path> files = Files.walk(from.resolve("src"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+        String folder = "<repositories><repository><id>otedama</id><url>" + REPOSITORY.toUri()
+                + "</url></repository></repositories>";
+        Files.writeString(
+                to.resolve("pom.xml"), Files.readString(sample.file()).replace("</project>", folder + "</project>"));
+        return to;
+    }
+}
