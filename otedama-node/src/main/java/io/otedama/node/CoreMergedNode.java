@@ -135,19 +135,22 @@ public final class CoreMergedNode implements MergedNode {
     private synchronized void follow(CoinDaemon daemon, WorkTip.Offer offered) {
         WorkTip.Offer before = tip.offer();
         boolean standsIn = daemon != tip.source();
-        if (offered.equals(before)) {
-            tip.lookUp(daemon);
-        } else if (isNewer(daemon, offered, standsIn)) {
-            tip.moveTo(daemon, offered);
-            tip.lookUp(daemon);
-        } else if (before.height() - offered.height() >= (standsIn ? STAND_IN_BLOCKS : 0)) {
+        if (offered.equals(before) || moveTip(daemon, offered, standsIn)) {
+            return;
+        }
+        if (before.height() - offered.height() >= (standsIn ? STAND_IN_BLOCKS : 0)) {
             throw new NodeException(offered.ignored(daemon, before.height()));
         }
     }
 
-    private boolean isNewer(CoinDaemon daemon, WorkTip.Offer offered, boolean standsIn) {
+    /** Only together with its header: without the work behind the tip, any branch would do as well. */
+    private boolean moveTip(CoinDaemon daemon, WorkTip.Offer offered, boolean standsIn) {
         try {
-            return tip.judge(daemon, offered, standsIn) != WorkTip.Verdict.STALE;
+            if (tip.judge(daemon, offered, standsIn) == WorkTip.Verdict.STALE) {
+                return false;
+            }
+            tip.moveTo(daemon, offered, WorkTip.headerBelow(daemon, offered));
+            return true;
         } catch (NodeException e) {
             LOG.debug("{}", e.getMessage()); // asked again with the next work
             return false;

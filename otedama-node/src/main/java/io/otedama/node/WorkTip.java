@@ -108,7 +108,8 @@ final class WorkTip {
         }
     }
 
-    private static HeaderState headerBelow(CoinDaemon daemon, Offer work) {
+    /** @throws NodeException when the daemon does not answer */
+    static HeaderState headerBelow(CoinDaemon daemon, Offer work) {
         return daemon.ask(rpc -> rpc.header(work.previousBlock())).orElse(UNKNOWN);
     }
 

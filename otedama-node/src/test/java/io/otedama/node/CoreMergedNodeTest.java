@@ -176,6 +176,34 @@ class CoreMergedNodeTest {
         }
     }
 
+    /** Without the work behind the tip, any branch would do as well. */
+    @Test
+    void aHeaderThatIsNotGivenLetsNoBranchWithLessWorkCount() {
+        try (RegtestChain better = merged();
+                RegtestServer usual = RegtestServer.start(better);
+                CoreMergedNode both = CoreNode.builder()
+                        .timing(TestNodes.FAST)
+                        .endpoint(usual.url())
+                        .endpoint(first.url())
+                        .buildMerged()) {
+            Stream.generate(better::mineBlock).limit(3).forEach(block -> chain.submitBlock(block.toBytes()));
+            assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(4);
+            chain.submitBlock(better.mineBlock().toBytes());
+            for (int i = 0; i < 3; i++) {
+                chain.invalidateTip();
+            }
+            Hash256 lost = chain.mineBlock(new byte[] {0x51}).hash();
+
+            usual.delayCalls("getblockheader", 1, Duration.ZERO); // that of the old tip is still given
+            usual.failCalls("getblockheader", 9, -28, "Loading block index");
+            assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(5);
+            usual.failCalls("createauxblock", 9, -28, "Loading block index");
+            assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(3);
+
+            assertThatThrownBy(() -> both.chain().find(lost)).hasMessageContaining("cannot judge block " + lost);
+        }
+    }
+
     /** Its folder was emptied, or a kill has cost it blocks. */
     @Test
     void aDaemonThatComesBackFarBehindGivesNoWorkUntilItHasCaughtUp() {
