@@ -166,6 +166,11 @@ class ChainSearchTest {
                     .hasMessageContaining("a description would not help")
                     .hasMessageContaining("demands the rule !signet")
                     .hasMessageNotContaining("pubkeyAddress");
+
+            fake.fault("getblocktemplate", request -> FakeNode.reply(request, 200, List.of(), null));
+            assertThatThrownBy(() -> found(fake))
+                    .hasMessageContaining("a description would not help")
+                    .hasMessageContaining("getblocktemplate is not an object");
         }
     }
 

@@ -39,8 +39,8 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
     /** The same in bytes. */
     static final long MAX_WAITING_BYTES = 64L * 1024 * 1024;
 
-    /** Blocks that members ask for: a new block neither waits for them nor is refused for them. */
-    private static final int MAX_FETCHES = 8;
+    /** Reads for members that wait behind the one under way: a new block neither waits for them nor is refused for them. */
+    static final int MAX_FETCHES = 8;
 
     /** When one daemon has refused a block, another has so long to take it. A Template Provider refuses all that are not its own. */
     private static final long OTHERS_MS = 15_000;

@@ -198,6 +198,21 @@ class OwnDaemonsTest {
     }
 
     @Test
+    void beyondTheReadsThatWaitAMemberIsToldAtOnceThatThereIsNoBlock() {
+        try (OwnDaemons submission = OwnDaemons.of(new HalfHanging())) {
+            BlockingQueue<byte[]> answers = new LinkedBlockingQueue<>();
+            for (int question = 0; question < 1 + OwnDaemons.MAX_FETCHES; question++) {
+                submission.fetch(Hash256.ZERO, answers::add); // the first hangs
+            }
+            assertThat(answers).isEmpty();
+
+            submission.header(Hash256.ZERO, answers::add);
+
+            assertThat(answers).containsExactly(new byte[0]);
+        }
+    }
+
+    @Test
     void largeBlocksThatWaitHaveABoundInBytes() throws Exception {
         HalfHanging node = new HalfHanging() {
             @Override

@@ -9,6 +9,7 @@ import io.otedama.storage.replica.ReplicaConfig.Member;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class Membership {
         try (ReplicaClient client = new ReplicaClient(config, RaftSettings.peers(config), null)) {
             Map<String, Optional<GroupInfoReply>> answers = new LinkedHashMap<>();
             RaftSettings.peers(config).forEach(peer -> ask(client, peer, answers));
-            GroupInfoReply newest = newest(answers);
+            GroupInfoReply newest = newest(answers.values());
             List<MemberState> members = new ArrayList<>();
             for (RaftPeer peer : peersOf(newest)) {
                 ask(client, peer, answers);
@@ -92,9 +93,12 @@ public final class Membership {
         }
     }
 
-    /** A leader's answer, else of the member that is the furthest. */
-    private GroupInfoReply newest(Map<String, Optional<GroupInfoReply>> answers) {
-        return answers.values().stream()
+    /**
+     * Who knows best who the members are: a leader, else the one that is the furthest. That may be a witness, since
+     * changes of the group are in the members' log and not in the journal.
+     */
+    GroupInfoReply newest(Collection<Optional<GroupInfoReply>> answers) {
+        return answers.stream()
                 .flatMap(Optional::stream)
                 .filter(answer -> !peersOf(answer).isEmpty())
                 .max(Comparator.comparing((GroupInfoReply answer) -> roleOf(answer) == Role.LEADS)

@@ -1,0 +1,38 @@
+package io.otedama.p2p.dht;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.link.TlsIdentity;
+import io.otedama.p2p.wire.SignedRecord;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class AddressesTest {
+    private static final long NOW_MS = Neighbours.EPOCH_MS;
+
+    private final TlsIdentity other = TlsIdentity.create();
+    private final Set<MemberKey> members = new HashSet<>(Set.of(other.key()));
+    private final Addresses addresses = new Addresses(TlsIdentity.create(), () -> NOW_MS, () -> 0, 0, members);
+
+    /** The addresses are those for documentation, and nobody is called. */
+    private SignedRecord says(long number, String host) {
+        SignedRecord record = AddressRecord.sign(other, number, NOW_MS + AddressRecord.LIFE_MS, host, 3340);
+        var unused = addresses.heard(other.key(), record);
+        return record;
+    }
+
+    @Test
+    void aFormerMemberThatMovesIsKnownByItsNewAddressAlone() {
+        MemberKey asker = TlsIdentity.create().key();
+        SignedRecord before = says(1, "192.0.2.1");
+        members.clear();
+        assertThat(addresses.answer(NodeId.of(other.key()), asker)).containsExactly(before);
+
+        SignedRecord now = says(2, "192.0.2.2");
+
+        assertThat(addresses.answer(NodeId.of(other.key()), asker)).containsExactly(now);
+        assertThat(addresses.known()).doesNotContain(before);
+    }
+}
