@@ -2,6 +2,7 @@ package io.otedama.pow;
 
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
 import io.otedama.internal.Providers;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,7 +46,15 @@ public final class ProofOfWorks {
     public static ProofOfWorks load() {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         List<ProofOfWork> offered = new ArrayList<>(Providers.load(ProofOfWork.class, loader, KEY));
-        Providers.load(ProofOfWorkSource.class, loader, KEY).forEach(source -> offered.addAll(source.algorithms()));
+        for (ProofOfWorkSource source : Providers.load(ProofOfWorkSource.class, loader, KEY)) {
+            try {
+                offered.addAll(source.algorithms());
+            } catch (PoolException e) {
+                throw e; // it says itself what is wrong
+            } catch (RuntimeException | LinkageError e) {
+                throw Providers.broken(KEY, Providers.describe(source) + " does not list its algorithms", e);
+            }
+        }
         return of(offered);
     }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.otedama.Pool;
+import io.otedama.PoolState;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.node.regtest.RegtestChain;
@@ -16,11 +17,13 @@ import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
 import io.otedama.test.TestMiner;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.Banner;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -133,15 +136,31 @@ class StarterTest {
     }
 
     @Test
+    void aPoolThatStopsItselfBreaksTheApplicationsLiveness(@TempDir Path data) {
+        try (ConfigurableApplicationContext context = start("--otedama.payout=breaks", "--otedama.data=" + data)) {
+            ConfiguredPool pool = context.getBean(ConfiguredPool.class);
+            try (TestMiner miner = new TestMiner(chain, pool.stratumAddress(), "alice", "x")) {
+                assertThatThrownBy(miner::mineBlock).isNotNull();
+            }
+            await().until(() ->
+                    context.getBean(ApplicationAvailability.class).getLivenessState() == LivenessState.BROKEN);
+            assertThat(pool.termination()).isCompletedWithValue(PoolState.FAILED);
+            assertThat(health(context)).containsExactly("DOWN", "DOWN");
+        }
+    }
+
+    @Test
     void everyMistakeIsNamedByItsProperty() {
         assertThatThrownBy(() -> start(
                         "--otedama.limits.max-connections=many",
                         "--otedama.lisen=x",
+                        "--otedama.payout=breaks:at=open",
                         "--otedama.wallet-passphrase=${NOT_SET_ANYWHERE}"))
                 .rootCause()
                 .hasMessageContainingAll(
                         "otedama.limits.maxConnections: is not a whole number",
                         "otedama.lisen: is not a setting",
+                        "otedama.payout: " + BreakingScheme.class.getName() + " in ",
                         "otedama.walletPassphrase: ");
     }
 
