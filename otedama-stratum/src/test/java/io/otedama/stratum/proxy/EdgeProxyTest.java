@@ -174,6 +174,16 @@ class EdgeProxyTest {
     }
 
     @Test
+    void aMachineIsAnsweredInAsciiAsByAPool() throws Exception {
+        MinerSocket machine = new MinerSocket(proxy.localAddress());
+        open.add(machine);
+
+        machine.send("{\"id\":1,\"method\":\"mining.configure\",\"params\":[[\"gr\\u00fcn\"],{}]}");
+
+        assertThat(machine.read()).isEqualTo("{\"id\":1,\"result\":{\"gr\\u00FCn\":false},\"error\":null}");
+    }
+
+    @Test
     void aMachineLeavesWorkWithoutTransactionsAtOnceAndIsPaidForIt() throws Exception {
         MinerSocket machine = machine();
         V2Peer pool = takeChannel(first);
