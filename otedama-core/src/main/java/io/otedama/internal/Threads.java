@@ -136,4 +136,16 @@ public final class Threads {
             Thread.currentThread().interrupt();
         }
     }
+
+    /** As {@link #join} for each thread, but a caller that was interrupted before waits too, and is so afterwards. */
+    public static void joinAll(Iterable<Thread> threads, long waitMs) {
+        boolean interrupted = Thread.interrupted();
+        for (Thread thread : threads) {
+            join(thread, waitMs);
+            interrupted |= Thread.interrupted();
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
 }

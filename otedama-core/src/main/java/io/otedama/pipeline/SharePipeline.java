@@ -360,7 +360,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     public void close() {
         closed = true;
         halt();
-        threads.forEach(thread -> Threads.join(thread, JOIN_MS));
+        Threads.joinAll(threads, JOIN_MS);
         accounting.stopReadingAhead();
         merged.forEach(other -> other.books().stopReadingAhead());
         for (long s = last.get() + 1; s <= ring.getCursor(); s++) {

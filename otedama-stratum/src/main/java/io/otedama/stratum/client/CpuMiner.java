@@ -76,6 +76,6 @@ public final class CpuMiner implements AutoCloseable {
         source.removeWorkListener(listener);
         slot.close();
         workers.forEach(Thread::interrupt);
-        workers.forEach(worker -> Threads.join(worker, TimeUnit.SECONDS.toMillis(CLOSE_WAIT_SECONDS)));
+        Threads.joinAll(workers, TimeUnit.SECONDS.toMillis(CLOSE_WAIT_SECONDS));
     }
 }

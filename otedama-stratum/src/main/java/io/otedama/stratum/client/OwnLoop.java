@@ -7,27 +7,14 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.internal.Libraries;
 import io.otedama.internal.Threads;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** The event loop of a client that was given none: one daemon thread, which has ended when {@link #close} returns. */
 public final class OwnLoop {
-    private static final class Factory extends DefaultThreadFactory {
-        private volatile @Nullable Thread thread;
-
-        Factory(String name) {
-            super(name, true);
-        }
-
-        @Override
-        public Thread newThread(Runnable task) {
-            Thread made = super.newThread(task);
-            thread = made;
-            return made;
-        }
-    }
-
-    private final Factory factory;
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final EventLoopGroup group;
 
     OwnLoop() {
@@ -37,8 +24,13 @@ public final class OwnLoop {
     /** @param threadName of its one thread */
     public OwnLoop(String threadName) {
         Libraries.requireNetty(OwnLoop.class);
-        factory = new Factory(threadName);
-        group = new MultiThreadIoEventLoopGroup(1, factory, NioIoHandler.newFactory());
+        ThreadFactory named = new DefaultThreadFactory(threadName, true);
+        ThreadFactory noted = task -> {
+            Thread thread = named.newThread(task);
+            threads.add(thread);
+            return thread;
+        };
+        group = new MultiThreadIoEventLoopGroup(1, noted, NioIoHandler.newFactory());
     }
 
     public EventLoop loop() {
@@ -52,9 +44,8 @@ public final class OwnLoop {
      */
     public void close(long waitSeconds) {
         var unused = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-        Thread thread = factory.thread;
-        if (thread != null && waitSeconds != 0) {
-            Threads.join(thread, TimeUnit.SECONDS.toMillis(waitSeconds));
+        if (waitSeconds != 0) {
+            Threads.joinAll(threads, TimeUnit.SECONDS.toMillis(waitSeconds));
         }
     }
 }

@@ -121,6 +121,6 @@ public final class EventLoops implements AutoCloseable {
         acceptorsEnd.awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         workersEnd.awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         // a loop has terminated a little before its thread has
-        threads.forEach(thread -> Threads.join(thread, TimeUnit.SECONDS.toMillis(CLOSE_SECONDS)));
+        Threads.joinAll(threads, TimeUnit.SECONDS.toMillis(CLOSE_SECONDS));
     }
 }

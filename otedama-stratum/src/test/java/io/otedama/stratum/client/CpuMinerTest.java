@@ -9,9 +9,13 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.error.ConfigurationException;
+import io.otedama.pow.PowHasher;
+import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.Sha256dProofOfWork;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -207,5 +211,51 @@ class CpuMinerTest {
 
     private static int number(JsonNode hex) {
         return Integer.parseUnsignedInt(hex.asText(), 16);
+    }
+
+    @Test
+    void anInterruptedCallerWaitsForTheThreadsToo() throws Exception {
+        Thread closer = Thread.currentThread();
+        CompletableFuture<Thread> hashing = new CompletableFuture<>();
+        AtomicBoolean closing = new AtomicBoolean();
+        PowHasher hasher = (header, headerOffset, out, outOffset) -> {
+            hashing.complete(Thread.currentThread());
+            while (!closing.get()
+                    || closer.getState() == Thread.State.RUNNABLE) { // one hash lasts until somebody waits for it
+                Thread.onSpinWait();
+            }
+        };
+        try (StratumClient client = pool.client().build()) {
+            CpuMiner miner = CpuMiner.builder(client, new HashingWith(hasher)).build();
+            client.start();
+            miner.start();
+            pool.accept().handshake().work(TINY, "j1");
+            Thread worker = hashing.get();
+
+            closing.set(true);
+            closer.interrupt();
+            miner.close();
+
+            boolean left = worker.isAlive();
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(left).isFalse();
+        }
+    }
+
+    private record HashingWith(PowHasher newHasher) implements ProofOfWork {
+        @Override
+        public String name() {
+            return "slow";
+        }
+
+        @Override
+        public CostClass costClass() {
+            return CostClass.EXPENSIVE;
+        }
+
+        @Override
+        public long shareMultiplier() {
+            return 1;
+        }
     }
 }
