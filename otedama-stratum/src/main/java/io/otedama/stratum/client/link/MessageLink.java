@@ -97,12 +97,12 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
 
     /** Null when there is no connection. */
     public final @Nullable ChannelFuture write(Message message) {
+        writer.reset();
+        message.encode(writer); // what cannot be written is a mistake with or without a connection
         Channel open = channel();
         if (open == null) {
             return null;
         }
-        writer.reset();
-        message.encode(writer);
         ByteBuf plain = open.alloc().heapBuffer(writer.length()).writeBytes(writer.array(), 0, writer.length());
         return open.writeAndFlush(plain);
     }
