@@ -4,6 +4,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.CoinbaseHeight;
 import io.otedama.chain.CompactSize;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Coinbases;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
@@ -84,15 +85,15 @@ final class CoinbaseBuilder {
     private CoinbaseFrame frame(BlockTemplate t, byte @Nullable [] commitment, byte[] merged, long boot, long job) {
         byte[] scriptHead = scriptHead(t, merged, boot, job);
         int widest = Math.max(layout.totalSize(), layout.extranonce1Size() + WideCoinbase.EXTRANONCE2_BYTES);
-        int room = CoinbaseBytes.MAX_SCRIPT_BYTES - scriptHead.length - widest - 1;
+        int room = Coinbases.MAX_SCRIPT_BYTES - scriptHead.length - widest - 1;
         byte[] scriptTail = push(merged.length > 0 && room < tag.length ? Arrays.copyOf(tag, Math.max(0, room)) : tag);
         int scriptBytes = scriptHead.length + layout.totalSize() + scriptTail.length;
-        if (scriptBytes > CoinbaseBytes.MAX_SCRIPT_BYTES) {
+        if (scriptBytes > Coinbases.MAX_SCRIPT_BYTES) {
             throw new IllegalArgumentException("coinbase script of " + scriptBytes + " bytes exceeds "
-                    + CoinbaseBytes.MAX_SCRIPT_BYTES + ": the node's coinbaseaux takes " + t.coinbaseAux().length
+                    + Coinbases.MAX_SCRIPT_BYTES + ": the node's coinbaseaux takes " + t.coinbaseAux().length
                     + ", use a shorter tag");
         }
-        byte[] prefix = CoinbaseBytes.prefix(t.coinbaseVersion(), scriptBytes, scriptHead);
+        byte[] prefix = Coinbases.prefix(t.coinbaseVersion(), scriptHead, layout.totalSize() + scriptTail.length);
         return new CoinbaseFrame(
                 prefix, layout.totalSize(), scriptTail, t.coinbaseValue(), demanded(t, commitment), end(t));
     }

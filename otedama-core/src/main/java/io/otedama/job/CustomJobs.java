@@ -4,6 +4,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.CoinbaseHeight;
 import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Coinbases;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.JobVariant;
@@ -210,14 +211,15 @@ public final class CustomJobs {
 
     private boolean isPrefix(byte[] prefix, int height) {
         byte[] push = CoinbaseHeight.write(height);
-        return prefix.length + extranonceBytes <= CoinbaseBytes.MAX_SCRIPT_BYTES
+        return prefix.length + extranonceBytes <= Coinbases.MAX_SCRIPT_BYTES
                 && prefix.length >= push.length
                 && Arrays.equals(push, 0, push.length, prefix, 0, push.length);
     }
 
     private JobVariant variant(CustomWork work) {
-        byte[] prefix = work.coinbasePrefix(extranonceBytes);
-        return new JobVariant(ClientClass.NICEHASH, "", CoinbaseSplitSource.POOL_SPLIT, prefix, work.coinbaseSuffix());
+        byte[] prefix = Coinbases.prefix(work.coinbaseVersion(), work.scriptPrefix(), extranonceBytes);
+        byte[] suffix = Coinbases.suffix(work.sequence(), work.outputs(), work.lockTime());
+        return new JobVariant(ClientClass.NICEHASH, "", CoinbaseSplitSource.POOL_SPLIT, prefix, suffix);
     }
 
     /** The bytes must be outputs and nothing else. */

@@ -1,7 +1,6 @@
 package io.otedama.job;
 
 import io.otedama.chain.Hash256;
-import io.otedama.internal.LittleEndian;
 import java.util.List;
 
 /**
@@ -37,23 +36,5 @@ public record CustomWork(
 
     public CustomWork {
         merkleBranch = List.copyOf(merkleBranch);
-    }
-
-    /**
-     * The coinbase up to the extranonce.
-     *
-     * @param extranonceBytes all of it, the pool's part included
-     */
-    public byte[] coinbasePrefix(int extranonceBytes) {
-        return CoinbaseBytes.prefix(coinbaseVersion, scriptPrefix.length + extranonceBytes, scriptPrefix);
-    }
-
-    /** The coinbase behind the extranonce, without witness. */
-    public byte[] coinbaseSuffix() {
-        return LittleEndian.bytes(outputs.length + 2 * Integer.BYTES)
-                .putInt(sequence)
-                .put(outputs)
-                .putInt(lockTime)
-                .array();
     }
 }

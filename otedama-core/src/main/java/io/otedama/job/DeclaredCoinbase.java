@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.CoinbaseHeight;
 import io.otedama.chain.RawTransaction;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Coinbases;
 import java.util.Arrays;
 
 /**
@@ -29,7 +30,7 @@ public final class DeclaredCoinbase {
 
     private DeclaredCoinbase(byte[] bytes, int extranonceBytes) throws CustomWorkException {
         this.bytes = bytes;
-        this.scriptBytes = bytes[CoinbaseBytes.SCRIPT_LENGTH_AT] & 0xff;
+        this.scriptBytes = bytes[Coinbases.SCRIPT_LENGTH_AT] & 0xff;
         this.extranonceBytes = extranonceBytes;
         this.height = readHeight();
     }
@@ -41,14 +42,14 @@ public final class DeclaredCoinbase {
      */
     public static DeclaredCoinbase read(byte[] prefix, byte[] suffix) throws CustomWorkException {
         boolean witness = prefix.length > 5 && prefix[4] == 0 && prefix[5] == 1;
-        int lengthAt = CoinbaseBytes.SCRIPT_LENGTH_AT + (witness ? 2 : 0);
+        int lengthAt = Coinbases.SCRIPT_LENGTH_AT + (witness ? 2 : 0);
         if (prefix.length <= lengthAt) {
             throw new CustomWorkException("invalid-coinbase-tx");
         }
         int extranonce = (prefix[lengthAt] & 0xff) - (prefix.length - lengthAt - 1);
         if (extranonce < 0
                 || extranonce > MAX_EXTRANONCE_BYTES
-                || (prefix[lengthAt] & 0xff) > CoinbaseBytes.MAX_SCRIPT_BYTES) {
+                || (prefix[lengthAt] & 0xff) > Coinbases.MAX_SCRIPT_BYTES) {
             throw new CustomWorkException("invalid-coinbase-tx-input");
         }
         byte[] whole = ByteArrays.concat(prefix, new byte[extranonce], suffix);
@@ -64,7 +65,7 @@ public final class DeclaredCoinbase {
     }
 
     private int readHeight() throws CustomWorkException {
-        int at = CoinbaseBytes.SCRIPT_LENGTH_AT + 1;
+        int at = Coinbases.SCRIPT_LENGTH_AT + 1;
         int read = CoinbaseHeight.read(Arrays.copyOfRange(bytes, at, at + scriptBytes));
         if (read == CoinbaseHeight.NONE) {
             throw new CustomWorkException("invalid-coinbase-tx-input");
@@ -83,7 +84,7 @@ public final class DeclaredCoinbase {
 
     /** Their number as compact size, then each. */
     byte[] outputs() {
-        int at = CoinbaseBytes.SCRIPT_LENGTH_AT + 1 + scriptBytes + SEQUENCE_BYTES;
+        int at = Coinbases.SCRIPT_LENGTH_AT + 1 + scriptBytes + SEQUENCE_BYTES;
         return Arrays.copyOfRange(bytes, at, bytes.length - LOCK_TIME_BYTES);
     }
 
@@ -94,7 +95,7 @@ public final class DeclaredCoinbase {
      */
     byte[] with(byte[] extranonce) {
         byte[] whole = bytes.clone();
-        int at = CoinbaseBytes.SCRIPT_LENGTH_AT + 1 + scriptBytes - extranonceBytes;
+        int at = Coinbases.SCRIPT_LENGTH_AT + 1 + scriptBytes - extranonceBytes;
         System.arraycopy(extranonce, 0, whole, at, extranonceBytes);
         return whole;
     }

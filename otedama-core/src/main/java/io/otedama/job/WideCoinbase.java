@@ -1,6 +1,7 @@
 package io.otedama.job;
 
 import io.otedama.annotation.Internal;
+import io.otedama.internal.Coinbases;
 import io.otedama.spi.JobVariant;
 
 /**
@@ -16,8 +17,8 @@ public final class WideCoinbase {
 
     /** False when the script of this coinbase is too long for it. */
     public static boolean hasRoom(JobVariant variant, int extranonce2Size) {
-        int scriptBytes = variant.coinbasePrefix()[CoinbaseBytes.SCRIPT_LENGTH_AT] & 0xff;
-        return scriptBytes + EXTRANONCE2_BYTES - extranonce2Size <= CoinbaseBytes.MAX_SCRIPT_BYTES;
+        int scriptBytes = variant.coinbasePrefix()[Coinbases.SCRIPT_LENGTH_AT] & 0xff;
+        return scriptBytes + EXTRANONCE2_BYTES - extranonce2Size <= Coinbases.MAX_SCRIPT_BYTES;
     }
 
     /**
@@ -31,7 +32,7 @@ public final class WideCoinbase {
         }
         byte[] prefix = variant.coinbasePrefix().clone();
         int more = EXTRANONCE2_BYTES - extranonce2Size;
-        prefix[CoinbaseBytes.SCRIPT_LENGTH_AT] += (byte) more;
+        prefix[Coinbases.SCRIPT_LENGTH_AT] += (byte) more;
         prefix[prefix.length - CoinbaseBuilder.BOOT_AND_JOB_BYTES - 1] += (byte) more; // the push
         return new JobVariant(
                 variant.clientClass(), variant.owner(), variant.splitId(), prefix, variant.coinbaseSuffix());

@@ -1,6 +1,7 @@
 package io.otedama.stratum.client.sv2;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Coinbases;
 import io.otedama.job.CustomWork;
 import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
@@ -48,8 +49,8 @@ record JobNotice(
      * @param extranonceBytes all of it, the server's part included
      */
     static JobNotice of(long jobId, CustomWork work, int extranonceBytes) {
-        byte[] prefix = work.coinbasePrefix(extranonceBytes);
-        return new JobNotice(
-                jobId, work.version(), true, null, work.merkleBranch(), prefix, work.coinbaseSuffix(), true);
+        byte[] prefix = Coinbases.prefix(work.coinbaseVersion(), work.scriptPrefix(), extranonceBytes);
+        byte[] suffix = Coinbases.suffix(work.sequence(), work.outputs(), work.lockTime());
+        return new JobNotice(jobId, work.version(), true, null, work.merkleBranch(), prefix, suffix, true);
     }
 }

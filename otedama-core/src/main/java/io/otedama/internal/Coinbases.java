@@ -1,0 +1,39 @@
+package io.otedama.internal;
+
+/**
+ * A coinbase without witness, cut around the extranonce in its script: the pool and a miner that selects its work make the same bytes.
+ *
+ * <pre>
+ *   prefix = version ‖ 01 ‖ 00…00 ffffffff ‖ length ‖ script head      (extranonce)      suffix = sequence ‖ outputs ‖ lock time
+ * </pre>
+ */
+public final class Coinbases {
+    /** Where the length of the script stands: behind version, number of inputs and outpoint. */
+    public static final int SCRIPT_LENGTH_AT = 4 + 1 + 36;
+
+    /** Consensus: the script has 2 to 100 bytes. */
+    public static final int MAX_SCRIPT_BYTES = 100;
+
+    private Coinbases() {}
+
+    /** @param scriptRest bytes of the script behind its head, the extranonce included */
+    public static byte[] prefix(int version, byte[] scriptHead, int scriptRest) {
+        return LittleEndian.bytes(SCRIPT_LENGTH_AT + 1 + scriptHead.length)
+                .putInt(version)
+                .put((byte) 1)
+                .put(new byte[Sha256.HASH_BYTES])
+                .putInt(-1)
+                .put((byte) (scriptHead.length + scriptRest))
+                .put(scriptHead)
+                .array();
+    }
+
+    /** @param outputs their number as compact size, then each */
+    public static byte[] suffix(int sequence, byte[] outputs, int lockTime) {
+        return LittleEndian.bytes(outputs.length + 2 * Integer.BYTES)
+                .putInt(sequence)
+                .put(outputs)
+                .putInt(lockTime)
+                .array();
+    }
+}
