@@ -77,12 +77,13 @@ final class AuxBlockCalls {
     private RegtestBlock current(String address, byte[] script) {
         Latest known = latest.get(address);
         long sequence = chain.read(ChainState::template).mempoolSequence();
-        if (known != null && (known.mempoolSequence() == sequence || chain.nanoTime() - known.madeNs() <= REFRESH_NS)) {
+        if (known != null
+                && (known.mempoolSequence() == sequence || chain.clock.nanoTime() - known.madeNs() <= REFRESH_NS)) {
             return known.block();
         }
         RegtestBlock block = chain.auxBlock(script);
         made.put(block.hash(), block);
-        latest.put(address, new Latest(block, sequence, chain.nanoTime()));
+        latest.put(address, new Latest(block, sequence, chain.clock.nanoTime()));
         return block;
     }
 

@@ -1,5 +1,7 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.RejectedException.invalidIf;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,15 +28,17 @@ final class BestChain {
     private final List<ChainEntry> active = new ArrayList<>();
     private final Set<ChainEntry> candidates = new LinkedHashSet<>();
     private final Collection<ChainEntry> all;
-    private final BlockConnector connector;
+    private final TransactionRules rules;
+    private final CoinSet coins;
     private final ChainIndex index = new ChainIndex();
 
     /**
      * @param all every known entry, kept up to date by the owner
      */
-    BestChain(ChainEntry genesis, BlockConnector connector, Collection<ChainEntry> all) {
+    BestChain(ChainEntry genesis, TransactionRules rules, CoinSet coins, Collection<ChainEntry> all) {
         this.all = all;
-        this.connector = connector;
+        this.rules = rules;
+        this.coins = coins;
         genesis.connected(List.of());
         active.add(genesis);
         index.connected(genesis);
@@ -87,7 +91,7 @@ final class BestChain {
 
     /** Connects a block to the tip and takes it back. */
     void tryOut(RegtestBlock block) throws RejectedException {
-        connector.disconnect(connector.connect(block, tip().height() + 1));
+        coins.undo(connect(block, tip().height() + 1));
     }
 
     private void activateBest() {
@@ -126,7 +130,7 @@ final class BestChain {
         }
         for (ChainEntry next : path) {
             try {
-                next.connected(connector.connect(next.requireBlock(), next.height()));
+                next.connected(connect(next.requireBlock(), next.height()));
                 active.add(next);
                 index.connected(next);
             } catch (RejectedException e) {
@@ -137,9 +141,30 @@ final class BestChain {
         return true;
     }
 
+    /** Lets a block spend and make coins; when it is refused they are as before. */
+    private List<CoinSet.Change> connect(RegtestBlock block, int height) throws RejectedException {
+        List<CoinSet.Change> log = new ArrayList<>();
+        try {
+            long fees = 0;
+            for (RegtestTransaction transaction : block.transactions()) {
+                if (!transaction.isCoinbase()) {
+                    fees += rules.checkInputs(transaction, coins, height);
+                    invalidIf(!rules.consensus().isMoney(fees), "bad-txns-accumulated-fee-outofrange");
+                    TransactionRules.checkScripts(transaction, coins, "block");
+                }
+                coins.apply(transaction, height, log);
+            }
+            invalidIf(block.coinbase().outputValue() > rules.consensus().subsidy(height) + fees, "bad-cb-amount");
+            return log;
+        } catch (RejectedException e) {
+            coins.undo(log);
+            throw e;
+        }
+    }
+
     private void disconnectTip() {
         ChainEntry tip = tip();
-        connector.disconnect(tip.requireUndo());
+        coins.undo(tip.requireUndo());
         index.disconnected(tip);
         active.remove(active.size() - 1);
     }

@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The chain's own miner: builds blocks and finds their nonce on the caller's thread. Any thread. */
 final class BlockForge {
+    private static final int COUNTER_BITS = 40;
     private static final int SEQUENCE = 0xfffffffe;
     private static final int INTERRUPT_CHECK = 0xffff;
 
     private final ProofOfWork proofOfWork;
-    private static final int COUNTER_BITS = 40;
 
     private final Consensus consensus;
     private final AtomicLong extranonce;

@@ -1,55 +1,93 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.RejectedException.invalidIf;
+import static io.otedama.node.regtest.RejectedException.mutatedIf;
+
+import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.MerkleTree;
+import io.otedama.chain.Target;
+import io.otedama.merged.AuxPowRules;
+import io.otedama.pow.PowHasher;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * What a block must be: by itself ({@link #check}) and as child of its parent ({@link #checkOnParent}). The order is
+ * What header and block must be: by themselves ({@link #check}) and as child of its parent ({@link #checkOnParent}). The order is
  * Bitcoin Core's, so that a block with several faults is refused with the same word.
  */
-final class BlockRules {
-    private final TransactionRules transactions;
-    private final boolean segwit;
+record BlockRules(Consensus consensus, PowHasher hasher) {
+    private static final int MIN_VERSION = 4;
 
-    BlockRules(TransactionRules transactions, boolean segwit) {
-        this.segwit = segwit;
-        this.transactions = transactions;
+    /** The header alone: enough work for the bits it claims, its own or that of another chain's header. */
+    void checkWork(RegtestBlock block) throws RejectedException {
+        BlockHeader header = block.header();
+        Target target;
+        try {
+            target = Target.ofCompact(header.bits());
+        } catch (IllegalArgumentException e) {
+            throw RejectedException.invalid("high-hash");
+        }
+        if (consensus.isMerged() && header.version() == consensus.mergedVersion()) {
+            invalidIf(!fault(block.proof(), block.hash(), target).isEmpty(), "high-hash"); // whatever is wrong with it
+            return;
+        }
+        byte[] hash = new byte[Hash256.BYTES];
+        hasher.hash(header.toBytes(), 0, hash, 0);
+        invalidIf(target.compareTo(Consensus.LIMIT) > 0 || !target.isMetBy(hash, 0), "high-hash");
+    }
+
+    /** Why an AuxPoW does not solve this block; empty when it does. */
+    String fault(byte[] proof, Hash256 block, Target target) {
+        return AuxPowRules.fault(proof, block, consensus.chainId(), target, hasher);
+    }
+
+    /** The header as child of {@code parent}, at {@code nowSeconds}. */
+    void checkHeader(BlockHeader header, ChainEntry parent, long nowSeconds) throws RejectedException {
+        invalidIf(header.bits() != consensus.bits(), "bad-diffbits");
+        long time = Integer.toUnsignedLong(header.time());
+        invalidIf(time <= parent.medianTimePast(), "time-too-old");
+        invalidIf(time > nowSeconds + Consensus.MAX_FUTURE_SECONDS, "time-too-new");
+        invalidIf(header.version() < MIN_VERSION, "bad-version(0x" + Hex.encode8(header.version()) + ")");
     }
 
     /** CheckBlock of Bitcoin Core without the header. */
     void check(RegtestBlock block) throws RejectedException {
         List<RegtestTransaction> all = block.transactions();
         checkMerkleRoot(block);
-        if (all.isEmpty() || block.baseBytes() * RegtestTransaction.WITNESS_SCALE > Consensus.MAX_BLOCK_WEIGHT) {
-            throw RejectedException.invalid("bad-blk-length");
-        }
-        if (!block.coinbase().isCoinbase()) {
-            throw RejectedException.invalid("bad-cb-missing");
-        }
-        if (all.stream().skip(1).anyMatch(RegtestTransaction::isCoinbase)) {
-            throw RejectedException.invalid("bad-cb-multiple");
-        }
+        invalidIf(
+                all.isEmpty() || block.baseBytes() * RegtestTransaction.WITNESS_SCALE > Consensus.MAX_BLOCK_WEIGHT,
+                "bad-blk-length");
+        invalidIf(!block.coinbase().isCoinbase(), "bad-cb-missing");
+        invalidIf(all.stream().skip(1).anyMatch(RegtestTransaction::isCoinbase), "bad-cb-multiple");
         long cost = 0;
         for (RegtestTransaction transaction : all) {
-            transactions.check(transaction);
+            new TransactionRules(consensus).check(transaction);
             cost += Scripts.signatureOperationCost(transaction);
         }
-        if (cost > Consensus.MAX_SIGOP_COST) {
-            throw RejectedException.invalid("bad-blk-sigops");
-        }
+        invalidIf(cost > Consensus.MAX_SIGOP_COST, "bad-blk-sigops");
     }
 
+    /** Where two equal nodes stand side by side, a shorter list of transactions has the same root (CVE-2012-2459). */
     private static void checkMerkleRoot(RegtestBlock block) throws RejectedException {
-        List<Hash256> txids =
+        List<Hash256> level =
                 block.transactions().stream().map(RegtestTransaction::txid).toList();
-        MerkleCheck merkle = MerkleCheck.of(txids);
-        if (!merkle.root().equals(block.header().merkleRoot())) {
-            throw RejectedException.mutated("bad-txnmrklroot");
+        boolean twins = false;
+        while (level.size() > 1) {
+            List<Hash256> next = new ArrayList<>();
+            for (int i = 0; i < level.size(); i += 2) {
+                boolean paired = i + 1 < level.size();
+                Hash256 right = level.get(paired ? i + 1 : i);
+                twins |= paired && level.get(i).equals(right);
+                next.add(MerkleTree.root(List.of(level.get(i), right)));
+            }
+            level = next;
         }
-        if (merkle.mutated()) {
-            throw RejectedException.mutated("bad-txns-duplicate");
-        }
+        Hash256 root = level.isEmpty() ? Hash256.ZERO : level.get(0);
+        mutatedIf(!root.equals(block.header().merkleRoot()), "bad-txnmrklroot");
+        mutatedIf(twins, "bad-txns-duplicate");
     }
 
     /** ContextualCheckBlock of Bitcoin Core. */
@@ -57,18 +95,14 @@ final class BlockRules {
         int height = parent.height() + 1;
         long medianTime = parent.medianTimePast();
         for (RegtestTransaction transaction : block.transactions()) {
-            if (!TransactionRules.isFinal(transaction, height, medianTime)) {
-                throw RejectedException.invalid("bad-txns-nonfinal");
-            }
+            invalidIf(!TransactionRules.isFinal(transaction, height, medianTime), "bad-txns-nonfinal");
         }
         byte[] push = Scripts.heightPush(height);
         byte[] script = block.coinbase().inputs().get(0).script();
-        if (script.length < push.length || !Arrays.equals(script, 0, push.length, push, 0, push.length)) {
-            throw RejectedException.invalid("bad-cb-height");
-        }
-        WitnessCommitment.check(block, segwit);
-        if (block.weight() > Consensus.MAX_BLOCK_WEIGHT) {
-            throw RejectedException.invalid("bad-blk-weight");
-        }
+        invalidIf(
+                script.length < push.length || !Arrays.equals(script, 0, push.length, push, 0, push.length),
+                "bad-cb-height");
+        WitnessCommitment.check(block, consensus.segwit());
+        invalidIf(block.weight() > Consensus.MAX_BLOCK_WEIGHT, "bad-blk-weight");
     }
 }

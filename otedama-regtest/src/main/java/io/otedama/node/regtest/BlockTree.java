@@ -6,6 +6,7 @@ import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,18 +22,17 @@ final class BlockTree {
     static final int MAX_ENTRIES = 250_000;
 
     private final Map<Hash256, ChainEntry> entries = new HashMap<>();
-    private final HeaderRules headers;
-    private final BlockRules blocks;
+    private final BlockRules rules;
     private final BestChain best;
     private long arrivals;
 
-    BlockTree(RegtestBlock genesis, HeaderRules headers, BlockRules blocks, BlockConnector connector) {
-        this.headers = headers;
-        this.blocks = blocks;
+    BlockTree(BlockRules rules, CoinSet coins) {
+        this.rules = rules;
+        RegtestBlock genesis = Genesis.of(rules.consensus().network());
         ChainEntry root = new ChainEntry(genesis, null);
         root.receive(genesis, arrivals++);
         entries.put(root.hash(), root);
-        this.best = new BestChain(root, connector, entries.values());
+        this.best = new BestChain(root, new TransactionRules(rules.consensus()), coins, entries.values());
     }
 
     BestChain best() {
@@ -46,7 +46,7 @@ final class BlockTree {
 
     /** Why an AuxPoW does not solve this block; empty when it does. */
     String auxFault(byte[] proof, RegtestBlock block) {
-        return headers.fault(proof, block.hash(), block.header().target());
+        return rules.fault(proof, block.hash(), block.header().target());
     }
 
     /** Judges and keeps a block, and changes the best chain when the block makes another branch the best. */
@@ -59,8 +59,8 @@ final class BlockTree {
             return duplicate();
         }
         try {
-            headers.checkWork(block);
-            blocks.check(block);
+            rules.checkWork(block);
+            rules.check(block);
             ChainEntry entry = known != null ? known : admit(block, nowSeconds);
             return entry.block() != null ? duplicate() : receive(entry, block);
         } catch (RejectedException e) {
@@ -85,9 +85,9 @@ final class BlockTree {
             return "inconclusive-not-best-prevblk";
         }
         try {
-            headers.checkOnParent(block.header(), tip, nowSeconds);
-            blocks.check(block);
-            blocks.checkOnParent(block, tip);
+            rules.checkHeader(block.header(), tip, nowSeconds);
+            rules.check(block);
+            rules.checkOnParent(block, tip);
             best.tryOut(block);
             return "";
         } catch (RejectedException e) {
@@ -104,7 +104,7 @@ final class BlockTree {
         if (best.hasFailedAncestor(parent)) {
             throw RejectedException.invalid("bad-prevblk");
         }
-        headers.checkOnParent(header, parent, nowSeconds);
+        rules.checkHeader(header, parent, nowSeconds);
         if (entries.size() >= MAX_ENTRIES) {
             throw new IllegalStateException("this chain keeps " + MAX_ENTRIES + " blocks and is full");
         }
@@ -114,12 +114,8 @@ final class BlockTree {
     }
 
     private SubmitResult receive(ChainEntry entry, RegtestBlock block) {
-        ChainEntry parent = entry.parent();
-        if (parent == null) {
-            throw new IllegalStateException("the genesis block is not submitted");
-        }
         try {
-            blocks.checkOnParent(block, parent);
+            rules.checkOnParent(block, Objects.requireNonNull(entry.parent()));
         } catch (RejectedException e) {
             if (!e.isMutated()) {
                 entry.fail(e.reason());

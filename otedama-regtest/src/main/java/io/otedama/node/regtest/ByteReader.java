@@ -17,10 +17,6 @@ final class ByteReader {
         this.in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    int position() {
-        return in.position();
-    }
-
     int remaining() {
         return in.remaining();
     }
@@ -47,10 +43,7 @@ final class ByteReader {
     }
 
     Hash256 readHash() {
-        need(Hash256.BYTES);
-        Hash256 hash = Hash256.ofInternal(bytes, in.position());
-        in.position(in.position() + Hash256.BYTES);
-        return hash;
+        return Hash256.ofInternal(readBytes(Hash256.BYTES));
     }
 
     byte[] readBytes(int length) {

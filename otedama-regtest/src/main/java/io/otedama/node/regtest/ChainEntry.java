@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One known header with its place in the tree of blocks. Guarded by the chain's lock. */
@@ -18,7 +19,7 @@ final class ChainEntry {
     private @Nullable RegtestBlock block;
     private long arrival;
     private String failure = "";
-    private boolean connectedOnce;
+
     private @Nullable List<CoinSet.Change> undo;
 
     ChainEntry(RegtestBlock block, @Nullable ChainEntry parent) {
@@ -60,11 +61,7 @@ final class ChainEntry {
 
     /** The content of an entry that is known to have it. */
     RegtestBlock requireBlock() {
-        RegtestBlock known = block;
-        if (known == null) {
-            throw new IllegalStateException("only the header of " + hash + " is known");
-        }
-        return known;
+        return Objects.requireNonNull(block, "only the header is known");
     }
 
     void receive(RegtestBlock content, long order) {
@@ -92,21 +89,16 @@ final class ChainEntry {
 
     /** True when the block was part of the best chain at some time: it is fully valid. */
     boolean wasConnected() {
-        return connectedOnce;
+        return undo != null;
     }
 
     void connected(List<CoinSet.Change> spent) {
-        connectedOnce = true;
+
         undo = spent;
     }
 
     List<CoinSet.Change> requireUndo() {
-        List<CoinSet.Change> known = undo;
-        if (known == null) {
-            throw new IllegalStateException(hash + " is not connected");
-        }
-        undo = null;
-        return known;
+        return Objects.requireNonNull(undo, "it was never connected");
     }
 
     /** Median of the times of the last eleven blocks up to this one: the next block must be later. */

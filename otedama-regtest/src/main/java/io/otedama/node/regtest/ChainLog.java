@@ -1,135 +1,231 @@
 package io.otedama.node.regtest;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.LittleEndian;
+import io.otedama.internal.WholeFile;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A chain's directory: one file of everything that happened. Guarded by the chain's lock.
+ * A chain's directory: one file of everything that happened, of one process at a time. It is read from the start to the end, then only
+ * appended to, and forced after each record. Guarded by the chain's lock.
  *
  * <pre>
  *   chain.log   IDENTITY | START | KEY | BLOCK | BLOCK | TRANSACTION | … | START | …
+ *   a record    payload length 4 | CRC32C of kind and payload 4 | kind 1 | payload        little-endian
  * </pre>
  *
- * <p>A process that dies while it appends leaves a torn last record: it is cut off at the next start, for nobody was told of
- * what it says. Anything else that is wrong is damage, and the file is refused.
+ * <p>A process that dies while it appends leaves a torn last record: it is cut off at the next start, for nobody was told of what it
+ * says. Anything else that is wrong is damage, and the file is refused.
  */
-final class ChainLog implements ChainStore {
+final class ChainLog {
     static final String FILE = "chain.log";
 
-    /** The setting that names the directory. */
-    static final String SETTING = "directory";
+    /** Longer than any block. */
+    private static final int MAX_PAYLOAD_BYTES = Consensus.MAX_BLOCK_WEIGHT + 1;
 
-    private final RecordFile file;
-    private boolean failed;
+    private static final int HEAD_BYTES = 9;
 
-    private ChainLog(RecordFile file) {
-        this.file = file;
+    /** What a record is about. The letter is what stands on the disk. */
+    enum Kind {
+        /** Which chain this is: lines {@code name=value}. Always the first record, and only that. */
+        IDENTITY('I'),
+        /** The chain was opened. No payload. */
+        START('S'),
+        /** A block was accepted, in whatever branch. The serialised block. */
+        BLOCK('B'),
+        /** A transaction was sent. The serialised transaction. */
+        TRANSACTION('T'),
+        /** The wallet made its next key. No payload. */
+        KEY('K'),
+        /** A block of the best chain was condemned. Its hash, internal order. */
+        INVALIDATED('X');
+
+        private final byte letter;
+
+        Kind(char letter) {
+            this.letter = (byte) letter;
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // lives for one call
+    record Entry(Kind kind, byte[] payload) {}
+
+    private final Path path;
+    private final FileChannel channel;
+
+    private ChainLog(Path path) throws IOException {
+        this.path = path;
+        this.channel =
+                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
     /**
      * Opens or begins the chain of a directory, which is made when it is missing.
      *
      * @param identity which chain it must be
-     * @throws ConfigurationException when another process has it open, or it is the directory of another chain, damaged, or
-     *     not to be written
+     * @throws ConfigurationException when another process has it open, or it is the directory of another chain, damaged, or not to be
+     *     written
      */
     static ChainLog open(Path directory, Map<String, String> identity) {
         try {
-            Files.createDirectories(directory);
-            RecordFile file = new RecordFile(directory.resolve(FILE));
+            WholeFile.makeDirectory(directory);
+            ChainLog log = new ChainLog(directory.resolve(FILE));
             try {
-                requireIdentity(file, identity);
-                return new ChainLog(file);
+                log.lock();
+                log.requireIdentity(identity);
+                return log;
             } catch (IOException | RuntimeException e) {
-                file.close();
+                log.close();
                 throw e;
             }
-        } catch (IOException e) {
-            throw new ConfigurationException(
-                    SETTING, directory + " cannot be used: " + e, "Choose a directory on a good disk");
+        } catch (IOException | UncheckedIOException e) {
+            throw refusal(directory + " cannot be used: " + e, "Choose a directory on a good disk");
         }
     }
 
-    private static void requireIdentity(RecordFile file, Map<String, String> wanted) throws IOException {
-        RecordFile.Entry first = file.read();
+    private static ConfigurationException refusal(String problem, String remedy) {
+        return new ConfigurationException("directory", problem, remedy);
+    }
+
+    private void lock() throws IOException {
+        try {
+            if (channel.tryLock() != null) {
+                return;
+            }
+        } catch (OverlappingFileLockException e) {
+            // by this very process
+        }
+        throw refusal(path + " is in use by another chain", "End that process first, or choose another directory");
+    }
+
+    private void requireIdentity(Map<String, String> wanted) throws IOException {
+        Entry first = read();
         if (first == null) {
-            file.cut(0);
-            file.append(Kind.IDENTITY, text(wanted).getBytes(StandardCharsets.UTF_8));
+            String lines = wanted.entrySet().stream().map(one -> one + "\n").collect(Collectors.joining());
+            append(Kind.IDENTITY, lines.getBytes(StandardCharsets.UTF_8));
             return;
         }
-        if (first.kind() != Kind.IDENTITY) {
-            throw new ConfigurationException(
-                    SETTING, file + " is damaged: it begins with " + first.kind(), "Choose another directory");
+        if (first.kind != Kind.IDENTITY) {
+            throw refusal(path + " is damaged: it begins with " + first.kind, "Choose another directory");
         }
-        String known = new String(first.payload(), StandardCharsets.UTF_8);
+        Properties known = new Properties();
+        known.load(new StringReader(new String(first.payload, StandardCharsets.UTF_8)));
         String differences = wanted.entrySet().stream()
-                .filter(one -> !valueOf(known, one.getKey()).equals(one.getValue()))
-                .map(one -> one.getKey() + " is " + valueOf(known, one.getKey()) + " there, not " + one.getValue())
+                .filter(one -> !one.getValue().equals(known.getProperty(one.getKey())))
+                .map(one -> one.getKey() + " is " + known.getProperty(one.getKey(), "absent") + " there, not "
+                        + one.getValue())
                 .collect(Collectors.joining(", "));
         if (!differences.isEmpty()) {
-            throw new ConfigurationException(
-                    SETTING,
-                    file + " is of another chain: " + differences,
+            throw refusal(
+                    path + " is of another chain: " + differences,
                     "Start it with the settings it was made with, or choose another directory");
         }
     }
 
-    private static String text(Map<String, String> identity) {
-        return identity.entrySet().stream()
-                .map(one -> one.getKey() + '=' + one.getValue() + '\n')
-                .collect(Collectors.joining());
-    }
-
-    private static String valueOf(String text, String name) {
-        return text.lines()
-                .filter(line -> line.startsWith(name + '='))
-                .map(line -> line.substring(name.length() + 1))
-                .findFirst()
-                .orElse("absent");
-    }
-
-    @Override
-    public void replay(Visitor visitor) {
+    /** Shows every record after the identity, once, before anything is appended. */
+    void replay(Consumer<Entry> visitor) {
         try {
-            long good = file.position();
-            RecordFile.Entry entry = file.read();
-            while (entry != null) {
-                visitor.record(entry.kind(), entry.payload());
-                good = file.position();
-                entry = file.read();
+            for (Entry entry = read(); entry != null; entry = read()) {
+                visitor.accept(entry);
             }
-            file.cut(good);
         } catch (IOException e) {
-            throw new UncheckedIOException(file + " cannot be read", e);
+            throw new UncheckedIOException(path + " cannot be read", e);
         }
     }
 
-    @Override
-    public void append(Kind kind, byte[] payload) {
-        if (failed) {
-            throw new UncheckedIOException(
-                    new IOException(file + " could not be written before; start the chain again"));
+    /** The next record; null at the end of the file, and where a torn record begins, which is cut off. */
+    private @Nullable Entry read() throws IOException {
+        long start = channel.position();
+        InputStream in = Channels.newInputStream(channel);
+        ByteBuffer head = ByteBuffer.wrap(in.readNBytes(HEAD_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
+        if (head.remaining() == HEAD_BYTES) {
+            int length = head.getInt();
+            int crc = head.getInt();
+            byte letter = head.get();
+            Optional<Kind> kind =
+                    Stream.of(Kind.values()).filter(one -> one.letter == letter).findFirst();
+            boolean sane = length >= 0 && length <= MAX_PAYLOAD_BYTES && kind.isPresent();
+            byte[] payload = in.readNBytes(sane ? length : 0);
+            if (sane && payload.length == length && crc(letter, payload) == crc) {
+                return new Entry(kind.orElseThrow(), payload);
+            }
+            if (!(sane && channel.position() == channel.size()) && !restIsZero(start)) {
+                throw refusal(
+                        path + " is damaged: the record at byte " + start
+                                + " does not match its checksum, and more records follow",
+                        "Restore it from a copy, or choose another directory");
+            }
         }
+        channel.truncate(start); // which also moves there
+        return null;
+    }
+
+    /** What was allocated and never written, after the machine lost its power. */
+    private boolean restIsZero(long start) throws IOException {
+        InputStream in = new BufferedInputStream(Channels.newInputStream(channel.position(start)));
+        int next = 0;
+        while (next == 0) {
+            next = in.read();
+        }
+        return next < 0;
+    }
+
+    /**
+     * On return the record survives the death of the process and of the machine.
+     *
+     * @throws UncheckedIOException when it could not be written; the chain does nothing more then
+     */
+    void append(Kind kind, byte[] payload) {
+
+        ByteBuffer out = LittleEndian.bytes(HEAD_BYTES + payload.length);
+        out.putInt(payload.length)
+                .putInt(crc(kind.letter, payload))
+                .put(kind.letter)
+                .put(payload)
+                .flip();
         try {
-            file.append(kind, payload);
+            while (out.hasRemaining()) {
+                channel.write(out);
+            }
+            channel.force(false);
         } catch (IOException e) {
-            failed = true;
-            throw new UncheckedIOException(file + " cannot be written", e);
+            throw new UncheckedIOException(path + " cannot be written", e);
         }
     }
 
-    @Override
-    public void close() {
+    private static int crc(byte letter, byte[] payload) {
+        CRC32C crc = new CRC32C();
+        crc.update(letter);
+        crc.update(payload);
+        return (int) crc.getValue();
+    }
+
+    /** Lets another process have the directory. Repeatable. */
+    void close() {
         try {
-            file.close();
+            channel.close();
         } catch (IOException e) {
-            throw new UncheckedIOException(file + " cannot be closed", e);
+            throw new UncheckedIOException(path + " cannot be closed", e);
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that the chain's lock guards, wired together: blocks, coins, waiting transactions. Not thread-safe; only
@@ -30,16 +31,18 @@ final class ChainState {
     private final BlockTree tree;
 
     private final RegtestWallet wallet;
-    private final RelayRules relayRules;
-    private final ChainStore store;
+
+    private final @Nullable ChainLog log;
     private long grownAtNs;
     private boolean live;
+    private int starts;
 
-    ChainState(ChainSettings settings, ChainStore store) {
+    /** @param log null: the chain lives as long as its JVM */
+    ChainState(ChainSettings settings, @Nullable ChainLog log) {
         this.consensus = settings.consensus();
         this.names = settings.proofOfWork().blockNames();
         this.clock = settings.clock();
-        this.store = store;
+        this.log = log;
         this.transactionsPerBlock = settings.transactionsPerBlock();
         this.growthNs = settings.transactionInterval().toNanos();
         boolean segwit = settings.consensus().segwit();
@@ -49,27 +52,59 @@ final class ChainState {
         this.mempool = new Mempool(coins, consensus, settings.replacesTransactions());
         this.traffic = new SyntheticTraffic(settings, faucetLocks, coins, mempool);
 
-        this.relayRules = new RelayRules(consensus);
-        this.tree = new BlockTree(
-                Genesis.of(consensus.network()),
-                new HeaderRules(consensus, settings.proofOfWork().newHasher()),
-                new BlockRules(new TransactionRules(consensus), consensus.segwit()),
-                new BlockConnector(consensus, coins));
+        this.tree =
+                new BlockTree(new BlockRules(consensus, settings.proofOfWork().newHasher()), coins);
         this.wallet = new RegtestWallet(this, new WalletLock(settings.passphrase(), clock));
     }
 
-    /** From now on the chain lives: what happens is written down, and synthetic transactions arrive. */
-    void begin() {
+    /**
+     * Brings the chain to where its log stopped: the same things happen in the same order. From then on it lives: what happens is written
+     * down, and synthetic transactions arrive.
+     *
+     * @return how often it was opened before
+     */
+    int begin() {
+        if (log != null) {
+            log.replay(entry -> replay(entry.kind(), entry.payload()));
+        }
         live = true;
-        store(ChainStore.Kind.START, new byte[0]);
+        store(ChainLog.Kind.START, new byte[0]);
         traffic.add(transactionsPerBlock - mempool.size(), tip());
         grownAtNs = clock.nanoTime();
+        return starts;
+    }
+
+    private void replay(ChainLog.Kind kind, byte[] payload) {
+        switch (kind) {
+            case START -> starts++;
+            case BLOCK -> {
+                SubmitResult result = submit(parse(payload));
+                if (result.outcome() == Outcome.REJECTED) {
+                    throw new IllegalStateException(
+                            "the chain's log has " + parse(payload) + ", which is refused: " + result.reason());
+                }
+            }
+            case TRANSACTION -> { // perhaps it has been mined or replaced since
+                RegtestTransaction sent = RegtestTransaction.parse(payload);
+                mempool.addIfValid(sent, tip());
+                wallet.remember(sent);
+            }
+            case KEY -> walletLocks.next();
+            case INVALIDATED -> invalidate(require(Hash256.ofInternal(payload)));
+            case IDENTITY -> throw new IllegalStateException("a second identity in the chain's log");
+        }
+    }
+
+    void close() {
+        if (log != null) {
+            log.close();
+        }
     }
 
     /** Writes down what has just happened, before anybody is told of it. */
-    private void store(ChainStore.Kind kind, byte[] payload) {
-        if (live) {
-            store.append(kind, payload);
+    private void store(ChainLog.Kind kind, byte[] payload) {
+        if (live && log != null) {
+            log.append(kind, payload);
         }
     }
 
@@ -124,27 +159,23 @@ final class ChainState {
         ChainEntry before = tip();
         SubmitResult result = tree.submit(block, live ? nowSeconds() : block.time());
         if (result.outcome() == Outcome.ACCEPTED || result.outcome() == Outcome.INCONCLUSIVE) {
-            store(ChainStore.Kind.BLOCK, block.toBytes());
+            store(ChainLog.Kind.BLOCK, block.toBytes());
         }
         followFrom(before);
         return result;
     }
 
-    String propose(RegtestBlock block) {
-        return tree.propose(block, nowSeconds());
-    }
-
     void invalidate(ChainEntry entry) {
         ChainEntry before = tip();
         best().invalidate(entry);
-        store(ChainStore.Kind.INVALIDATED, entry.hash().toBytes());
+        store(ChainLog.Kind.INVALIDATED, entry.hash().toBytes());
         followFrom(before);
     }
 
     /** Whether a transaction that somebody sends would be taken. */
     MempoolEntry judge(RegtestTransaction transaction) throws RejectedException {
         MempoolEntry entry = mempool.check(transaction, tip());
-        relayRules.check(entry);
+        RelayRules.check(entry, consensus);
         return entry;
     }
 
@@ -154,13 +185,7 @@ final class ChainState {
         mempool.add(transaction, tip());
         Set<RegtestTransaction> unconfirmed = new LinkedHashSet<>();
         addParents(transaction, unconfirmed);
-        unconfirmed.forEach(one -> store(ChainStore.Kind.TRANSACTION, one.sharedBytes()));
-        wallet.remember(transaction);
-    }
-
-    /** Takes again what was sent before; perhaps it has been mined or replaced since. */
-    void restore(RegtestTransaction transaction) {
-        mempool.addIfValid(transaction, tip());
+        unconfirmed.forEach(one -> store(ChainLog.Kind.TRANSACTION, one.sharedBytes()));
         wallet.remember(transaction);
     }
 
@@ -178,7 +203,7 @@ final class ChainState {
     /** The wallet's next key, which no later start will make again. */
     HashLock newKey() {
         HashLock key = walletLocks.next();
-        store(ChainStore.Kind.KEY, new byte[0]);
+        store(ChainLog.Kind.KEY, new byte[0]);
         return key;
     }
 

@@ -1,12 +1,12 @@
 package io.otedama.node.regtest;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +27,6 @@ final class CoinSet implements CoinView {
      */
     CoinSet(Function<byte[], CoinOwner> ownership) {
         this.ownership = ownership;
-        owned.put(CoinOwner.FAUCET, new LinkedHashMap<>());
-        owned.put(CoinOwner.WALLET, new LinkedHashMap<>());
     }
 
     @Override
@@ -41,20 +39,11 @@ final class CoinSet implements CoinView {
         return Collections.unmodifiableMap(owned.getOrDefault(owner, Map.of()));
     }
 
-    int size() {
-        return coins.size();
-    }
-
-    /** Makes a coin out of nothing: how the faucet begins. */
-    void mint(OutPoint outPoint, Coin coin) {
-        put(outPoint, coin);
-    }
-
     /** Spends the inputs (but a coinbase's) and adds the outputs; writes both to {@code log}. */
     void apply(RegtestTransaction transaction, int height, List<Change> log) {
         if (!transaction.isCoinbase()) {
             for (TxInput input : transaction.inputs()) {
-                spend(input.previous(), log);
+                log.add(new Change(input.previous(), Objects.requireNonNull(drop(input.previous())), false));
             }
         }
         for (int i = 0; i < transaction.outputs().size(); i++) {
@@ -70,9 +59,8 @@ final class CoinSet implements CoinView {
 
     /** Takes changes back, the last first. */
     void undo(List<Change> log) {
-        List<Change> backwards = new ArrayList<>(log);
-        Collections.reverse(backwards);
-        for (Change change : backwards) {
+        for (int i = log.size() - 1; i >= 0; i--) {
+            Change change = log.get(i);
             if (change.added()) {
                 drop(change.outPoint());
             } else {
@@ -81,15 +69,12 @@ final class CoinSet implements CoinView {
         }
     }
 
-    private void spend(OutPoint outPoint, List<Change> log) {
-        Coin coin = drop(outPoint);
-        if (coin == null) {
-            throw new IllegalStateException(outPoint + " was checked and is not there");
-        }
-        log.add(new Change(outPoint, coin, false));
+    int size() {
+        return coins.size();
     }
 
-    private void put(OutPoint outPoint, Coin coin) {
+    /** Also out of nothing: so the faucet begins. */
+    void put(OutPoint outPoint, Coin coin) {
         coins.put(outPoint, coin);
         CoinOwner owner = ownership.apply(coin.script());
         if (owner != CoinOwner.STRANGER) {

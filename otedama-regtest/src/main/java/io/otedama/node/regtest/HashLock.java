@@ -1,5 +1,6 @@
 package io.otedama.node.regtest;
 
+import io.otedama.internal.Sha256;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +35,7 @@ final class HashLock {
         this.preimage = preimage.clone();
         this.lock = new ByteWriter()
                 .writeByte(OP_SHA256)
-                .writeVarBytes(Scripts.sha256(preimage))
+                .writeVarBytes(Sha256.of(preimage))
                 .writeByte(OP_EQUAL)
                 .toBytes();
         this.outputScript = segwit ? Scripts.witnessScriptHash(lock) : Scripts.scriptHash(lock);
@@ -109,7 +110,7 @@ final class HashLock {
     }
 
     private static boolean opens(byte[] preimage, byte[] lock) {
-        return Arrays.equals(Scripts.sha256(preimage), 0, HASH_BYTES, lock, 2, 2 + HASH_BYTES);
+        return Arrays.equals(Sha256.of(preimage), 0, HASH_BYTES, lock, 2, 2 + HASH_BYTES);
     }
 
     private static boolean isLock(byte[] script) {

@@ -1,6 +1,7 @@
 package io.otedama.node.regtest;
 
 import io.otedama.chain.Hex;
+import io.otedama.internal.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +36,7 @@ final class HashLockRing {
             throw new IllegalStateException("the " + owner + " has " + MAX_LOCKS + " addresses already");
         }
         String text = "otedama regtest " + owner + ' ' + seed + ' ' + locks.size();
-        HashLock lock = new HashLock(Scripts.sha256(text.getBytes(StandardCharsets.UTF_8)), segwit);
+        HashLock lock = new HashLock(Sha256.of(text.getBytes(StandardCharsets.UTF_8)), segwit);
         locks.add(lock);
         byScript.put(Hex.encode(lock.outputScript()), lock);
         return lock;

@@ -1,5 +1,7 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.RejectedException.invalidIf;
+
 import io.otedama.chain.Hash256;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,8 +26,7 @@ final class Mempool implements CoinView {
     static final int MAX_TRANSACTION_WEIGHT = 400_000;
 
     private final CoinSet coins;
-    private final TransactionRules transactionRules;
-    private final SpendRules spendRules;
+    private final TransactionRules rules;
     private final Map<Hash256, MempoolEntry> entries = new LinkedHashMap<>();
     private final Map<OutPoint, Hash256> spenders = new HashMap<>();
     private final boolean replaces;
@@ -37,8 +38,7 @@ final class Mempool implements CoinView {
     Mempool(CoinSet coins, Consensus consensus, boolean replaces) {
         this.coins = coins;
         this.replaces = replaces;
-        this.transactionRules = new TransactionRules(consensus);
-        this.spendRules = new SpendRules(consensus);
+        this.rules = new TransactionRules(consensus);
     }
 
     /** Grows with every change. */
@@ -101,40 +101,24 @@ final class Mempool implements CoinView {
 
     /** Judges as {@link #add} does and changes nothing. */
     MempoolEntry check(RegtestTransaction transaction, ChainEntry tip) throws RejectedException {
-        transactionRules.check(transaction);
-        if (transaction.isCoinbase()) {
-            throw RejectedException.invalid("coinbase");
-        }
-        if (transaction.weight() > MAX_TRANSACTION_WEIGHT) {
-            throw RejectedException.invalid("tx-size");
-        }
+        rules.check(transaction);
+        invalidIf(transaction.isCoinbase(), "coinbase");
+        invalidIf(transaction.weight() > MAX_TRANSACTION_WEIGHT, "tx-size");
         int height = tip.height() + 1;
-        if (!TransactionRules.isFinal(transaction, height, tip.medianTimePast())) {
-            throw RejectedException.invalid("non-final");
-        }
-        if (entries.containsKey(transaction.txid())) {
-            throw RejectedException.invalid("txn-already-in-mempool");
-        }
+        invalidIf(!TransactionRules.isFinal(transaction, height, tip.medianTimePast()), "non-final");
+        invalidIf(entries.containsKey(transaction.txid()), "txn-already-in-mempool");
         Set<MempoolEntry> rivals = rivals(transaction);
-        if (!rivals.isEmpty() && !(replaces && rivals.stream().noneMatch(this::hasChild))) {
-            throw RejectedException.invalid("txn-mempool-conflict");
-        }
+        invalidIf(
+                !rivals.isEmpty() && !(replaces && rivals.stream().noneMatch(this::hasChild)), "txn-mempool-conflict");
         CoinView view = outPoint -> {
             MempoolEntry spender = spenderOf(outPoint);
             return spender == null || rivals.contains(spender) ? findSpentOrNot(outPoint) : null;
         };
-        long fee = spendRules.checkInputs(transaction, view, height);
+        long fee = rules.checkInputs(transaction, view, height);
         long replaced = rivals.stream().mapToLong(MempoolEntry::fee).sum();
-        if (!rivals.isEmpty() && fee < replaced + RelayRules.virtualBytes(transaction)) {
-            throw RejectedException.invalid("insufficient fee");
-        }
-        String fault = SpendRules.checkScripts(transaction, view);
-        if (!fault.isEmpty()) {
-            throw RejectedException.invalid("mempool-script-verify-flag-failed (" + fault + ")");
-        }
-        if (entries.size() >= MAX_TRANSACTIONS) {
-            throw RejectedException.invalid("mempool full");
-        }
+        invalidIf(!rivals.isEmpty() && fee < replaced + RelayRules.virtualBytes(transaction), "insufficient fee");
+        TransactionRules.checkScripts(transaction, view, "mempool");
+        invalidIf(entries.size() >= MAX_TRANSACTIONS, "mempool full");
         return new MempoolEntry(transaction, fee, Scripts.signatureOperationCost(transaction));
     }
 

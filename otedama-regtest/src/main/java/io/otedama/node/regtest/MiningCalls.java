@@ -74,7 +74,7 @@ final class MiningCalls {
         }
         List<String> given = new ArrayList<>();
         rules.forEach(rule -> given.add(rule.asText()));
-        if (chain.read(s -> s.consensus().isLitecoin()) && !given.containsAll(List.of("segwit", "mweb"))) {
+        if (chain.consensus.isLitecoin() && !given.containsAll(List.of("segwit", "mweb"))) {
             throw new RpcError(
                     RpcError.BAD_PARAMETER,
                     "getblocktemplate must be called with the segwit & mweb rule sets"
@@ -95,9 +95,9 @@ final class MiningCalls {
             return;
         }
         try {
-            long start = chain.nanoTime();
+            long start = chain.clock.nanoTime();
             while (!chain.awaitTipChange(tip, WAKE_UP)) {
-                boolean paused = chain.nanoTime() - start >= mempoolPauseNs;
+                boolean paused = chain.clock.nanoTime() - start >= mempoolPauseNs;
                 if (paused && !chain.read(ChainState::template).longPollId().endsWith(tip + sequence)) {
                     return;
                 }
@@ -109,7 +109,7 @@ final class MiningCalls {
 
     private JsonNode propose(String hex) {
         RegtestBlock block = decode(new RpcArguments(Json.array().add(hex)));
-        String fault = chain.read(s -> s.propose(block));
+        String fault = chain.read(s -> s.tree().propose(block, s.nowSeconds()));
         return fault.isEmpty() ? Json.nothing() : Json.text(fault);
     }
 

@@ -6,6 +6,7 @@ import io.otedama.node.regtest.rpc.RpcMethod;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * The wallet's calls as daemons have them that descend from Bitcoin Core 0.14, such as Dogecoin's and Pepecoin's. Any thread.
@@ -41,15 +42,11 @@ final class OlderCalls {
         change(methods, "gettransaction", answer -> answer.remove("blockheight"));
     }
 
-    private interface Change {
-        void on(ObjectNode answer);
-    }
-
-    private static void change(Map<String, RpcMethod> methods, String name, Change change) {
+    private static void change(Map<String, RpcMethod> methods, String name, Consumer<ObjectNode> change) {
         RpcMethod today = Objects.requireNonNull(methods.get(name), name);
         methods.put(name, arguments -> {
             ObjectNode answer = (ObjectNode) today.call(arguments);
-            change.on(answer);
+            change.accept(answer);
             return answer;
         });
     }

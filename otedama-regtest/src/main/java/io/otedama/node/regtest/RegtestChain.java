@@ -3,6 +3,7 @@ package io.otedama.node.regtest;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.spi.PoolClock;
 import io.otedama.spi.SubmitResult;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,37 +40,29 @@ import org.jspecify.annotations.Nullable;
 public final class RegtestChain implements AutoCloseable {
     private static final int MINING_ATTEMPTS = 1_000;
 
+    final Consensus consensus;
+    final PoolClock clock;
+
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final List<RegtestListener> listeners = new CopyOnWriteArrayList<>();
     private final ChainState state;
-    private final ChainStore store;
-    private final Network network;
+
     private final BlockForge forge;
-    private final LongSupplier nanoTime;
+
     private final byte[] ownScript;
 
     /** A change that could not be written down ends it all: what is on the disk and what we believe differ then. */
     private @Nullable UncheckedIOException failure;
 
-    private RegtestChain(ChainState state, ChainStore store, BlockForge forge, LongSupplier nanoTime) {
-        this.state = state;
-        this.store = store;
-        this.network = state.consensus().network();
-        this.forge = forge;
-        this.nanoTime = nanoTime;
+    /** A new chain, or the one that the log knows. */
+    RegtestChain(ChainSettings settings, @Nullable ChainLog log) {
+        this.state = new ChainState(settings, log);
+        this.consensus = settings.consensus();
+        this.forge = new BlockForge(settings.proofOfWork(), consensus, state.begin());
+        this.clock = settings.clock();
         HashLock own = state.walletLocks().size() > 0 ? state.walletLocks().get(0) : state.newKey();
         this.ownScript = own.outputScript().clone();
-    }
-
-    /** A new chain, or the one that the store knows. */
-    static RegtestChain open(ChainSettings settings, ChainStore store) {
-        ChainState state = new ChainState(settings, store);
-        ChainReplay replay = new ChainReplay(state);
-        store.replay(replay);
-        state.begin();
-        BlockForge forge = new BlockForge(settings.proofOfWork(), settings.consensus(), replay.starts());
-        return new RegtestChain(state, store, forge, settings.clock()::nanoTime);
     }
 
     /** A Bitcoin regtest chain unless told otherwise. */
@@ -79,7 +71,7 @@ public final class RegtestChain implements AutoCloseable {
     }
 
     public Network network() {
-        return network;
+        return consensus.network();
     }
 
     /**
@@ -98,12 +90,7 @@ public final class RegtestChain implements AutoCloseable {
 
     /** The next block, for a header of another chain to solve. */
     RegtestBlock auxBlock(byte[] outputScript) {
-        return forge.unsolved(
-                read(ChainState::plan), outputScript, read(s -> s.consensus().mergedVersion()));
-    }
-
-    boolean isMerged() {
-        return read(s -> s.consensus().isMerged());
+        return forge.unsolved(read(ChainState::plan), outputScript, consensus.mergedVersion());
     }
 
     /** Judges a block; see {@link #submitBlock}. */
@@ -249,11 +236,6 @@ public final class RegtestChain implements AutoCloseable {
         return await(s -> s.tip().height() >= height, timeout);
     }
 
-    /** The chain's clock. */
-    long nanoTime() {
-        return nanoTime.getAsLong();
-    }
-
     /** Looks at the state, locked. */
     <T> T read(Function<ChainState, T> reader) {
         lock.lock();
@@ -314,7 +296,7 @@ public final class RegtestChain implements AutoCloseable {
     public void close() {
         lock.lock();
         try {
-            store.close();
+            state.close();
         } finally {
             lock.unlock();
         }

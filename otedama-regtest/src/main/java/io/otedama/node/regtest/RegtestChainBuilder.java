@@ -177,13 +177,13 @@ public final class RegtestChainBuilder {
 
     private RegtestChain open(ChainSettings settings) {
         if (directory == null) {
-            return RegtestChain.open(settings, ChainStore.NONE);
+            return new RegtestChain(settings, null);
         }
-        ChainStore store = ChainLog.open(directory, settings.identity());
+        ChainLog log = ChainLog.open(directory, settings.identity());
         try {
-            return RegtestChain.open(settings, store);
+            return new RegtestChain(settings, log);
         } catch (RuntimeException e) {
-            store.close();
+            log.close();
             throw e;
         }
     }

@@ -66,17 +66,16 @@ public final class RegtestServer implements AutoCloseable {
         new MiningCalls(chain, mempoolPause).register(methods);
         new ChainCalls(chain).register(methods);
         new RawTransactionCalls(chain).register(methods);
-        if (chain.isMerged()) {
+        if (chain.consensus.isMerged()) {
             new AuxBlockCalls(chain).register(methods);
         }
         new WalletCalls(chain).register(methods);
-        Consensus consensus = chain.read(ChainState::consensus);
-        if (consensus.isOlder()) {
+        if (chain.consensus.isOlder()) {
             OlderCalls.register(methods);
         }
         methods.put("help", a -> Json.nothing());
         List<String> names = methods.keySet().stream().sorted().toList();
-        methods.put("help", a -> help(names, Funding.options(consensus), a));
+        methods.put("help", a -> help(names, Funding.options(chain.consensus), a));
         http.createContext("/", new RpcEndpoint(user, password, new RpcMethods(methods), faults));
         http.setExecutor(threads);
         Thread starter =
@@ -210,7 +209,7 @@ public final class RegtestServer implements AutoCloseable {
     /** Stops serving, drops every connection, ends every thread. Repeatable. */
     @Override
     public void close() {
-        faults.close();
+
         threads.shutdownNow();
         http.stop(0);
         if (!Threads.finish(threads, 10_000) && !Thread.currentThread().isInterrupted()) {

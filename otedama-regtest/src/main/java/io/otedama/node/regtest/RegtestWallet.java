@@ -2,6 +2,7 @@ package io.otedama.node.regtest;
 
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
 import io.otedama.node.regtest.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +23,7 @@ final class RegtestWallet {
 
     private final ChainState state;
     private final Set<OutPoint> locked = new LinkedHashSet<>();
-    private final Map<Hash256, RegtestTransaction> sent = new LinkedHashMap<>();
+    private final Map<Hash256, RegtestTransaction> sent = RecentMap.byAge(MAX_REMEMBERED);
 
     private final WalletLock keys;
 
@@ -105,9 +106,7 @@ final class RegtestWallet {
     /** Keeps a transaction that was sent, so that it is known even after a reorganisation has dropped it. */
     void remember(RegtestTransaction transaction) {
         sent.put(transaction.txid(), transaction);
-        if (sent.size() > MAX_REMEMBERED) {
-            sent.remove(sent.keySet().iterator().next());
-        }
+
         if (!state.consensus().isOlder()) {
             transaction.inputs().forEach(input -> locked.remove(input.previous()));
         }

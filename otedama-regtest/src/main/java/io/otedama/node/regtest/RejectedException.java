@@ -16,9 +16,18 @@ final class RejectedException extends Exception {
         return new RejectedException(reason, false);
     }
 
+    /** A rule: as {@link #invalid} when it is broken. */
+    static void invalidIf(boolean broken, String reason) throws RejectedException {
+        if (broken) {
+            throw invalid(reason);
+        }
+    }
+
     /** These bytes are wrong, but other bytes with the same block hash may be right: the hash is not condemned. */
-    static RejectedException mutated(String reason) {
-        return new RejectedException(reason, true);
+    static void mutatedIf(boolean broken, String reason) throws RejectedException {
+        if (broken) {
+            throw new RejectedException(reason, true);
+        }
     }
 
     boolean isMutated() {

@@ -1,5 +1,7 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.RejectedException.invalidIf;
+
 import io.otedama.chain.CompactSize;
 
 /** What nodes do not pass on although a block may contain it: outputs that are not worth spending, and too small fees. */
@@ -26,28 +28,20 @@ final class RelayRules {
     private static final int SPEND_BYTES = 148;
     private static final int WITNESS_SPEND_BYTES = 67;
 
-    private final long dustFeePerByte;
-    private final boolean older;
+    private RelayRules() {}
 
-    RelayRules(Consensus consensus) {
-        this.older = consensus.isOlder();
-        this.dustFeePerByte = consensus.isLitecoin() ? LITECOIN_DUST_FEE_PER_BYTE : DUST_FEE_PER_BYTE;
-    }
-
-    void check(MempoolEntry entry) throws RejectedException {
+    static void check(MempoolEntry entry, Consensus consensus) throws RejectedException {
         RegtestTransaction transaction = entry.transaction();
         for (TxOutput output : transaction.outputs()) {
-            if (!Scripts.isUnspendable(output.script()) && output.value() < dustLimit(output.script())) {
-                throw RejectedException.invalid("dust");
-            }
+            invalidIf(
+                    !Scripts.isUnspendable(output.script()) && output.value() < dustLimit(output.script(), consensus),
+                    "dust");
         }
         long least = MIN_FEE_PER_BYTE * virtualBytes(transaction);
-        if (older && entry.fee() < virtualBytes(transaction) * OLDER_FEE_PER_KILOBYTE / 1_000) {
-            throw RejectedException.invalid("insufficient priority");
-        }
-        if (entry.fee() < least) {
-            throw RejectedException.invalid("min relay fee not met, " + entry.fee() + " < " + least);
-        }
+        invalidIf(
+                consensus.isOlder() && entry.fee() < virtualBytes(transaction) * OLDER_FEE_PER_KILOBYTE / 1_000,
+                "insufficient priority");
+        invalidIf(entry.fee() < least, "min relay fee not met, " + entry.fee() + " < " + least);
     }
 
     static long virtualBytes(RegtestTransaction transaction) {
@@ -55,11 +49,12 @@ final class RelayRules {
     }
 
     /** GetDustThreshold of Bitcoin Core: 294 for P2WPKH, 330 for P2WSH and P2TR, 540 for P2SH, 546 for P2PKH; Litecoin tenfold. */
-    private long dustLimit(byte[] script) {
-        if (older) {
+    private static long dustLimit(byte[] script, Consensus consensus) {
+        if (consensus.isOlder()) {
             return OLDER_HARD_DUST;
         }
         int size = AMOUNT_BYTES + CompactSize.size(script.length) + script.length;
-        return dustFeePerByte * (size + (Scripts.isWitnessProgram(script) ? WITNESS_SPEND_BYTES : SPEND_BYTES));
+        long feePerByte = consensus.isLitecoin() ? LITECOIN_DUST_FEE_PER_BYTE : DUST_FEE_PER_BYTE;
+        return feePerByte * (size + (Scripts.isWitnessProgram(script) ? WITNESS_SPEND_BYTES : SPEND_BYTES));
     }
 }

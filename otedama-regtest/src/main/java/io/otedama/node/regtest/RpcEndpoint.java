@@ -3,6 +3,7 @@ package io.otedama.node.regtest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import io.otedama.internal.Threads;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcError;
 import io.otedama.node.regtest.rpc.RpcMethods;
@@ -70,7 +71,9 @@ final class RpcEndpoint implements HttpHandler {
             return;
         }
         RpcFaults.Fault fault = faults.next(request.path("method").asText(""));
-        faults.delay(fault);
+        if (!fault.delay().isZero() && !Threads.sleep(fault.delay().toMillis())) {
+            return; // the server closes
+        }
         RpcMethods.Answer answer = answer(request, fault);
         if (!fault.dropped()) {
             send(exchange, answer);

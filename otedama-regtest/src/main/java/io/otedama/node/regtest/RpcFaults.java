@@ -8,8 +8,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** What is to go wrong with the next calls of a method, in the order it was asked for. Any thread. */
@@ -18,7 +16,7 @@ final class RpcFaults {
     static final int MAX_WAITING = 10_000;
 
     private final Map<String, Deque<Fault>> waiting = new HashMap<>();
-    private final CountDownLatch closed = new CountDownLatch(1);
+
     private volatile Set<String> forbidden = Set.of();
     private int count;
 
@@ -70,16 +68,5 @@ final class RpcFaults {
         }
         count--;
         return fault;
-    }
-
-    /** Waits as long as a fault says; returns early when the server closes. */
-    void delay(Fault fault) throws InterruptedException {
-        if (!fault.delay().isZero() && closed.await(fault.delay().toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new InterruptedException("the server closes");
-        }
-    }
-
-    void close() {
-        closed.countDown();
     }
 }

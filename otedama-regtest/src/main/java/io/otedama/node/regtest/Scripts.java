@@ -1,7 +1,6 @@
 package io.otedama.node.regtest;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.otedama.internal.Sha256;
 
 /** The few script forms this chain makes, and the counting of signature operations in any script. */
 final class Scripts {
@@ -37,7 +36,7 @@ final class Scripts {
     static byte[] witnessScriptHash(byte[] witnessScript) {
         return new ByteWriter()
                 .writeByte(0)
-                .writeVarBytes(sha256(witnessScript))
+                .writeVarBytes(Sha256.of(witnessScript))
                 .toBytes();
     }
 
@@ -45,7 +44,7 @@ final class Scripts {
     static byte[] scriptHash(byte[] script) {
         return new ByteWriter()
                 .writeByte(0xa9)
-                .writeVarBytes(Ripemd160.of(sha256(script)))
+                .writeVarBytes(Ripemd160.of(Sha256.of(script)))
                 .writeByte(0x87)
                 .toBytes();
     }
@@ -152,13 +151,5 @@ final class Scripts {
             value |= (script[at + i] & 0xffL) << (8 * i);
         }
         return value;
-    }
-
-    static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

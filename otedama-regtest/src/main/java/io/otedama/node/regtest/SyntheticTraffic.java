@@ -4,6 +4,7 @@ import io.otedama.chain.Amount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 
 /**
@@ -58,7 +59,7 @@ final class SyntheticTraffic {
         }
         RegtestTransaction faucet = new RegtestTransaction(2, List.of(), outputs, 0);
         for (int i = 0; i < count; i++) {
-            coins.mint(
+            coins.put(
                     new OutPoint(faucet.txid(), i),
                     new Coin(COIN_VALUE, outputs.get(i).script(), 0, false));
         }
@@ -128,10 +129,7 @@ final class SyntheticTraffic {
         List<TxInput> inputs = new ArrayList<>();
         long sum = 0;
         for (OutPoint source : sources) {
-            Coin coin = mempool.find(source);
-            if (coin == null) {
-                throw new IllegalStateException(source + " was chosen and is not there");
-            }
+            Coin coin = Objects.requireNonNull(mempool.find(source));
             HashLock lock = locks.find(coin.script());
             TxInput input = new TxInput(source, new byte[0], SEQUENCE, List.of());
             inputs.add(lock == null ? input : lock.open(input));

@@ -1,64 +1,47 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.RejectedException.invalidIf;
+
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 
-/** What a transaction must be by itself, whatever it spends. */
-final class TransactionRules {
+/** What a transaction must be: by itself ({@link #check}), and to spend what it names. */
+record TransactionRules(Consensus consensus) {
     private static final int MIN_COINBASE_SCRIPT = 2;
     private static final int MAX_COINBASE_SCRIPT = 100;
     private static final long LOCK_TIME_THRESHOLD = 500_000_000L;
 
-    private final Consensus consensus;
-
-    TransactionRules(Consensus consensus) {
-        this.consensus = consensus;
-    }
-
     void check(RegtestTransaction transaction) throws RejectedException {
-        if (transaction.inputs().isEmpty()) {
-            throw RejectedException.invalid("bad-txns-vin-empty");
-        }
-        if (transaction.outputs().isEmpty()) {
-            throw RejectedException.invalid("bad-txns-vout-empty");
-        }
-        if ((long) transaction.baseBytes() * RegtestTransaction.WITNESS_SCALE > Consensus.MAX_BLOCK_WEIGHT) {
-            throw RejectedException.invalid("bad-txns-oversize");
-        }
+        invalidIf(transaction.inputs().isEmpty(), "bad-txns-vin-empty");
+        invalidIf(transaction.outputs().isEmpty(), "bad-txns-vout-empty");
+        invalidIf(
+                (long) transaction.baseBytes() * RegtestTransaction.WITNESS_SCALE > Consensus.MAX_BLOCK_WEIGHT,
+                "bad-txns-oversize");
         checkOutputs(transaction);
-        checkInputs(transaction);
+        checkOutPoints(transaction);
     }
 
     private void checkOutputs(RegtestTransaction transaction) throws RejectedException {
         long sum = 0;
         for (TxOutput output : transaction.outputs()) {
-            if (output.value() < 0) {
-                throw RejectedException.invalid("bad-txns-vout-negative");
-            }
-            if (output.value() > consensus.maxMoney()) {
-                throw RejectedException.invalid("bad-txns-vout-toolarge");
-            }
+            invalidIf(output.value() < 0, "bad-txns-vout-negative");
+            invalidIf(output.value() > consensus.maxMoney(), "bad-txns-vout-toolarge");
             sum += output.value();
-            if (!consensus.isMoney(sum)) {
-                throw RejectedException.invalid("bad-txns-txouttotal-toolarge");
-            }
+            invalidIf(!consensus.isMoney(sum), "bad-txns-txouttotal-toolarge");
         }
     }
 
-    private static void checkInputs(RegtestTransaction transaction) throws RejectedException {
+    private static void checkOutPoints(RegtestTransaction transaction) throws RejectedException {
         Set<OutPoint> seen = new HashSet<>();
         for (TxInput input : transaction.inputs()) {
-            if (!seen.add(input.previous())) {
-                throw RejectedException.invalid("bad-txns-inputs-duplicate");
-            }
+            invalidIf(!seen.add(input.previous()), "bad-txns-inputs-duplicate");
         }
         if (transaction.isCoinbase()) {
             int length = transaction.inputs().get(0).script().length;
-            if (length < MIN_COINBASE_SCRIPT || length > MAX_COINBASE_SCRIPT) {
-                throw RejectedException.invalid("bad-cb-length");
-            }
-        } else if (seen.contains(OutPoint.NONE)) {
-            throw RejectedException.invalid("bad-txns-prevout-null");
+            invalidIf(length < MIN_COINBASE_SCRIPT || length > MAX_COINBASE_SCRIPT, "bad-cb-length");
+        } else {
+            invalidIf(seen.contains(OutPoint.NONE), "bad-txns-prevout-null");
         }
     }
 
@@ -69,5 +52,56 @@ final class TransactionRules {
         return lock == 0
                 || passed
                 || transaction.inputs().stream().allMatch(input -> input.sequence() == TxInput.FINAL_SEQUENCE);
+    }
+
+    /**
+     * Checks that every input exists, is mature and carries enough.
+     *
+     * @param height of the block that is to contain the transaction
+     * @return the fee in base units
+     */
+    long checkInputs(RegtestTransaction transaction, CoinView coins, int height) throws RejectedException {
+        boolean missing = transaction.inputs().stream().anyMatch(input -> coins.find(input.previous()) == null);
+        invalidIf(missing, "bad-txns-inputs-missingorspent");
+        long sum = 0;
+        for (TxInput input : transaction.inputs()) {
+            Coin coin = Objects.requireNonNull(coins.find(input.previous()));
+            invalidIf(!consensus.isMature(coin, height), "bad-txns-premature-spend-of-coinbase");
+            sum += coin.value();
+            invalidIf(!consensus.isMoney(sum), "bad-txns-inputvalues-outofrange");
+        }
+        invalidIf(sum < transaction.outputValue(), "bad-txns-in-belowout");
+        return sum - transaction.outputValue();
+    }
+
+    /**
+     * Checks that every input, which {@link #checkInputs} has found, may be spent this way.
+     *
+     * @param where {@code block} or {@code mempool}, with which Bitcoin Core's word begins
+     */
+    static void checkScripts(RegtestTransaction transaction, CoinView coins, String where) throws RejectedException {
+        for (TxInput input : transaction.inputs()) {
+            String fault = checkScript(
+                    Objects.requireNonNull(coins.find(input.previous())).script(), input);
+            invalidIf(!fault.isEmpty(), where + "-script-verify-flag-failed (" + fault + ")");
+        }
+    }
+
+    private static String checkScript(byte[] outputScript, TxInput input) {
+        if (Scripts.isWitnessScriptHash(outputScript)) {
+            return input.script().length > 0
+                    ? "Witness requires empty scriptSig"
+                    : HashLock.check(outputScript, input.witness());
+        }
+        if (Scripts.isScriptHash(outputScript)) {
+            return HashLock.checkScript(outputScript, input);
+        }
+        if (!Scripts.isAnyoneCanSpend(outputScript)) {
+            return "Script is of a kind that this chain cannot check";
+        }
+        if (input.script().length > 0) {
+            return "Stack size must be exactly one after execution";
+        }
+        return input.witness().isEmpty() ? "" : "Witness provided for non-witness script";
     }
 }

@@ -1,5 +1,7 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.RejectedException.mutatedIf;
+
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.MerkleTree;
@@ -34,21 +36,17 @@ final class WitnessCommitment {
     static void check(RegtestBlock block, boolean segwit) throws RejectedException {
         byte[] script = segwit ? find(block.coinbase()) : new byte[0];
         if (script.length == 0) {
-            if (block.transactions().stream().anyMatch(RegtestTransaction::hasWitness)) {
-                throw RejectedException.mutated("unexpected-witness");
-            }
+            mutatedIf(block.transactions().stream().anyMatch(RegtestTransaction::hasWitness), "unexpected-witness");
             return;
         }
         List<byte[]> witness = block.coinbase().inputs().get(0).witness();
-        if (witness.size() != 1 || witness.get(0).length != RESERVED_BYTES) {
-            throw RejectedException.mutated("bad-witness-nonce-size");
-        }
+        mutatedIf(witness.size() != 1 || witness.get(0).length != RESERVED_BYTES, "bad-witness-nonce-size");
         List<RegtestTransaction> others =
                 block.transactions().subList(1, block.transactions().size());
         byte[] expected = commitment(others, witness.get(0));
-        if (!Arrays.equals(expected, Arrays.copyOfRange(script, PREFIX.length, SCRIPT_BYTES))) {
-            throw RejectedException.mutated("bad-witness-merkle-match");
-        }
+        mutatedIf(
+                !Arrays.equals(expected, Arrays.copyOfRange(script, PREFIX.length, SCRIPT_BYTES)),
+                "bad-witness-merkle-match");
     }
 
     /** The last output that looks like a commitment, as BIP141 wants; empty without one. */

@@ -4,20 +4,20 @@
  * <pre>
  *   pool's node adapter
  *        | JSON-RPC over loopback HTTP
- *   RegtestServer -> RpcEndpoint (auth, limits, RpcFaults) -> RpcMethods -> MiningCalls, ChainCalls, WalletCalls, ...
+ *   RegtestServer -> RpcEndpoint (auth, limits, RpcFaults) -> rpc.RpcMethods -> MiningCalls, ChainCalls, WalletCalls, ...
  *        |
  *   RegtestChain                 the chain's own miner (BlockForge), the one lock, waiting, listeners
  *        |
  *   ChainState                   everything below is guarded by that lock
  *        |-- BlockTree           known headers; judges a block in Bitcoin Core's order
- *        |     |-- HeaderRules, BlockRules, TransactionRules, WitnessCommitment
+ *        |     |-- BlockRules, TransactionRules, WitnessCommitment
  *        |     `-- BestChain     most work wins; reorganises; ChainIndex: where each transaction is
- *        |           `-- BlockConnector -> SpendRules -> CoinSet (unspent outputs, undo)
+ *        |           `-- CoinSet (unspent outputs, undo)
  *        |-- Mempool             waiting transactions, parents first
  *        |     `-- SyntheticTraffic   makes them, from a seed
  *        |-- TemplateSnapshot    the next block
  *        |-- RegtestWallet       keys, locked coins, what was sent; WalletLock: its passphrase
- *        `-- ChainStore          what must outlive the process: ChainLog -> RecordFile; at start ChainReplay
+ *        `-- ChainLog            what must outlive the process; ChainState replays it at the start
  * </pre>
  *
  * <p>Coins that can be spent are hash locks ({@code OP_SHA256 hash OP_EQUAL} in P2WSH) or anyone-can-spend outputs: both
