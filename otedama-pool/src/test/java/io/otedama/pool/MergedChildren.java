@@ -11,7 +11,7 @@ import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.node.wallet.CoreWallet;
 import io.otedama.payment.PaymentPolicy;
-import io.otedama.pool.demo.DemoCoin;
+import io.otedama.pool.demo.DemoDaemon;
 import io.otedama.pool.testkit.FreePort;
 import io.otedama.pow.ScryptProofOfWork;
 import java.io.IOException;
@@ -93,7 +93,7 @@ final class MergedChildren implements AutoCloseable {
     }
 
     private static Network network(String name) {
-        return DemoCoin.withMaturity(Network.named(name).orElseThrow(), MATURITY);
+        return DemoDaemon.withMaturity(Network.named(name).orElseThrow(), MATURITY);
     }
 
     private static Network withScrypt(Network network, int chainId) {

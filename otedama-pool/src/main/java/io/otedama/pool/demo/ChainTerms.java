@@ -39,9 +39,7 @@ public record ChainTerms(int bits, int maturity) {
         }
         Path file = DataDirectory.chainTerms(data);
         try {
-            if (!Files.isDirectory(data)) { // Java before 17.0.14 refuses a link to one
-                Files.createDirectories(data);
-            }
+            WholeFile.makeDirectory(data);
             if (Files.exists(file)) {
                 ChainTerms known = read(file);
                 return maturity == null ? known : new ChainTerms(known.bits, maturity);

@@ -4,9 +4,13 @@ import io.otedama.MergedCoinStatus;
 import io.otedama.Pool;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
+import io.otedama.WorkerSnapshot;
+import io.otedama.chain.Amount;
+import io.otedama.chain.Network;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.LiveLine;
 import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.console.TextTable;
 import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.MergedSettings;
@@ -14,50 +18,38 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One demo, from the first hash to the summary.
+ * The demo of one pool, from the first hash to the summary.
  *
  * <pre>
- *   DemoMiners (V1, V2, …) --TCP--&gt; StratumServer -- Pool -- CoreNode --HTTP--&gt; RegtestServer -- DemoChain
+ *   DemoMiners (V1, V2, …) --TCP--&gt; StratumServer -- Pool -- CoreNode --HTTP--&gt; DemoDaemon -- DemoChain
  * </pre>
  */
-final class Demo {
+final class Demo extends DemoRun {
     private static final Logger LOG = LoggerFactory.getLogger(Demo.class);
 
     /** A block should be visible, and three of them should not bore. */
     private static final long MILLIS_PER_BLOCK = 1_200;
 
-    private static final long REDRAW_MS = 500;
     private static final Duration SETTLE = Duration.ofSeconds(20);
 
-    private final DemoSettings settings;
-    private final CommandOutput output;
-    private final StopSignal stop;
-    private final MiningGate gate;
-    private final LiveLine live;
+    /** What is mined along: Namecoin's chain beside Bitcoin's, Dogecoin's beside Litecoin's. */
+    private static final List<String> MERGED = List.of("namecoin-regtest", "dogecoin-regtest");
 
     Demo(DemoSettings settings, CommandOutput output, StopSignal stop) {
-        this.settings = settings;
-        this.output = output;
-        this.stop = stop;
-        this.gate = new MiningGate(settings.algorithm());
-        this.live = new LiveLine(output, settings.algorithm().shareMultiplier());
+        super(settings, MILLIS_PER_BLOCK, output, stop);
     }
 
     /** Returns the exit code. */
     int run() {
-        ChainTerms terms = ChainTerms.of(
-                settings.pool().data(), settings.maturity(), () -> bits(settings, settings.miners(), MILLIS_PER_BLOCK));
-        try (DemoChain chain = DemoChain.open(settings, terms, gate);
-                DemoCoin coin = settings.merged() ? DemoCoin.open(settings, terms) : null) {
-            List<MergedSettings> coins = coin == null ? List.of() : List.of(coin.settings());
+        ChainTerms terms = terms(settings.pool().data(), settings.miners());
+        try (DemoChain chain = new DemoChain(settings, terms, gate);
+                DemoDaemon coin = settings.merged() ? openMerged(terms) : null) {
+            List<MergedSettings> coins = coin == null ? List.of() : List.of(settingsOf(coin));
             PoolRun run =
                     new PoolRun(PoolAssembly.of(settings.on(chain, terms, Map.of("merged", coins))), output, stop);
             List<MergedCoinStatus> merged = List.of();
@@ -66,67 +58,63 @@ final class Demo {
             try (run) {
                 if (run.start()) {
                     first = run.pool().snapshot();
-                    last = mine(run, chain, coin == null ? "" : coin.ticker());
+                    last = mine(
+                            run,
+                            chain,
+                            coin == null
+                                    ? ""
+                                    : coin.server().chain().network().rules().ticker());
                     merged = run.pool().merged();
                 }
             }
             if (first != null && last != null) {
-                DemoSummary.table(output, last, chain);
-                merged.forEach(other -> output.contract(DemoCoin.line(other)));
-                output.contract(DemoSummary.line(
-                        chain.blocks(),
-                        LiveLine.accepted(last) - LiveLine.accepted(first),
-                        LiveLine.rejected(last) - LiveLine.rejected(first),
-                        chain.paid()));
+                table(last, chain);
+                for (MergedCoinStatus other : merged) {
+                    output.contract("merged: chain=" + other.chain() + " blocks="
+                            + other.blocks().size() + " paid=" + other.paid());
+                }
+                long accepted = LiveLine.accepted(last) - LiveLine.accepted(first);
+                lastLine(chain.blocks(), accepted, LiveLine.rejected(last) - LiveLine.rejected(first), chain.paid());
             }
             return run.exitCode();
         }
     }
 
-    /** How hard blocks must be on this machine. */
-    static int bits(DemoSettings settings, int miners, long millisPerBlock) {
-        int threads = Math.max(1, Math.min(miners, Runtime.getRuntime().availableProcessors()));
-        long hashesPerSecond = HashSpeed.measure(settings.algorithm(), threads);
-        LOG.info("this machine mines {}", LiveLine.hashrate((double) hashesPerSecond));
-        return HashSpeed.bitsFor(hashesPerSecond * millisPerBlock / 1_000);
+    /** A second chain, as hard as the first. */
+    private DemoDaemon openMerged(ChainTerms terms) {
+        Network coin = MERGED.stream()
+                .map(name -> Network.named(name).orElseThrow())
+                .filter(network ->
+                        network.algorithm().equals(settings.algorithm().name()))
+                .findFirst()
+                .orElseThrow();
+        return DemoDaemon.open(
+                coin, settings.algorithm(), terms, settings.pool().data(), 0);
+    }
+
+    /** As {@code pool.yaml} would say it. */
+    private static MergedSettings settingsOf(DemoDaemon coin) {
+        Network network = coin.server().chain().network();
+        return new MergedSettings("merged", network, List.of(coin.endpoint()), coin.newAddress(), coin.wallet());
     }
 
     /** Mines to the end and returns the pool's last numbers, or null when the pool failed. */
     private @Nullable PoolSnapshot mine(PoolRun run, DemoChain chain, String ticker) {
-        try (DemoMiners miners = new DemoMiners(
-                gate,
-                settings.miners(),
-                settings.pool().payout() != null,
-                ticker,
-                settings.pool().sv2() != null,
-                run.server())) {
+        try (DemoMiners miners = new DemoMiners(gate, settings, ticker, run.server())) {
             miners.start();
-            watch(run.pool(), chain, CompletableFuture.anyOf(run.ending(), chain.reached()));
+            CompletableFuture<?> end = CompletableFuture.anyOf(run.ending(), chain.reached);
+            while (!end.isDone() && !Thread.currentThread().isInterrupted()) {
+                pace.look(chain.height());
+                if (output.isTerminal() && run.pool().state() == PoolState.RUNNING) {
+                    live.show(run.pool().snapshot(), chain.blocks(), chain.paid());
+                }
+                DemoWaiting.await(REDRAW, end::isDone);
+            }
             gate.close();
             miners.finish();
             return settle(run.pool(), chain);
         } finally {
             live.end();
-        }
-    }
-
-    private void watch(Pool pool, DemoChain chain, CompletableFuture<?> end) {
-        DemoPace pace = new DemoPace(gate, MILLIS_PER_BLOCK, System::nanoTime);
-        while (!end.isDone()) {
-            pace.look(chain.height());
-            if (output.isTerminal() && pool.state() == PoolState.RUNNING) {
-                live.show(pool.snapshot(), chain.blocks(), chain.paid());
-            }
-            try {
-                end.get(REDRAW_MS, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException e) {
-                LOG.trace("still mining");
-            } catch (ExecutionException e) {
-                return;
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return;
-            }
         }
     }
 
@@ -142,5 +130,21 @@ final class Demo {
                     chain.paidEver());
         }
         return pool.snapshot();
+    }
+
+    /** For a person. */
+    private void table(PoolSnapshot pool, DemoChain chain) {
+        TextTable table = new TextTable("worker", ">accepted", ">refused", ">hashrate");
+        for (WorkerSnapshot worker : pool.workers()) {
+            String hashrate = LiveLine.hashrate(worker.hashrate().oneMinute());
+            table.row(worker.name(), worker.acceptedShares(), worker.rejectedShares(), hashrate);
+        }
+        String hashrate = LiveLine.hashrate(pool.hashrate().oneMinute());
+        table.row("all", LiveLine.accepted(pool), LiveLine.rejected(pool), hashrate);
+        output.note("");
+        table.lines().forEach(output::note);
+        output.note("");
+        output.note(chain.blocks() + " blocks in the chain (" + pool.network() + ", " + pool.algorithm() + "), reward "
+                + Amount.toCoins(chain.paid()) + ", height " + chain.height());
     }
 }

@@ -4,17 +4,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.node.regtest.RegtestBlock;
 import io.otedama.node.regtest.RegtestChain;
-import io.otedama.node.regtest.RegtestChainBuilder;
-import io.otedama.node.regtest.RegtestServer;
-import io.otedama.node.rpc.JsonRpcClient;
-import io.otedama.node.rpc.NodeEndpoint;
-import io.otedama.node.rpc.RpcLimits;
-import io.otedama.payment.PaymentPolicy;
-import io.otedama.pool.input.Problems;
-import io.otedama.pool.settings.DataDirectory;
-import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pow.ProofOfWork;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -34,78 +24,43 @@ public final class DemoChain implements AutoCloseable {
 
     private static final String LITECOIN_ADDRESS = "rltc1qw508d6qejxtdg4y5r3zarvary0c5xw7k693xs3";
 
-    public static final PaymentPolicy PAYMENTS = soon(PaymentPolicy.defaults());
+    final DemoDaemon daemon;
+    final RegtestChain chain;
 
-    private final String address;
+    /** The pool's. */
+    final String address;
+
+    /** Completes when the chain has taken as many blocks as it should. */
+    final CompletableFuture<Void> reached = new CompletableFuture<>();
+
     private final int goal;
     private final MiningGate gate;
-    private final RegtestChain chain;
-    private final RegtestServer server;
+
     private final long paidBefore;
-    private final CompletableFuture<Void> reached = new CompletableFuture<>();
+
     private int blocks;
     private long paid;
-
-    private DemoChain(RegtestChain chain, int goal, boolean pays, MiningGate gate) {
-        this.chain = chain;
-        this.goal = goal;
-        this.gate = gate;
-        this.paidBefore = paidBetween(0, chain.height());
-        chain.addListener(this::onTip);
-        this.server = RegtestServer.start(chain);
-        this.address = pays ? newAddress(server) : foreignAddress();
-    }
-
-    private String foreignAddress() {
-        return chain.network().bech32Prefix().equals(Network.LITECOIN_REGTEST.bech32Prefix())
-                ? LITECOIN_ADDRESS
-                : BITCOIN_ADDRESS;
-    }
-
-    /** Of the wallet behind a daemon. */
-    public static String newAddress(RegtestServer server) {
-        RpcLimits limits =
-                new RpcLimits(RpcLimits.CONNECT_TIMEOUT, Duration.ofSeconds(10), RpcLimits.MAX_RESPONSE_BYTES);
-        try (JsonRpcClient wallet = new JsonRpcClient(NodeEndpoint.parse(server.url()), limits)) {
-            return wallet.call("getnewaddress").textValue();
-        }
-    }
-
-    /** The wallet of the chain, out of which the demo pays its miners. */
-    PayingWallet wallet() {
-        return new PayingWallet(NodeEndpoint.parse(server.url()), PAYMENTS);
-    }
 
     /**
      * A new chain, or the one in the data directory. The gate closes after as many blocks as the settings say.
      *
      * @throws ConfigurationException when the directory holds another chain, is in use, or cannot be used
      */
-    static DemoChain open(DemoSettings settings, ChainTerms terms, MiningGate gate) {
-        ProofOfWork algorithm = settings.algorithm();
-        RegtestChainBuilder builder = RegtestChain.builder()
-                .network(network(algorithm))
-                .proofOfWork(algorithm)
-                .coinbaseMaturity(terms.maturity())
-                .walletSeed(1L + settings.number())
-                .bits(terms.bits());
-        if (settings.pool().data() != null) {
-            builder.directory(DataDirectory.chain(settings.pool().data()));
-        }
-        RegtestChain chain = build(builder);
+    DemoChain(DemoSettings settings, ChainTerms terms, MiningGate gate) {
+        Network network = network(settings.algorithm());
+        this.daemon = DemoDaemon.open(
+                network, settings.algorithm(), terms, settings.pool().data(), settings.number());
+        this.chain = daemon.server().chain();
+        this.goal = settings.blocks();
+        this.gate = gate;
+        this.paidBefore = paidBetween(0, chain.height());
+        chain.addListener(this::onTip);
+        String foreign = network.equals(Network.LITECOIN_REGTEST) ? LITECOIN_ADDRESS : BITCOIN_ADDRESS;
         try {
-            return new DemoChain(chain, settings.blocks(), settings.pool().payout() != null, gate);
+            this.address = settings.pool().payout() == null ? foreign : daemon.newAddress();
         } catch (RuntimeException e) {
-            chain.close();
+            daemon.close();
             throw e;
-        }
-    }
-
-    private static RegtestChain build(RegtestChainBuilder builder) {
-        try {
-            return builder.build();
-        } catch (ConfigurationException e) {
-            throw Problems.renamed(e, key -> key.equals("directory") ? "--data" : "--" + key);
         }
     }
 
@@ -141,21 +96,6 @@ public final class DemoChain implements AutoCloseable {
         }
     }
 
-    /** Where the pool finds its daemon, password included. */
-    String url() {
-        return server.url();
-    }
-
-    /** The pool's address. */
-    String address() {
-        return address;
-    }
-
-    /** Completes when the chain has taken as many blocks as it should. */
-    CompletableFuture<Void> reached() {
-        return reached.copy();
-    }
-
     /** Blocks of the pool that the chain took since it was opened. */
     synchronized int blocks() {
         return blocks;
@@ -179,25 +119,12 @@ public final class DemoChain implements AutoCloseable {
                 .sum();
     }
 
-    RegtestChain chain() {
-        return chain;
-    }
-
     int height() {
         return chain.height();
     }
 
     @Override
     public void close() {
-        try {
-            server.close();
-        } finally {
-            chain.close();
-        }
-    }
-
-    /** The demo pays soon and often: a person watches. */
-    public static PaymentPolicy soon(PaymentPolicy usual) {
-        return usual.withSchedule(Duration.ofSeconds(2), Duration.ofSeconds(1)).withConfirmations(1);
+        daemon.close();
     }
 }

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A demo of several pools that keep each other's chains equal.
@@ -33,32 +32,23 @@ import org.jspecify.annotations.Nullable;
  *   DemoMiners -- Pool 2 -- DemoChain
  * </pre>
  */
-final class DemoFederation {
+final class DemoFederation extends DemoRun {
     /** Each has a page, a chain and threads of its own. */
     static final int MAX_POOLS = 8;
 
     /** Twice as long as with one pool: chains should be equal most of the time. */
     private static final long MILLIS_PER_BLOCK = 2_400;
 
-    private static final Duration REDRAW = Duration.ofMillis(500);
     private static final Duration SETTLE = Duration.ofSeconds(3);
 
-    private final DemoSettings settings;
     private final int count;
-    private final CommandOutput output;
-    private final StopSignal stop;
-    private final MiningGate gate;
-    private final LiveLine live;
+
     private final List<DemoPool> pools = new ArrayList<>();
     private final List<DemoMiners> miners = new ArrayList<>();
 
     DemoFederation(DemoSettings settings, int count, CommandOutput output, StopSignal stop) {
-        this.settings = settings;
+        super(settings, MILLIS_PER_BLOCK, output, stop);
         this.count = count;
-        this.output = output;
-        this.stop = stop;
-        this.gate = new MiningGate(settings.algorithm());
-        this.live = new LiveLine(output, settings.algorithm().shareMultiplier());
     }
 
     /** Returns the exit code. */
@@ -81,10 +71,10 @@ final class DemoFederation {
 
     private int run(Path home) {
         try {
-            ChainTerms common = terms(0, null);
+            ChainTerms common = terms(settings.forPool(0).pool().data(), settings.miners() * count);
             for (int i = 0; i < count; i++) {
                 pools.add(new DemoPool(
-                        settings.forPool(i), terms(i, common), DataDirectory.demoPool(home, i), gate, output, stop));
+                        settings.forPool(i), termsOf(i, common), DataDirectory.demoPool(home, i), gate, output, stop));
             }
             int first = pools.get(0).chain().height();
             if (pools.stream().allMatch(pool -> pool.start(pools))) {
@@ -98,14 +88,9 @@ final class DemoFederation {
     }
 
     /** Blocks of one chain are good on another when both have the same terms. */
-    private ChainTerms terms(int place, @Nullable ChainTerms common) {
-        ChainTerms terms = ChainTerms.of(
-                settings.forPool(place).pool().data(),
-                settings.maturity(),
-                () -> common == null
-                        ? Demo.bits(settings, settings.miners() * count, MILLIS_PER_BLOCK)
-                        : common.bits());
-        if (common != null && terms.bits() != common.bits()) {
+    private ChainTerms termsOf(int place, ChainTerms common) {
+        ChainTerms terms = ChainTerms.of(settings.forPool(place).pool().data(), settings.maturity(), common::bits);
+        if (terms.bits() != common.bits()) {
             throw new ConfigurationException(
                     "--data",
                     "has chains of different difficulty for pool 1 and pool " + (place + 1),
@@ -115,17 +100,10 @@ final class DemoFederation {
     }
 
     private void mine(int first) {
-        for (DemoPool pool : pools) {
-            miners.add(new DemoMiners(
-                    gate,
-                    settings.miners(),
-                    settings.pool().payout() != null,
-                    "",
-                    settings.pool().sv2() != null,
-                    pool.run().server()));
-        }
+        pools.forEach(
+                pool -> miners.add(new DemoMiners(gate, settings, "", pool.run().server())));
         miners.forEach(DemoMiners::start);
-        DemoPace pace = new DemoPace(gate, MILLIS_PER_BLOCK, System::nanoTime);
+
         CompletableFuture<?> end = CompletableFuture.anyOf(
                 pools.stream().map(pool -> pool.run().ending()).toArray(CompletableFuture[]::new));
         while (!end.isDone() && !Thread.currentThread().isInterrupted() && !(isLongEnough(first) && isSettled())) {
@@ -185,6 +163,6 @@ final class DemoFederation {
         table.lines().forEach(output::note);
         DemoChain chain = pools.get(0).chain();
         int height = chain.height();
-        output.contract(DemoSummary.line(height - first, accepted, rejected, chain.paidBetween(first, height)));
+        lastLine(height - first, accepted, rejected, chain.paidBetween(first, height));
     }
 }

@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A machine of a pool on several, here a process of its own that runs the pool whenever it leads. Started and ended by one thread. */
 public final class DemoMember {
+    /** How the lines begin by which a member says where it listens. */
+    public static final String STRATUM = "stratum: listening on ";
+
+    public static final String HTTP = "http: listening on ";
+
     private static final long END_S = 20;
 
     private final String name;
@@ -111,9 +116,8 @@ public final class DemoMember {
                     .redirectError(ProcessBuilder.Redirect.appendTo(log))
                     .start();
             process = started;
-            Thread lines = Threads.of("otedama-member-" + name, () -> read(started));
-            lines.start();
-            reader = lines;
+            reader = Threads.of("otedama-member-" + name, () -> read(started));
+            reader.start();
             return started.pid();
         } catch (IOException e) {
             throw new PoolException("member " + name + " does not start: " + e.getMessage(), e);
@@ -138,12 +142,8 @@ public final class DemoMember {
     public void kill() {
         if (process != null && reader != null) {
             process.toHandle().destroyForcibly(); // the process itself would close what is being read
-            try {
-                process.waitFor();
-                reader.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            process.onExit().join();
+            Threads.awaitEnd(reader);
         }
     }
 
@@ -161,13 +161,11 @@ public final class DemoMember {
                             Long.toString(Objects.requireNonNull(process).pid()))
                     .redirectErrorStream(true)
                     .start();
-            if (kill.waitFor() != 0) {
+            if (kill.onExit().join().exitValue() != 0) {
                 throw new PoolException("member " + name + " does not take the signal " + signal);
             }
         } catch (IOException e) {
             throw new PoolException("this system has no command `kill`: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

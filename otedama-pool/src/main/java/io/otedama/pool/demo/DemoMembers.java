@@ -4,17 +4,16 @@ import io.otedama.chain.Difficulty;
 import io.otedama.error.PoolException;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.LiveLine;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.stratum.client.MinerCounts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,22 +28,15 @@ import org.jspecify.annotations.Nullable;
  *                       the others
  * </pre>
  */
-final class DemoMembers {
+final class DemoMembers extends DemoRun {
     static final int LEAST = 3;
     static final int MOST = 7;
 
     private static final long MILLIS_PER_BLOCK = 2_400;
-    private static final Duration REDRAW = Duration.ofMillis(500);
-    private static final String STRATUM = "stratum: listening on ";
-    private static final String HTTP = "http: listening on ";
 
-    private final DemoSettings settings;
     private final int count;
     private final @Nullable String payout;
-    private final CommandOutput output;
-    private final StopSignal stop;
-    private final MiningGate gate;
-    private final LiveLine live;
+
     private final List<DemoMember> members = new ArrayList<>();
     private volatile @Nullable InetSocketAddress leader;
     private @Nullable DemoMiners miners;
@@ -55,22 +47,17 @@ final class DemoMembers {
      * @param payout as the user wrote it
      */
     DemoMembers(DemoSettings settings, int count, @Nullable String payout, CommandOutput output, StopSignal stop) {
-        this.settings = settings;
+        super(settings, MILLIS_PER_BLOCK, output, stop);
         this.count = count;
         this.payout = payout;
-        this.output = output;
-        this.stop = stop;
-        this.gate = new MiningGate(settings.algorithm());
-        this.live = new LiveLine(output, settings.algorithm().shareMultiplier());
     }
 
     /** Returns the exit code. */
     int run() {
-        ChainTerms terms = ChainTerms.of(
-                null, settings.maturity(), () -> Demo.bits(settings, settings.miners(), MILLIS_PER_BLOCK));
+        ChainTerms terms = terms(null, settings.miners());
         try {
             Path home = Files.createTempDirectory("otedama-demo");
-            try (DemoChain chain = DemoChain.open(settings, terms, gate)) {
+            try (DemoChain chain = new DemoChain(settings, terms, gate)) {
                 PoolSettings pool = settings.on(chain, terms, Map.of());
                 members.addAll(DemoMember.group(
                         home,
@@ -80,7 +67,7 @@ final class DemoMembers {
                         this::onLine));
                 members.forEach(this::start);
                 mine(chain);
-                output.contract(DemoSummary.line(chain.blocks(), accepted, rejected, chain.paid()));
+                lastLine(chain.blocks(), accepted, rejected, chain.paid());
                 return ExitCode.OK;
             } finally {
                 members.forEach(DemoMember::end);
@@ -95,7 +82,7 @@ final class DemoMembers {
     private String text(PoolSettings pool, PoolSettings own, DemoChain chain) {
         Difficulty fixed = pool.difficulty().fixed();
         HttpPort http = own.http();
-        return "nodes: '" + chain.url() + "'\naddress: " + chain.address() + "\nalgorithm: "
+        return "nodes: '" + chain.daemon.server().url() + "'\naddress: " + chain.address + "\nalgorithm: "
                 + settings.algorithm().name()
                 + "\nlisten: " + ListenAddress.show(own.listen(), own.listen().getPort())
                 + "\nhttp: "
@@ -108,8 +95,8 @@ final class DemoMembers {
                         : fixed)
                 + (payout == null
                         ? "\n"
-                        : "\npayout: '" + payout + "'\nwallet: '" + chain.url()
-                                + "'\npayments: { interval: 0, confirmations: 1 }\n");
+                        : "\npayout: '" + payout + "'\nwallet: '"
+                                + chain.daemon.server().url() + "'\npayments: { interval: 0, confirmations: 1 }\n");
     }
 
     private void start(DemoMember member) {
@@ -118,23 +105,22 @@ final class DemoMembers {
 
     /** Threads of the members. */
     private void onLine(DemoMember member, String line) {
-        if (line.startsWith(STRATUM)) {
-            leader = ListenAddress.parse(line.substring(STRATUM.length()));
-        } else if (line.startsWith("replica: ") || line.startsWith(HTTP)) {
+        if (line.startsWith(DemoMember.STRATUM)) {
+            leader = ListenAddress.parse(line.substring(DemoMember.STRATUM.length()));
+        } else if (line.startsWith("replica: ") || line.startsWith(DemoMember.HTTP)) {
             output.contract("member " + member.name() + ": " + line);
         }
     }
 
     private void mine(DemoChain chain) {
-        DemoPace pace = new DemoPace(gate, MILLIS_PER_BLOCK, System::nanoTime);
+
         InetSocketAddress known = null;
-        while (!stop.isRequested() && !chain.reached().isDone()) {
+        while (!stop.isRequested() && !chain.reached.isDone()) {
             InetSocketAddress now = leader;
             if (now != null && !now.equals(known)) {
                 closeMiners();
-                DemoMiners next = new DemoMiners(gate, settings.miners(), payout != null, now);
-                miners = next;
-                next.start();
+                miners = new DemoMiners(gate, settings, "", now, null);
+                miners.start();
                 known = now;
             }
             members.stream().filter(member -> !member.isAlive()).forEach(this::start);
@@ -148,11 +134,10 @@ final class DemoMembers {
     }
 
     private void closeMiners() {
-        DemoMiners last = miners;
-        if (last != null) {
-            last.close();
-            accepted += last.accepted();
-            rejected += last.rejected();
+        if (miners != null) {
+            miners.close();
+            accepted += miners.sum(MinerCounts::accepted);
+            rejected += miners.sum(MinerCounts::rejectedTotal);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.pool.demo;
 
+import io.otedama.internal.SafeClose;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.client.CpuMiner;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * CPU miners, each with a TCP connection of its own: the first speaks Stratum V1, the second Stratum V2 on a standard channel,
@@ -26,54 +29,46 @@ final class DemoMiners implements AutoCloseable {
     private final List<AutoCloseable> clients = new ArrayList<>();
     private final List<CpuMiner> miners = new ArrayList<>();
 
+    /** Miners of a pool in this process. */
+    DemoMiners(ProofOfWork algorithm, DemoSettings settings, String ticker, StratumServer server) {
+        this(
+                algorithm,
+                settings,
+                ticker,
+                reachable(server.localAddress()),
+                settings.pool().sv2() == null ? null : server);
+    }
+
     /**
-     * @param withAddresses true when user names must be addresses
      * @param ticker of a coin that is mined along, on which they have the same addresses; empty: none is
-     * @param withSv2 false for Stratum V1 alone
+     * @param v2 null: all speak Stratum V1
      */
     DemoMiners(
             ProofOfWork algorithm,
-            int count,
-            boolean withAddresses,
+            DemoSettings settings,
             String ticker,
-            boolean withSv2,
-            StratumServer server) {
-        for (int i = 1; i <= count; i++) {
+            InetSocketAddress v1,
+            @Nullable StratumServer v2) {
+        for (int i = 1; i <= settings.miners(); i++) {
             String account = DemoChain.ACCOUNTS.get(i % DemoChain.ACCOUNTS.size());
-            String user = (withAddresses ? account + "." : "") + "miner-" + i;
+            String user = (settings.pool().payout() == null ? "" : account + ".") + "miner-" + i;
             user += ticker.isEmpty() ? "" : "." + ticker + "=" + account;
-            if (i % 2 == 0 && withSv2) {
-                addV2(algorithm, user, i % 4 == 0, server);
+            if (i % 2 == 0 && v2 != null) {
+                Sv2ClientBuilder standard = Sv2Client.builder()
+                        .server(reachable(v2.sv2Address()))
+                        .authority(v2.authorityKey())
+                        .user(user);
+                Sv2Client client = (i % 4 == 0 ? standard.extended(EXTRANONCE_BYTES) : standard).build();
+                add(client, client::start, CpuMiner.builder(client, algorithm).build());
             } else {
-                addV1(algorithm, user, reachable(server.localAddress()));
+                StratumClient client = StratumClient.builder()
+                        .server(v1)
+                        .user(user)
+                        .proofOfWork(algorithm)
+                        .build();
+                add(client, client::start, CpuMiner.builder(client, algorithm).build());
             }
         }
-    }
-
-    /** Miners of a pool in another process, which speak Stratum V1. */
-    DemoMiners(ProofOfWork algorithm, int count, boolean withAddresses, InetSocketAddress server) {
-        for (int i = 1; i <= count; i++) {
-            String account = DemoChain.ACCOUNTS.get(i % DemoChain.ACCOUNTS.size());
-            addV1(algorithm, (withAddresses ? account + "." : "") + "miner-" + i, server);
-        }
-    }
-
-    private void addV1(ProofOfWork algorithm, String user, InetSocketAddress address) {
-        StratumClient client = StratumClient.builder()
-                .server(address.getHostString(), address.getPort())
-                .user(user)
-                .proofOfWork(algorithm)
-                .build();
-        add(client, client::start, CpuMiner.builder(client, algorithm).build());
-    }
-
-    private void addV2(ProofOfWork algorithm, String user, boolean extended, StratumServer server) {
-        Sv2ClientBuilder settings = Sv2Client.builder()
-                .server(reachable(server.sv2Address()))
-                .authority(server.authorityKey())
-                .user(user);
-        Sv2Client client = (extended ? settings.extended(EXTRANONCE_BYTES) : settings.standard()).build();
-        add(client, client::start, CpuMiner.builder(client, algorithm).build());
     }
 
     private void add(AutoCloseable client, Supplier<CompletableFuture<?>> start, CpuMiner miner) {
@@ -103,31 +98,16 @@ final class DemoMiners implements AutoCloseable {
 
     /** Whether the pool has judged everything that was sent. */
     boolean isAnswered() {
-        return miners.stream()
-                .map(CpuMiner::counts)
-                .mapToLong(MinerCounts::outstanding)
-                .allMatch(open -> open == 0);
+        return sum(MinerCounts::outstanding) == 0;
     }
 
-    long accepted() {
-        return miners.stream().mapToLong(miner -> miner.counts().accepted()).sum();
-    }
-
-    long rejected() {
-        return miners.stream()
-                .mapToLong(miner -> miner.counts().rejectedTotal())
-                .sum();
+    long sum(ToLongFunction<MinerCounts> count) {
+        return miners.stream().map(CpuMiner::counts).mapToLong(count).sum();
     }
 
     @Override
     public void close() {
         miners.forEach(CpuMiner::close);
-        for (AutoCloseable client : clients) {
-            try {
-                client.close();
-            } catch (Exception e) {
-                throw new IllegalStateException("a client throws nothing when it is closed", e);
-            }
-        }
+        clients.forEach(SafeClose::close);
     }
 }

@@ -50,7 +50,7 @@ final class DemoPool implements AutoCloseable {
         this.keyFile = DataDirectory.federationKey(home);
         this.output = output;
         this.stop = stop;
-        this.chain = PoolLogName.as(name(), () -> DemoChain.open(settings, terms, gate));
+        this.chain = PoolLogName.as(name(), () -> new DemoChain(settings, terms, gate));
     }
 
     /**
@@ -116,7 +116,7 @@ final class DemoPool implements AutoCloseable {
     }
 
     Hash256 tip() {
-        return chain.chain().tip().hash();
+        return chain.chain.tip().hash();
     }
 
     /** Ends the pool; its chain lives on. */

@@ -3,7 +3,6 @@ package io.otedama.pool.demo;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Target;
 import io.otedama.internal.RecordCopy;
-import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.PoolSettings;
@@ -66,16 +65,14 @@ record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, b
      */
     PoolSettings on(DemoChain chain, ChainTerms terms, Map<String, ?> more) {
         Map<String, Object> own = new HashMap<>(more);
-        own.put("nodes", List.of(NodeEndpoint.parse(chain.url())));
+        own.put("nodes", List.of(chain.daemon.endpoint()));
         int maturity = terms.maturity() + 1; // as wallets count
-        own.put(
-                "engine",
-                RecordCopy.with(pool.engine(), Map.of("payoutAddress", chain.address(), "maturity", maturity)));
+        own.put("engine", RecordCopy.with(pool.engine(), Map.of("payoutAddress", chain.address, "maturity", maturity)));
         if (pool.difficulty().fixed() == null) {
             own.put("difficulty", difficulty(terms.bits()));
         }
         if (pool.payout() != null) {
-            own.put("wallet", chain.wallet());
+            own.put("wallet", chain.daemon.wallet());
         }
         return RecordCopy.with(pool, own);
     }

@@ -3,10 +3,13 @@ package io.otedama.pool.demo;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
+import io.otedama.internal.Threads;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /** Measures how fast this machine hashes at the moment, to choose a chain that suits it. */
@@ -21,32 +24,18 @@ public final class HashSpeed {
 
     /** Hashes per second of so many threads together. */
     public static long measure(ProofOfWork algorithm, int threads) {
-        long[] hashes = new long[threads];
-        Thread[] workers = IntStream.range(0, threads)
-                .mapToObj(i -> new Thread(() -> hashes[i] = run(algorithm.newHasher()), "hash-speed-" + i))
-                .toArray(Thread[]::new);
-        for (Thread worker : workers) {
-            worker.start();
-        }
-        long sum = 0;
-        for (int i = 0; i < threads; i++) {
-            joinQuietly(workers[i]);
-            sum += hashes[i];
-        }
-        return Math.max(1, sum * 1_000 / MEASURE.toMillis());
-    }
-
-    private static void joinQuietly(Thread worker) {
-        try {
-            worker.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static long run(PowHasher hasher) {
-        var unused = count(hasher, WARM_UP);
-        return count(hasher, MEASURE);
+        AtomicLong hashes = new AtomicLong();
+        Runnable work = () -> {
+            PowHasher hasher = algorithm.newHasher();
+            count(hasher, WARM_UP);
+            hashes.addAndGet(count(hasher, MEASURE));
+        };
+        List<Thread> workers = IntStream.range(0, threads)
+                .mapToObj(i -> Threads.of("hash-speed-" + i, work))
+                .toList();
+        workers.forEach(Thread::start);
+        workers.forEach(Threads::awaitEnd);
+        return Math.max(1, hashes.get() * 1_000 / MEASURE.toMillis());
     }
 
     private static long count(PowHasher hasher, Duration duration) {

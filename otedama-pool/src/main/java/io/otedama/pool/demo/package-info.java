@@ -2,8 +2,10 @@
  * A whole pool without a coin daemon: a chain in this JVM, the pool, and CPU miners that reach it over TCP.
  *
  * <pre>
- *   DemoCommand --&gt; DemoSettings --&gt; Demo: DemoChain + PoolAssembly + DemoMiners
- *                              \--&gt; DemoFederation: several DemoPool on one chain
+ *   DemoCommand --&gt; DemoSettings --&gt; a DemoRun:
+ *     Demo             one pool: DemoMiners --&gt; PoolAssembly --&gt; DemoChain, on a DemoDaemon
+ *     DemoFederation   several DemoPool, each on a chain of its own
+ *     DemoMembers      one pool in several processes, each a DemoMember
  * </pre>
  */
 @NullMarked

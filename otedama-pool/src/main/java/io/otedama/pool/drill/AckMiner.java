@@ -1,20 +1,16 @@
 package io.otedama.pool.drill;
 
-import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.Sha256dProofOfWork;
-import io.otedama.stratum.client.ClientListener;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumJob;
-import io.otedama.stratum.client.SubmitReply;
 import io.otedama.stratum.client.WorkUnit;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 public final class AckMiner {
     static final int OUTSTANDING = 16;
     private static final long PATIENCE_MS = 100;
+    private static final long LOOK_MS = 2;
 
     private final Set<Hash256> acknowledged = ConcurrentHashMap.newKeySet();
     private final Set<Hash256> blocks = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable Order> order = new AtomicReference<>();
-    private final Sha256dProofOfWork algorithm = new Sha256dProofOfWork();
-    private final PowHasher hasher = algorithm.newHasher();
+    private final PowHasher hasher = new Sha256dProofOfWork().newHasher();
     private final long restNs;
     private long extranonce2;
 
@@ -69,27 +65,18 @@ public final class AckMiner {
 
     /** Mines until told to end; up to {@value #OUTSTANDING} shares may be on their way then. */
     public void mine(int port, String account, BooleanSupplier end) throws InterruptedException {
-        AtomicReference<StratumJob> newest = new AtomicReference<>();
-        CountDownLatch first = new CountDownLatch(1);
+
         Semaphore room = new Semaphore(OUTSTANDING);
         StratumClient client = StratumClient.builder()
                 .server("127.0.0.1", port)
                 .user(account + ".rig")
-                .proofOfWork(algorithm)
-                .listener(new ClientListener() {
-                    @Override
-                    public void onJob(StratumJob job) {
-                        newest.set(job);
-                        first.countDown();
-                    }
-                })
                 .build();
         try (client) {
             var unused = client.start();
             while (!end.getAsBoolean()) {
-                StratumJob job = newest.get();
+                StratumJob job = client.currentJob();
                 if (job == null) {
-                    first.await(PATIENCE_MS, TimeUnit.MILLISECONDS);
+                    TimeUnit.MILLISECONDS.sleep(LOOK_MS);
                 } else if (room.tryAcquire(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
                     submit(client, job, room);
                     LockSupport.parkNanos(restNs);
@@ -107,14 +94,11 @@ public final class AckMiner {
         }
         Target target = wanted == null ? job.shareTarget().target() : job.networkTarget();
         byte[] hash = new byte[Hash256.BYTES];
-        int nonce = 0;
-        unit.nonce(nonce);
-        hasher.hash(unit.header(), 0, hash, 0);
-        while (!target.isMetBy(hash, 0)) {
-            unit.nonce(++nonce);
+        do {
+            unit.nonce(unit.nonce() + 1);
             hasher.hash(unit.header(), 0, hash, 0);
-        }
-        Hash256 header = BlockHeader.parse(unit.header(), 0).hash();
+        } while (!target.isMetBy(hash, 0));
+        Hash256 header = Hash256.ofInternal(hash);
         if (job.networkTarget().isMetBy(hash, 0)) {
             blocks.add(header);
         }
@@ -123,16 +107,12 @@ public final class AckMiner {
             wanted.justBefore.run();
             wanted.block.complete(header);
         }
-        var unused = client.submit(job, unit.extranonce2(), unit.time(), nonce, 0)
+        var unused = client.submit(job, unit.extranonce2(), unit.time(), unit.nonce(), 0)
                 .whenComplete((reply, error) -> {
-                    acknowledge(reply, header);
+                    if (reply != null && reply.accepted()) {
+                        acknowledged.add(header);
+                    }
                     room.release();
                 });
-    }
-
-    private void acknowledge(@Nullable SubmitReply reply, Hash256 header) {
-        if (reply != null && reply.accepted()) {
-            acknowledged.add(header);
-        }
     }
 }

@@ -64,10 +64,7 @@ final class Drill implements AutoCloseable {
     }
 
     private @Nullable Round round(Fault fault) {
-        if (!await("all members are there", pool::isWhole)) {
-            return null;
-        }
-        if (!await("shares are accepted", this::hasMined)) {
+        if (!await("all members are there", pool::isWhole) || !await("shares are accepted", this::hasMined)) {
             return null;
         }
         if (!findBlock() || !prepare(fault)) {

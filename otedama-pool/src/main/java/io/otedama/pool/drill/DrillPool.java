@@ -10,7 +10,7 @@ import io.otedama.internal.RecordCopy;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.CommandOutput;
-import io.otedama.pool.demo.DemoChain;
+import io.otedama.pool.demo.DemoDaemon;
 import io.otedama.pool.demo.DemoMember;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.run.BlockNotes;
@@ -44,8 +44,7 @@ final class DrillPool implements AutoCloseable {
     private static final int MATURITY = 101;
     private static final String LEADS = " leads";
     private static final String FOLLOWS = " follows";
-    private static final String STRATUM = "stratum: listening on ";
-    private static final String HTTP = "http: listening on ";
+
     private static final int FEE_BASIS_POINTS = 100;
 
     /** A block in 950 shares, a share in 4 hashes. */
@@ -60,7 +59,7 @@ final class DrillPool implements AutoCloseable {
     private final CommandOutput output;
     private final RegtestChain chain =
             RegtestChain.builder().network(NETWORK).bits(BITS).build();
-    private final RegtestServer daemon = RegtestServer.start(chain);
+    private final DemoDaemon daemon = new DemoDaemon(RegtestServer.start(chain));
     private final Map<String, DemoMember> members = new LinkedHashMap<>();
     private final @Nullable MemberNetwork network;
     private final Set<Fault> faults;
@@ -90,8 +89,9 @@ final class DrillPool implements AutoCloseable {
         this.output = output;
         this.faults = faults;
         boolean hasCuts = faults.contains(Fault.CUT) || faults.contains(Fault.BLOCK);
-        String same = "nodes: '" + daemon.url() + "'\nwallet: '" + daemon.url() + "'\naddress: "
-                + DemoChain.newAddress(daemon) + "\nlisten: 127.0.0.1:0\nhttp: "
+        String same = "nodes: '" + daemon.server().url() + "'\nwallet: '"
+                + daemon.server().url() + "'\naddress: "
+                + daemon.newAddress() + "\nlisten: 127.0.0.1:0\nhttp: "
                 + (faults.contains(Fault.SETTINGS) ? "127.0.0.1:0" : "off") + "\ndifficulty: " + SHARE_DIFFICULTY
                 + "\npayments: { threshold: " + THRESHOLD + ", interval: 0, confirmations: 1 }\n";
         IntFunction<String> settings = place -> same + "payout: '" + PlainSum.TERMS + ",fee=" + fee(place) + "'\n";
@@ -117,10 +117,11 @@ final class DrillPool implements AutoCloseable {
             isFounded = true;
             followers.add(name);
             leader = last != null && last.member.equals(name) ? null : last;
-        } else if (line.startsWith(HTTP)) {
-            pages.put(name, line.substring(HTTP.length()));
-        } else if (line.startsWith(STRATUM)) {
-            int port = ListenAddress.parse(line.substring(STRATUM.length())).getPort();
+        } else if (line.startsWith(DemoMember.HTTP)) {
+            pages.put(name, line.substring(DemoMember.HTTP.length()));
+        } else if (line.startsWith(DemoMember.STRATUM)) {
+            int port = ListenAddress.parse(line.substring(DemoMember.STRATUM.length()))
+                    .getPort();
             leader = new Leader(name, port, elected.getOrDefault(name, 0L));
         }
     }
@@ -279,9 +280,7 @@ final class DrillPool implements AutoCloseable {
                         hash,
                         finder.shift,
                         LeaderMiner.accountOf(finder.shift),
-                        block.coinbase().outputs().stream()
-                                .mapToLong(one -> one.value())
-                                .sum(),
+                        block.coinbase().outputValue(),
                         Work.of(Target.ofCompact(BITS)).lo(),
                         fee(List.copyOf(members.keySet()).indexOf(finder.member))))));
         return found;
@@ -349,6 +348,5 @@ final class DrillPool implements AutoCloseable {
             network.close();
         }
         daemon.close();
-        chain.close();
     }
 }

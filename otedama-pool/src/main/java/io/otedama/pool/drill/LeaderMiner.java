@@ -68,10 +68,6 @@ final class LeaderMiner implements AutoCloseable {
     @Override
     public void close() {
         ends = true;
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.awaitEnd(thread);
     }
 }

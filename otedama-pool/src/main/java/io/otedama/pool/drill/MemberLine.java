@@ -1,5 +1,6 @@
 package io.otedama.pool.drill;
 
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,11 +91,7 @@ final class MemberLine implements AutoCloseable {
     private void end(Socket... sockets) {
         for (Socket socket : sockets) {
             open.remove(socket);
-            try {
-                socket.close();
-            } catch (IOException e) {
-                // it is closed then
-            }
+            SafeClose.close(socket);
         }
     }
 

@@ -62,11 +62,10 @@ record MoneyAudit(int blocks, List<String> differences) {
                     shifts.put(worker.workerId(), LeaderMiner.shiftOf(worker.workerName()));
                 } else if (cursor.record().type() == RecordType.SHARE) {
                     share.wrap(cursor.record());
-                    byte[] hash = new byte[Hash256.BYTES];
-                    share.headerHash(hash);
+
                     int shift = Objects.requireNonNull(shifts.get(share.workerId()));
                     shares.add(new PlainSum.Share(
-                            Hash256.ofInternal(hash), shift, LeaderMiner.accountOf(shift), share.workLo()));
+                            share.headerHash(), shift, LeaderMiner.accountOf(shift), share.workLo()));
                 }
             }
         }

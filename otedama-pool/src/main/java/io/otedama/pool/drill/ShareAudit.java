@@ -24,13 +24,13 @@ public record ShareAudit(Set<Hash256> lost, List<Long> again) {
         Set<Hash256> credited = new HashSet<>();
         List<Long> again = new ArrayList<>();
         ShareRecord share = new ShareRecord();
-        byte[] hash = new byte[Hash256.BYTES];
+
         try (JournalCursor cursor = journal.readFrom(1)) {
             while (cursor.next()) {
                 if (cursor.record().type() == RecordType.SHARE) {
                     share.wrap(cursor.record());
-                    share.headerHash(hash);
-                    if (!credited.add(Hash256.ofInternal(hash.clone()))) {
+
+                    if (!credited.add(share.headerHash())) {
                         again.add(share.sequence());
                     }
                 }

@@ -107,7 +107,7 @@ class FederationIT {
         mine(pools.get(0), 10);
         assertThat(away.chain().height()).isEqualTo(10);
         awaitShown("no +- +(the connection has ended|Connection reset.*)"); // whether it had read everything or not
-        away.chain().chain().mineBlocks(3); // a fork of its own, which has less work
+        away.chain().chain.mineBlocks(3); // a fork of its own, which has less work
         assertThat(away.start(pools)).isTrue();
         awaitEqualChains(20);
         mine(away, 1);

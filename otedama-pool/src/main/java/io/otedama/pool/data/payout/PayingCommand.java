@@ -11,8 +11,7 @@ import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.data.StoppedPoolCommand;
-import io.otedama.pool.demo.DemoChain;
-import io.otedama.pool.demo.StoppedDemo;
+import io.otedama.pool.demo.DemoDaemon;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
@@ -50,7 +49,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
     @Mixin
     private final PayoutOptions options = new PayoutOptions();
 
-    private @Nullable StoppedDemo demo;
+    private @Nullable DemoDaemon demo;
 
     @Override
     protected final String instead() {
@@ -68,7 +67,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
         OfflineCoin asked = coin.find(journal, snapshots);
         Network chain = asked.requireNetwork(journal, snapshots);
         PaymentPolicy given = options.policy(asked, chain);
-        PaymentPolicy policy = endpoint == null ? DemoChain.soon(given) : given;
+        PaymentPolicy policy = endpoint == null ? DemoDaemon.soon(given) : given;
         Function<Network, CoreWallet> opener = network -> open(endpoint, network, given, secret);
         try (OfflinePayouts payouts = OfflinePayouts.open(chain, journal, snapshots, opener, policy, progress)) {
             if (payouts.paysInCoinbases() && DataDirectory.hasOpenBlocks(data())) {
@@ -87,7 +86,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
     }
 
     private @Nullable NodeEndpoint endpoint(Problems problems) {
-        if (wallet == null && !StoppedDemo.isIn(data())) {
+        if (wallet == null && !DemoDaemon.isIn(data())) {
             problems.add("wallet", "is missing", "Name the wallet that run was given");
         }
         String url = expand("wallet", wallet, problems);
@@ -104,7 +103,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
             return new PayingWallet(endpoint, policy, true, secret == null ? null : secret::toCharArray)
                     .open(data(), network);
         }
-        StoppedDemo opened = StoppedDemo.open(data(), network);
+        DemoDaemon opened = DemoDaemon.ofStopped(data(), network);
         demo = opened;
         return new PayingWallet(opened.endpoint(), policy).open(null, network);
     }

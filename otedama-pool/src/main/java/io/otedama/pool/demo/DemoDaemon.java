@@ -1,0 +1,105 @@
+package io.otedama.pool.demo;
+
+import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
+import io.otedama.internal.RecordCopy;
+import io.otedama.node.regtest.RegtestChain;
+import io.otedama.node.regtest.RegtestChainBuilder;
+import io.otedama.node.regtest.RegtestServer;
+import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.node.rpc.RpcLimits;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PayingWallet;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWorks;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** A chain in this process behind a daemon's JSON-RPC; both end with {@link #close}. Any thread. */
+public record DemoDaemon(RegtestServer server) implements AutoCloseable {
+    /**
+     * A new chain, or the one in the data directory. A network with an id for merged mining is the one that is mined along.
+     *
+     * @param data null: nothing is kept
+     * @param number of the pool, from 0; each has a wallet of its own
+     * @throws ConfigurationException when the directory holds another chain, is in use, or cannot be used
+     */
+    static DemoDaemon open(Network network, ProofOfWork algorithm, ChainTerms terms, @Nullable Path data, int number) {
+        OptionalInt mergedId = network.rules().chainId();
+        RegtestChainBuilder builder = RegtestChain.builder()
+                .network(mergedId.isPresent() ? withMaturity(network, terms.maturity()) : network)
+                .proofOfWork(algorithm)
+                .mergedChainId(mergedId.orElse(0))
+                .coinbaseMaturity(terms.maturity())
+                .walletSeed(1L + number)
+                .bits(terms.bits());
+        if (data != null) {
+            builder.directory(mergedId.isPresent() ? DataDirectory.mergedChain(data) : DataDirectory.chain(data));
+        }
+        try {
+            return new DemoDaemon(RegtestServer.start(builder.build()));
+        } catch (ConfigurationException e) {
+            throw Problems.renamed(e, key -> key.equals("directory") ? "--data" : "--" + key);
+        }
+    }
+
+    /** True when the directory is a demo's. */
+    public static boolean isIn(Path data) {
+        return Files.exists(DataDirectory.chainTerms(data)) && Files.isDirectory(DataDirectory.chain(data));
+    }
+
+    /**
+     * The chain of a demo that does not run, served once more so that its wallet can be used.
+     *
+     * @param network of the demo's own chain, or of the one that it mines along
+     * @throws ConfigurationException when the chain is in use or cannot be used
+     */
+    public static DemoDaemon ofStopped(Path data, Network network) {
+        ChainTerms terms = ChainTerms.of(data, null, () -> {
+            throw new ConfigurationException("--data", "has no chain", "Name the directory that demo was given");
+        });
+        return open(network, ProofOfWorks.byName(network.algorithm()), terms, data, 0);
+    }
+
+    /** Real chains let nobody wait for a demo. */
+    public static Network withMaturity(Network coin, int maturity) {
+        return RecordCopy.with(coin, Map.of("rules", coin.rules().withMaturity(maturity)));
+    }
+
+    /** The demo pays soon and often: a person watches. */
+    public static PaymentPolicy soon(PaymentPolicy usual) {
+        return usual.withSchedule(Duration.ofSeconds(2), Duration.ofSeconds(1)).withConfirmations(1);
+    }
+
+    public NodeEndpoint endpoint() {
+        return NodeEndpoint.parse(server.url());
+    }
+
+    /** Out of which the demo pays its miners. */
+    PayingWallet wallet() {
+        return new PayingWallet(endpoint(), soon(PaymentPolicy.defaults()));
+    }
+
+    /** Of that wallet. */
+    public String newAddress() {
+        try (JsonRpcClient wallet = new JsonRpcClient(endpoint(), RpcLimits.DEFAULT)) {
+            return wallet.call("getnewaddress").textValue();
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            server.close();
+        } finally {
+            server.chain().close();
+        }
+    }
+}

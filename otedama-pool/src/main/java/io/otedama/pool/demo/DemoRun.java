@@ -1,0 +1,51 @@
+package io.otedama.pool.demo;
+
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.LiveLine;
+import io.otedama.pool.console.StopSignal;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What all demos have in common: the user's wishes, miners that can be held back, a line that shows them at work, and a last line. */
+abstract class DemoRun {
+    static final Duration REDRAW = Duration.ofMillis(500);
+
+    private static final Logger LOG = LoggerFactory.getLogger(DemoRun.class);
+
+    final DemoSettings settings;
+    final CommandOutput output;
+    final StopSignal stop;
+    final MiningGate gate;
+    final LiveLine live;
+    final DemoPace pace;
+
+    private final long millisPerBlock;
+
+    DemoRun(DemoSettings settings, long millisPerBlock, CommandOutput output, StopSignal stop) {
+        this.settings = settings;
+        this.millisPerBlock = millisPerBlock;
+        this.output = output;
+        this.stop = stop;
+        this.gate = new MiningGate(settings.algorithm());
+        this.live = new LiveLine(output, settings.algorithm().shareMultiplier());
+        this.pace = new DemoPace(gate, millisPerBlock, System::nanoTime);
+    }
+
+    /** Those of the chain in a data directory; else blocks are as hard as they must be for so many miners on this machine. */
+    final ChainTerms terms(@Nullable Path data, int miners) {
+        return ChainTerms.of(data, settings.maturity(), () -> {
+            int threads = Math.max(1, Math.min(miners, Runtime.getRuntime().availableProcessors()));
+            long hashesPerSecond = HashSpeed.measure(settings.algorithm(), threads);
+            LOG.info("this machine mines {}", LiveLine.hashrate((double) hashesPerSecond));
+            return HashSpeed.bitsFor(hashesPerSecond * millisPerBlock / 1_000);
+        });
+    }
+
+    /** For scripts. */
+    final void lastLine(int blocks, long accepted, long rejected, long paid) {
+        output.contract("demo: blocks=" + blocks + " accepted=" + accepted + " rejected=" + rejected + " paid=" + paid);
+    }
+}
