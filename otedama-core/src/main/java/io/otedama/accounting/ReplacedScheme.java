@@ -45,7 +45,7 @@ final class ReplacedScheme {
         this.scheme = scheme;
         this.book = scheme.book();
         this.lastShare = lastShare;
-        scheme.tails().forEach(tail -> tail.tellApartUntil(lastShare));
+        scheme.tails().tellApartUntil(lastShare);
     }
 
     long lastShare() {

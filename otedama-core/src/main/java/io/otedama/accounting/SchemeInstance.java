@@ -7,13 +7,11 @@ import io.otedama.payout.SchemeContext;
 import io.otedama.payout.SchemeParameters;
 import io.otedama.payout.ShareTail;
 import io.otedama.spi.JournalSource;
-import java.util.ArrayList;
-import java.util.List;
 
 /** A scheme with its terms, its book, and what that reads the journal with. */
-record SchemeInstance(PayoutTerms terms, PayoutBook book, List<JournalTail> tails) {
+record SchemeInstance(PayoutTerms terms, PayoutBook book, BookTails tails) {
     void close() {
-        tails.forEach(JournalTail::close);
+        tails.close();
     }
 
     /** Opens schemes with empty books. */
@@ -22,13 +20,11 @@ record SchemeInstance(PayoutTerms terms, PayoutBook book, List<JournalTail> tail
          * @param taken basis points of every block that the pool takes
          */
         SchemeInstance open(PayoutTerms terms, int taken) {
-            List<JournalTail> tails = new ArrayList<>();
+            BookTails tails = new BookTails(journal, owners, pauses, reader);
             SchemeContext context = new SchemeContext() {
                 @Override
                 public ShareTail openTail() {
-                    JournalTail tail = new JournalTail(journal, owners, pauses, reader);
-                    tails.add(tail);
-                    return tail;
+                    return tails.open();
                 }
 
                 @Override

@@ -3,8 +3,8 @@ package io.otedama.payout;
 /** What a book may ask of the engine. Valid as long as the book. */
 public interface SchemeContext {
     /**
-     * Reads credited shares a second time, for windows that forget the oldest. Each call opens another one; the engine closes
-     * them with the book.
+     * Reads credited shares a second time, for windows that forget the oldest. Each call opens another one, which holds a file
+     * until the engine closes it with the book: open few, and keep them.
      */
     ShareTail openTail();
 

@@ -27,7 +27,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
     /** By id. */
     private final List<Worker> workers = new ArrayList<>();
 
-    private final List<JournalTail> tails = new ArrayList<>();
+    private final BookTails tails = new BookTails(this, this, new PayoutPauses(), new TailReader());
     private final CreditedShare credited = new CreditedShare(this::name);
     private final LaterShare later = new LaterShare();
     private long replacedAt = Long.MAX_VALUE;
@@ -40,6 +40,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
         copy.records.addAll(records);
         copy.workers.addAll(workers);
         copy.replacedAt = replacedAt;
+        copy.tails.tellApartUntil(replacedAt);
         return copy;
     }
 
@@ -79,14 +80,11 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
     /** From now on shares show neither account nor worker. */
     public void replaceScheme() {
         replacedAt = records.size();
-        tails.forEach(tail -> tail.tellApartUntil(replacedAt));
+        tails.tellApartUntil(replacedAt);
     }
 
     public ShareTail openTail() {
-        JournalTail tail = new JournalTail(this, this, new PayoutPauses(), new TailReader());
-        tail.tellApartUntil(replacedAt);
-        tails.add(tail);
-        return tail;
+        return tails.open();
     }
 
     @Override
