@@ -73,9 +73,10 @@ public final class CreditedShare {
     }
 
     /**
-     * The name under which the worker has logged in, such as {@code alice.rig7}. Name and {@link #account()} identify a worker, also
-     * one that returns after months: the journal's ids do not, so schemes never see them. Empty when the books know no worker: for the
-     * later shares that a replaced scheme sees, and on a merged coin for a worker without an address there.
+     * The name under which the worker has logged in, such as {@code alice.rig7}, followed by its addresses on merged chains, if any:
+     * {@code alice.rig7.DOGE=ADDRESS}. Name and {@link #account()} identify a worker, also one that returns after months: the journal's
+     * ids do not, so schemes never see them. Empty when the books know no worker: for the later shares that a replaced scheme sees, and
+     * on a merged coin for a worker without an address there.
      */
     public String worker() {
         return workerNames.apply(workerId);

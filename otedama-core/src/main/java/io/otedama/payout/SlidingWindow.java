@@ -44,7 +44,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     // the oldest share, once it was read again
     private boolean tailKnown;
     private int tailAccount;
-    private int tailWorker;
+    private String tailWorker = "";
     long tailMillis;
     long tailHi;
     long tailLo;
@@ -122,7 +122,10 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
             throw new IllegalStateException("this window has no sums per worker: call perWorker() when it is made");
         }
         BigInteger cut = cut();
-        return workers.weights(tailWorker, cut);
+        SortedMap<Worker, BigInteger> weights = workers.weights();
+        weights.computeIfPresent(
+                new Worker(tailAccount, tailWorker), (oldest, sum) -> sum.equals(cut) ? null : sum.subtract(cut));
+        return weights;
     }
 
     /** What is outside of the oldest share. */
@@ -152,7 +155,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     final void enter(CreditedShare share) {
         sums.add(share.account(), weightHi, weightLo);
         if (workers != null) {
-            workers.sums.add(workers.number(share.account(), share.worker()), weightHi, weightLo);
+            workers.add(share.account(), share.worker(), weightHi, weightLo);
         }
     }
 
@@ -169,7 +172,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
             measure(oldest);
             tailSequence = oldest.sequence();
             tailAccount = oldest.account();
-            tailWorker = workers == null ? 0 : workers.number(tailAccount, oldest.worker());
+            tailWorker = workers == null ? "" : oldest.worker();
             tailMillis = oldest.epochMillis();
             tailHi = weightHi;
             tailLo = weightLo;
@@ -181,7 +184,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     final void dropTail() {
         sums.subtract(tailAccount, tailHi, tailLo);
         if (workers != null) {
-            workers.sums.subtract(tailWorker, tailHi, tailLo);
+            workers.subtract(tailAccount, tailWorker, tailHi, tailLo);
         }
         tailKnown = false;
     }
@@ -189,7 +192,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
     final void dropAll() {
         sums.clear();
         if (workers != null) {
-            workers.sums.clear();
+            workers.clear();
         }
     }
 

@@ -15,19 +15,53 @@ import org.agrona.collections.Object2IntHashMap;
 
 /**
  * A window's sums by worker. The numbers are places in memory, and differ after a restart: they are never written, and order nothing.
- * Allocates nothing for a worker that it knows. One thread.
+ * Allocates nothing for a worker that it knows. It forgets those without a share inside when they are many. One thread.
  */
 final class WorkerSums {
     private static final int NEW = -1;
 
-    final WorkSums sums = new WorkSums();
+    /** Workers that it may know in any case. */
+    private static final int LEAST_ROOM = 1_024;
+
+    /** Room for each worker that is inside: one that only pauses keeps its place. */
+    private static final int ROOM_FACTOR = 4;
+
+    private final WorkSums sums = new WorkSums();
     private final Int2ObjectHashMap<Object2IntHashMap<String>> numbersByAccount = new Int2ObjectHashMap<>();
     private final List<Worker> workers = new ArrayList<>();
 
+    private int room = LEAST_ROOM;
+
     WorkerSums() {}
 
-    /** The worker's place in {@link #sums}. */
-    int number(int account, String name) {
+    void add(int account, String name, long hi, long lo) {
+        sums.add(number(account, name), hi, lo);
+        if (workers.size() > room) {
+            forgetThoseOutside();
+        }
+    }
+
+    void subtract(int account, String name, long hi, long lo) {
+        sums.subtract(number(account, name), hi, lo);
+    }
+
+    void clear() {
+        sums.clear();
+    }
+
+    private void forgetThoseOutside() {
+        SortedMap<Worker, BigInteger> inside = weights();
+        sums.clear();
+        numbersByAccount.clear();
+        workers.clear();
+        room = Math.max(LEAST_ROOM, ROOM_FACTOR * inside.size());
+        inside.forEach((worker, sum) -> {
+            Work work = Work.of(sum);
+            add(worker.account(), worker.name(), work.hi(), work.lo());
+        });
+    }
+
+    private int number(int account, String name) {
         Object2IntHashMap<String> numbers =
                 numbersByAccount.computeIfAbsent(account, a -> new Object2IntHashMap<>(NEW));
         int number = numbers.getValue(name);
@@ -39,13 +73,11 @@ final class WorkerSums {
         return number;
     }
 
-    /**
-     * @param cut what does not count of the worker with that number
-     */
-    SortedMap<Worker, BigInteger> weights(int number, BigInteger cut) {
+    /** Of those that are inside. */
+    SortedMap<Worker, BigInteger> weights() {
         SortedMap<Worker, BigInteger> weights = new TreeMap<>();
         for (int i = 0; i < workers.size(); i++) {
-            BigInteger weight = i == number ? sums.get(i).subtract(cut) : sums.get(i);
+            BigInteger weight = sums.get(i);
             if (weight.signum() > 0) {
                 weights.put(workers.get(i), weight);
             }
@@ -54,15 +86,15 @@ final class WorkerSums {
     }
 
     void write(StateWriter out) {
-        SortedMap<Worker, BigInteger> all = weights(NEW, BigInteger.ZERO);
-        out.putInt(all.size());
-        all.forEach((worker, sum) ->
-                out.putInt(worker.account()).putText(worker.name()).putWork(Work.of(sum)));
+        out.putAll(
+                weights(),
+                (worker, sum) ->
+                        out.putInt(worker.account()).putText(worker.name()).putWork(Work.of(sum)));
     }
 
     void read(StateReader in) {
         for (int i = in.getInt(); i > 0; i--) {
-            sums.add(number(in.getInt(), in.getText()), in.getLong(), in.getLong());
+            add(in.getInt(), in.getText(), in.getLong(), in.getLong());
         }
     }
 }

@@ -12,6 +12,7 @@ import io.otedama.payout.CreditedShare;
 import io.otedama.payout.SchemeContext;
 import io.otedama.payout.ShareTail;
 import io.otedama.payout.SlidingWindow;
+import io.otedama.payout.SlidingWindow.Worker;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.ShareRecord;
@@ -37,6 +38,28 @@ class WindowAllocationTest implements SchemeContext {
     @Override
     public int feeBasisPoints() {
         return 0;
+    }
+
+    @Test
+    void workersThatHaveLeftAWindowCostNothing() {
+        ByteBuffer bytes = LittleEndian.bytes(512);
+        ShareTarget target = ShareTarget.of(Difficulty.ONE, 1);
+        SlidingWindow window = SlidingWindow.byTime(this, Duration.ofMillis(3)).perWorker();
+        CreditedShare share = new CreditedShare(workers::name);
+        for (int id = 0; id < SHARES; id++) {
+            workers.add(new WorkerRecord().encode(bytes, 1, id, "rig" + id, "miner"));
+            ShareRecord record = new ShareRecord().encode(bytes, id, 1, id, 0, new byte[Hash256.BYTES], target, 1);
+            record.assignSequence(journal.append(record));
+            window.onShare(share.set(record, workers.account(id), 0));
+        }
+        assertThat(window.byWorker().keySet()).map(Worker::name).containsExactly("rig29997", "rig29998", "rig29999");
+
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        var unused = window.byWorker();
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before)
+                .as("bytes")
+                .isLessThan(10L * SHARES);
     }
 
     @Test
