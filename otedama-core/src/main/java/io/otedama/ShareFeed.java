@@ -36,9 +36,9 @@ public final class ShareFeed implements AutoCloseable {
     private final AccountTable accounts;
     private final ShareRecord share = new ShareRecord();
     private final JournalCursor cursor;
-    private long position;
+    private Position position;
 
-    private ShareFeed(JournalSource journal, @Nullable LedgerStore snapshots, long position) {
+    private ShareFeed(JournalSource journal, @Nullable LedgerStore snapshots, Position position) {
         this.journal = journal;
         this.position = position;
         try (Accounting books = new Accounting(journal)) {
@@ -49,7 +49,7 @@ public final class ShareFeed implements AutoCloseable {
             workers = books.workers();
             accounts = books.accounts();
             readWorkers(books.lastSequence() + 1);
-            cursor = journal.readFrom(position + 1);
+            cursor = readBehindPosition();
         } catch (JournalException e) {
             requireHeld();
             throw e;
@@ -60,14 +60,12 @@ public final class ShareFeed implements AutoCloseable {
      * Closes neither journal nor snapshots, and needs no plug-in of the pool.
      *
      * @param snapshots name the workers from before the journal's first record, and spare reading up to the position; null: there are none
-     * @param position what {@link #position()} said last; 0 for all shares that there ever were
+     * @param position what {@link #position()} said last; {@code Position.behind(0)} for all shares that there ever were
      * @throws GapException when records behind the position were deleted
-     * @throws JournalException when the journal cannot be read, or ends before the position, as one from a backup may
+     * @throws UnknownPositionException when the journal has another record there
+     * @throws JournalException when the journal cannot be read, or does not reach up to the position yet
      */
-    public static ShareFeed open(JournalSource journal, @Nullable LedgerStore snapshots, long position) {
-        if (position < 0) {
-            throw new IllegalArgumentException("a position is 0 or the sequence of a record, found " + position);
-        }
+    public static ShareFeed open(JournalSource journal, @Nullable LedgerStore snapshots, Position position) {
         return new ShareFeed(journal, snapshots, position);
     }
 
@@ -88,12 +86,35 @@ public final class ShareFeed implements AutoCloseable {
             throw new JournalException("the journal begins at record " + journal.firstSequence()
                     + ", and no snapshot names the workers up to there: give the feed the snapshots of this pool");
         }
-        if (from <= position) {
+        if (from <= position.sequence) {
             try (JournalCursor before = journal.readWithoutShares(from)) {
-                while (before.next() && before.record().sequence() <= position) {
+                while (before.next() && before.record().sequence() <= position.sequence) {
                     learn(before.record());
                 }
             }
+        }
+    }
+
+    private JournalCursor readBehindPosition() {
+        long sequence = position.sequence;
+        if (sequence < journal.firstSequence()) { // no record is there to be compared
+            return journal.readFrom(sequence + 1);
+        }
+        JournalCursor records = journal.readFrom(sequence);
+        try {
+            if (!records.next()) {
+                throw new JournalException("sequence " + sequence + " is not in the journal: it holds "
+                        + journal.firstSequence() + " to " + (sequence - 1));
+            }
+            Position found = Position.of(records.record());
+            if (position.epochMillis != 0 && !found.equals(position)) {
+                throw new UnknownPositionException(position, found);
+            }
+            position = found;
+            return records;
+        } catch (RuntimeException e) {
+            records.close();
+            throw e;
         }
     }
 
@@ -114,12 +135,12 @@ public final class ShareFeed implements AutoCloseable {
         try {
             while (cursor.next()) {
                 RecordView record = cursor.record();
-                position = record.sequence();
+                position = Position.of(record);
                 if (record.type() == RecordType.SHARE) {
                     share.wrap(record);
                     int worker = share.workerId();
                     return Optional.of(new Share(
-                            position,
+                            record.sequence(),
                             Instant.ofEpochMilli(share.epochMillis()),
                             workers.name(worker),
                             accounts.name(workers.account(worker)),
@@ -138,16 +159,16 @@ public final class ShareFeed implements AutoCloseable {
 
     private void requireHeld() {
         long first = journal.firstSequence();
-        if (position + 1 < first) {
-            throw new GapException(position + 1, first - 1);
+        if (position.sequence + 1 < first) {
+            throw new GapException(position.sequence + 1, first - 1);
         }
     }
 
     /**
-     * The sequence of the last record that was read, of any kind: a feed that is opened with it goes on with the next share. It is the
-     * same on every machine of a group.
+     * The last record that was read, of any kind: a feed that is opened with it goes on with the next share. It is the same on every
+     * machine of a group.
      */
-    public long position() {
+    public Position position() {
         return position;
     }
 
@@ -157,11 +178,34 @@ public final class ShareFeed implements AutoCloseable {
     }
 
     /**
+     * A record of the journal; save both numbers. A restored backup gives sequences out again, and the time tells the records apart.
+     * Sequence and time of a {@link Share} are a position too.
+     *
+     * @param epochMillis of the record; 0 when it is not known, and then not compared
+     */
+    public record Position(long sequence, long epochMillis) {
+        public Position {
+            if (sequence < 0) {
+                throw new IllegalArgumentException("a position is 0 or the sequence of a record, found " + sequence);
+            }
+        }
+
+        /** For a feed that begins behind this sequence, whatever record has it. */
+        public static Position behind(long sequence) {
+            return new Position(sequence, 0);
+        }
+
+        private static Position of(RecordView record) {
+            return new Position(record.sequence(), record.epochMillis());
+        }
+    }
+
+    /**
      * A credited share.
      *
      * @param sequence its place in the journal
      * @param time by the clock of the leading machine, which may step back
-     * @param worker the name under which it has logged in
+     * @param worker as {@link io.otedama.payout.CreditedShare#worker()}
      * @param account whom it was credited to, even if that account was joined to another one later
      * @param work expected hashes
      */
@@ -174,7 +218,22 @@ public final class ShareFeed implements AutoCloseable {
             Work work,
             boolean isBlock) {}
 
-    /** The journal has deleted records that a feed has not read. To go on without them, open one at {@link #lastMissing()}. */
+    /**
+     * The journal has another record at a position: it has lost shares that the feed gave, or is another pool's. To go on, try the saved
+     * shares as positions, newest first. The books lack those that are refused.
+     */
+    public static final class UnknownPositionException extends JournalException {
+        private static final long serialVersionUID = 1L;
+
+        private UnknownPositionException(Position saved, Position found) {
+            super("record " + saved.sequence + " is of " + Instant.ofEpochMilli(found.epochMillis) + ", not of "
+                    + Instant.ofEpochMilli(saved.epochMillis)
+                    + ": the journal was restored from a backup, has lost its end, or is another pool's."
+                    + " Go on from the last saved share whose sequence and time are not refused");
+        }
+    }
+
+    /** The journal has deleted records that a feed has not read. To go on without them, open one behind {@link #lastMissing()}. */
     public static final class GapException extends JournalException {
         private static final long serialVersionUID = 1L;
 
@@ -184,7 +243,7 @@ public final class ShareFeed implements AutoCloseable {
         private GapException(long firstMissing, long lastMissing) {
             super("records " + firstMissing + " to " + lastMissing
                     + " and the shares among them were deleted from the journal."
-                    + " Read them from a backup, or go on without them at position " + lastMissing
+                    + " Read them from a backup, or go on without them behind sequence " + lastMissing
                     + "; a greater journal.days keeps them longer");
             this.firstMissing = firstMissing;
             this.lastMissing = lastMissing;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.OfflineLedger;
 import io.otedama.ShareFeed;
+import io.otedama.ShareFeed.Position;
 import io.otedama.ShareFeed.Share;
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedJournal;
@@ -64,10 +65,10 @@ class TimeAndWorkerIT extends ReleasedDirectories {
         Path files = DataDirectory.journal(data);
         LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(data));
         LedgerSnapshot old = snapshots.load(snapshots.sequences().get(0));
-        assertThat(drain(ShareFeed.open(JournalReader.open(files), snapshots, 0)))
+        assertThat(drain(ShareFeed.open(JournalReader.open(files), snapshots, Position.behind(0))))
                 .hasSize((int) OfflineLedger.replay(JournalReader.open(files), sequence -> {})
                         .creditedShares())
-                .isEqualTo(drain(ShareFeed.open(JournalReader.open(files), null, 0)))
+                .isEqualTo(drain(ShareFeed.open(JournalReader.open(files), null, Position.behind(0))))
                 .allMatch(share -> !share.worker().isEmpty());
 
         try (FileJournal journal =
@@ -179,7 +180,7 @@ class TimeAndWorkerIT extends ReleasedDirectories {
         Path data = directory.resolve("demo");
         LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(data));
         List<Share> fed = new ArrayList<>();
-        long position = 0;
+        Position position = Position.behind(0);
         for (String terms : List.of(":shares=7", ":shares=3")) {
             try (CommandThread demo =
                     QuickDemo.start(data, "--merged", "--http", "off", "--payout", TimeAndWorkerScheme.NAME + terms)) {
@@ -204,13 +205,13 @@ class TimeAndWorkerIT extends ReleasedDirectories {
         assertReplaysAgree(data, snapshots, fed, position);
     }
 
-    private static void assertReplaysAgree(Path data, LedgerStore snapshots, List<Share> fed, long position) {
+    private static void assertReplaysAgree(Path data, LedgerStore snapshots, List<Share> fed, Position position) {
         for (CommandRun verify : List.of(ledger("verify", data), ledger("verify", data, "--coin", "NMC"))) {
             assertThat(verify.exitCode()).as(verify.err()).isZero();
         }
         JournalReader journal = JournalReader.open(DataDirectory.journal(data));
         fed.addAll(drain(ShareFeed.open(journal, snapshots, position)));
-        assertThat(fed).isEqualTo(drain(ShareFeed.open(journal, null, 0)));
+        assertThat(fed).isEqualTo(drain(ShareFeed.open(journal, null, Position.behind(0))));
         Accounting live =
                 books(journal, snapshots.load(snapshots.sequences().get(0)).state(), Long.MAX_VALUE);
         assertThat(((Book) Objects.requireNonNull(live.book())).last())

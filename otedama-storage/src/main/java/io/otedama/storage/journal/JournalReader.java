@@ -29,6 +29,12 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     private final @Nullable JournalDamagedException damage;
     private boolean live;
     private long limit;
+
+    /** The furthest that a mark has said, of what may be read. A pool never takes that back. */
+    private long acknowledged;
+
+    private boolean hasGoneBack;
+
     private SegmentCatalog catalog;
 
     /**
@@ -99,6 +105,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
                 limit = Long.MAX_VALUE - 1; // a cursor reads up to the place and says so there
             }
         }
+        acknowledged = markAtOpen == null ? 0 : Math.min(limit, markAtOpen.acknowledged());
         tornTail = torn;
         damage = found;
     }
@@ -107,12 +114,18 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     private synchronized long follow() {
         try {
             DurableMark.Position mark = damage == null ? DurableMark.read(disk) : null;
+            hasGoneBack |= mark != null && mark.acknowledged() < acknowledged;
+            if (hasGoneBack) {
+                throw new JournalException("journal " + disk.describe("") + " has gone back from record " + acknowledged
+                        + ", as when a backup is restored: open it again");
+            }
             if (mark != null && (live || !mark.equals(markAtOpen))) {
                 live = true;
                 if (mark.salt() != catalog.last().salt()) {
                     catalog = SegmentCatalog.read(disk);
                 }
-                limit = Math.max(limit, mark.acknowledged());
+                acknowledged = mark.acknowledged();
+                limit = Math.max(limit, acknowledged);
             }
             return limit;
         } catch (IOException e) {

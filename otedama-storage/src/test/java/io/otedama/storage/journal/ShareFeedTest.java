@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.ShareFeed;
 import io.otedama.ShareFeed.GapException;
+import io.otedama.ShareFeed.Position;
 import io.otedama.ShareFeed.Share;
+import io.otedama.ShareFeed.UnknownPositionException;
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
@@ -42,6 +44,7 @@ class ShareFeedTest {
 
     private final ByteBuffer bytes = LittleEndian.bytes(512);
     private final List<Share> written = new ArrayList<>();
+    private long beginMillis = 1_700_000_000_000L;
     private FileJournal journal;
     private FileLedgerStore snapshots;
 
@@ -71,7 +74,7 @@ class ShareFeedTest {
             int i = written.size();
             int id = i % WORKERS == 0 ? i : i % WORKERS;
             String account = "miner" + i % WORKERS;
-            long millis = 1_700_000_000_000L + i % 17 * 1_000L + i;
+            long millis = beginMillis + i % 17 * 1_000L + i;
             if (id == i) {
                 journal.append(new WorkerRecord().encode(bytes, millis, id, account + ".rig", account));
             }
@@ -123,7 +126,11 @@ class ShareFeedTest {
         journal.deleteBefore(sequence);
     }
 
-    private ShareFeed feed(long position) {
+    private ShareFeed feed(long sequence) {
+        return feed(Position.behind(sequence));
+    }
+
+    private ShareFeed feed(Position position) {
         return ShareFeed.open(JournalReader.open(directory.resolve("journal")), snapshots, position);
     }
 
@@ -145,7 +152,7 @@ class ShareFeedTest {
             write(100);
             journal.append(new WorkerRecord().encode(bytes, 1, 9_999, "late.rig", "late"));
             assertThat(drain(feed)).isEqualTo(written);
-            long position = feed.position();
+            long position = feed.position().sequence();
             assertThat(position).isEqualTo(journal.durableSequence());
             journal.close();
             journal = open();
@@ -159,12 +166,19 @@ class ShareFeedTest {
         write(60);
         snapshot();
         write(60);
+        List<Position> saved = new ArrayList<>();
+        try (JournalCursor all = journal.readFrom(1)) {
+            while (all.next()) {
+                saved.add(new Position(all.record().sequence(), all.record().epochMillis()));
+            }
+        }
         journal.archiveBefore(100);
         await().until(() -> Files.notExists(directory.resolve("journal").resolve(Segment.name(1))));
-        for (long position = 0; position <= journal.durableSequence(); position++) {
+        for (Position position : saved) {
             try (ShareFeed feed = feed(position);
-                    ShareFeed inThePool = ShareFeed.open(journal, null, position)) {
-                assertThat(drain(feed)).isEqualTo(behind(position)).isEqualTo(drain(inThePool));
+                    ShareFeed inThePool = ShareFeed.open(journal, null, Position.behind(position.sequence()))) {
+                assertThat(inThePool.position()).isEqualTo(position);
+                assertThat(drain(feed)).isEqualTo(behind(position.sequence())).isEqualTo(drain(inThePool));
             }
         }
     }
@@ -187,7 +201,7 @@ class ShareFeedTest {
         try (ShareFeed feed = feed(gap.lastMissing())) {
             assertThat(drain(feed)).isEqualTo(behind(first - 1));
         }
-        assertThatThrownBy(() -> ShareFeed.open(journal, null, first))
+        assertThatThrownBy(() -> ShareFeed.open(journal, null, Position.behind(first)))
                 .hasMessageContaining("no snapshot names the workers");
     }
 
@@ -198,7 +212,7 @@ class ShareFeedTest {
             assertThat(feed.poll()).contains(written.get(0));
             deleteBefore(200);
             GapException gap = catchThrowableOfType(GapException.class, () -> drain(feed));
-            assertThat(gap.firstMissing()).isEqualTo(feed.position() + 1);
+            assertThat(gap.firstMissing()).isEqualTo(feed.position().sequence() + 1);
             assertThat(gap.lastMissing()).isEqualTo(journal.firstSequence() - 1);
             assertThatThrownBy(feed::poll).isInstanceOf(GapException.class);
         }
@@ -213,6 +227,62 @@ class ShareFeedTest {
             Files.createDirectory(directory.resolve("journal"));
             assertThatThrownBy(feed::poll).isExactlyInstanceOf(JournalException.class);
             assertThatThrownBy(feed::poll).isExactlyInstanceOf(JournalException.class);
+        }
+    }
+
+    /** Backs up after 30 shares, writes 30 more, and returns a feed that has read all. */
+    private ShareFeed feedAheadOfABackup() throws IOException {
+        write(30);
+        journal.close();
+        Files.createDirectory(directory.resolve("backup"));
+        try (Stream<Path> files = Files.list(directory.resolve("journal"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve("backup").resolve(file.getFileName()));
+            }
+        }
+        journal = open();
+        write(30);
+        ShareFeed feed = feed(0);
+        assertThat(drain(feed)).hasSize(60);
+        return feed;
+    }
+
+    private void restore() throws IOException {
+        journal.close();
+        Files.move(directory.resolve("journal"), directory.resolve("lost"));
+        Files.move(directory.resolve("backup"), directory.resolve("journal"));
+        written.subList(30, 60).clear();
+        beginMillis += 60_000;
+        journal = open();
+    }
+
+    @Test
+    void aPositionThatARestoredPoolHasPassedAgainIsRefusedAndTheSavedSharesShowWhereToGoOn() throws IOException {
+        try (ShareFeed before = feedAheadOfABackup()) {
+            List<Position> saved = written.stream()
+                    .map(share -> new Position(share.sequence(), share.time().toEpochMilli()))
+                    .toList();
+            restore();
+            write(60);
+
+            assertThatThrownBy(() -> feed(before.position())).isInstanceOf(UnknownPositionException.class);
+            for (Position lost : saved.subList(30, 60)) {
+                assertThatThrownBy(() -> feed(lost)).isInstanceOf(UnknownPositionException.class);
+            }
+            try (ShareFeed after = feed(saved.get(29))) {
+                assertThat(drain(after)).isEqualTo(written.subList(30, 90));
+            }
+        }
+    }
+
+    @Test
+    void aFeedThatRunsWhileABackupIsRestoredDoesNotGoOnInTheOtherRecords() throws IOException {
+        try (ShareFeed feed = feedAheadOfABackup()) {
+            restore();
+            write(1);
+            assertThatThrownBy(feed::poll).hasMessageContaining("has gone back");
+            write(60);
+            assertThatThrownBy(feed::poll).hasMessageContaining("has gone back");
         }
     }
 

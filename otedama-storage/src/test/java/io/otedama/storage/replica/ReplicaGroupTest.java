@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.ShareFeed;
+import io.otedama.ShareFeed.Position;
 import io.otedama.ShareFeed.Share;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
@@ -145,10 +146,11 @@ class ReplicaGroupTest {
         Replica.copyJournal(config("b", 2), directory.resolve("b").resolve("journal"), sequence -> {});
         open.add(0, Replica.join(config("b", 2), journal("b")));
         share(pool, 5);
-        try (ShareFeed leaders = feed("a", 0)) {
+        try (ShareFeed leaders = feed("a", Position.behind(0))) {
             assertThat(leaders.poll().orElseThrow().time().toEpochMilli()).isEqualTo(5);
             await().until(() ->
-                    JournalReader.open(directory.resolve("b/journal")).lastSequence() == leaders.position());
+                    JournalReader.open(directory.resolve("b/journal")).lastSequence()
+                            == leaders.position().sequence());
             try (ShareFeed followers = feed("b", leaders.position())) {
                 assertThat(followers.poll()).isEmpty();
                 share(pool, 4);
@@ -160,7 +162,7 @@ class ReplicaGroupTest {
         }
     }
 
-    private ShareFeed feed(String member, long position) {
+    private ShareFeed feed(String member, Position position) {
         return ShareFeed.open(JournalReader.open(directory.resolve(member).resolve("journal")), null, position);
     }
 
