@@ -2,14 +2,16 @@
  * The command line of the benchmarks: one jar, one command per way of measuring.
  *
  * <pre>
- *   otedama-bench.jar jmh        the pieces, each beside a baseline
- *   otedama-bench.jar load       miners against any Stratum V1 server
- *   otedama-bench.jar curve      the same at rising rates, as a picture
- *   otedama-bench.jar mock-node  work from a scripted coin daemon, the same for every pool
- *   otedama-bench.jar bare       the floor: a Netty loop that checks shares and does nothing else
- *   otedama-bench.jar block, sessions, restart, allocation      whole pools in one process
- *   otedama-bench.jar summary    what all results of a directory say
+ *   load      miners against any Stratum server; tip        curve     the same at rising rates, as a picture
+ *   attack    honest miners while others attack             cases     whole pools in one process: block, restart, ...
+ *   bare      the floor: a server that only checks shares   jmh       single pieces, each beside a baseline
+ *   summary   what all results of a directory say
+ *
+ *   miner     the one miner that is not real                node      the one daemon that is not real: mock-node
+ *   run       results, processes and the machine, for all commands
  * </pre>
+ *
+ * Only public types of the other modules are used.
  */
 @NullMarked
 package io.otedama.bench;

@@ -19,7 +19,8 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
     /** What an attacker may have waiting for a server that does not read. */
     static final int MAX_WAITING_BYTES = 65_536;
 
-    private static final MinerSettings MINERS = MinerSettings.plain("attacker.{n}", 500);
+    /** So many submits without an answer are more than may wait for a server that does not read. */
+    private static final MinerSettings MINERS = MinerSettings.plain("attacker.{n}", 1_000);
 
     /** Counts the connections of a seat's attack. */
     final int number;

@@ -176,7 +176,7 @@ final class Attacks {
                         .substring(1); // never complete
             default -> new String(TLS_HELLO, StandardCharsets.ISO_8859_1);
         };
-        return new Talker(wire, "", 1, SECOND_MILLIS, i -> i < text.length() ? text.substring(i, i + 1) : "");
+        return new Script(wire, "", 1, SECOND_MILLIS, i -> i < text.length() ? text.substring(i, i + 1) : "");
     }
 
     private static Attacker giantLines(AttackWire wire) {
@@ -185,22 +185,22 @@ final class Attacks {
         String end = "\"]}\n";
         String last = "a".repeat(LINE_CAP_BYTES - PIECE_BYTES + 1 - end.length()) + end;
         boolean ends = wire.number % 2 == 1;
-        return new Talker(wire, "", 1, 0, i -> ends && i % 2 == 1 ? last : piece);
+        return new Script(wire, "", 1, 0, i -> ends && i % 2 == 1 ? last : piece);
     }
 
     private static Attacker deaf(AttackWire wire) {
         wire.stopReading();
-        return new Talker(wire, SUBSCRIBE + authorize(2, "deaf." + wire.number), 16, 0, i -> QUESTION);
+        return new Script(wire, SUBSCRIBE + authorize(2, "deaf." + wire.number), 16, 0, i -> QUESTION);
     }
 
     private static Attacker malformed(AttackWire wire) {
         String greeting = wire.number % 2 == 0 ? SUBSCRIBE : "";
-        return new Talker(wire, greeting, 1, 0, i -> oneOf(MALFORMED, wire.random()));
+        return new Script(wire, greeting, 1, 0, i -> oneOf(MALFORMED, wire.random()));
     }
 
     private static Attacker probe(AttackWire wire) {
         String user = "prober." + wire.number;
-        return new Talker(wire, SUBSCRIBE + authorize(2, user), 16, 0, i -> probe(wire.random(), 11 + i, user));
+        return new Script(wire, SUBSCRIBE + authorize(2, user), 16, 0, i -> probe(wire.random(), 11 + i, user));
     }
 
     private static String probe(SplittableRandom random, int id, String user) {
@@ -220,7 +220,7 @@ final class Attacks {
     }
 
     private static Attacker logIn(AttackWire wire) {
-        return new Talker(wire, SUBSCRIBE, 8, 0, i -> {
+        return new Script(wire, SUBSCRIBE, 8, 0, i -> {
             if (i == NAMES_PER_CONNECTION) {
                 wire.leave();
                 return "";
@@ -238,13 +238,13 @@ final class Attacks {
         String head = hasBody
                 ? "POST /api/v1/admin/keys HTTP/1.1\r\nHost: pool\r\nContent-Length: 100000\r\n\r\n"
                 : "GET /api/v1/pool HTTP/1.1\r\nHost: pool\r\n";
-        return new Talker(wire, "", 1, SECOND_MILLIS, i -> i == 0 ? head : hasBody ? "a" : "X-" + i + ": a\r\n");
+        return new Script(wire, "", 1, SECOND_MILLIS, i -> i == 0 ? head : hasBody ? "a" : "X-" + i + ": a\r\n");
     }
 
     private static Attacker headers(AttackWire wire) {
         int kind = wire.number % 3;
         String head = kind == 0 ? "GET /" : "GET / HTTP/1.1\r\nHost: pool\r\n";
-        return new Talker(
+        return new Script(
                 wire,
                 "",
                 1,
@@ -259,7 +259,7 @@ final class Attacks {
     }
 
     private static Attacker requests(AttackWire wire) {
-        return new Talker(
+        return new Script(
                 wire,
                 "",
                 4,

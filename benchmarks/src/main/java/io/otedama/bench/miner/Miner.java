@@ -57,10 +57,10 @@ public final class Miner {
     final MinerSettings settings;
     final Listener listener;
 
-    /** By id; twice as many as may wait, because answers may come in another order. */
-    private final Submit[] submits;
+    /** By id; twice as many as may wait, because answers may come in another order. Made when first used. */
+    private final @Nullable Submit[] submits;
 
-    private @Nullable Connection connection;
+    private @Nullable MinerSocket connection;
     private @Nullable ShareSource source;
     private Hash256 previousBlock = Hash256.ZERO;
     private boolean hadWork;
@@ -75,7 +75,6 @@ public final class Miner {
         this.number = number;
         this.listener = listener;
         this.submits = new Submit[2 * Integer.highestOneBit(settings.depth())];
-        Arrays.setAll(submits, slot -> new Submit());
     }
 
     /** @param from null: the system chooses */
@@ -91,7 +90,7 @@ public final class Miner {
     /** Mines on a channel that somebody else is about to connect. */
     public void join(Channel channel) {
         MinerSettings.Sv2 sv2 = settings.sv2();
-        connection = sv2 == null ? new V1Connection(channel, this) : new V2Connection(channel, this, sv2);
+        connection = sv2 == null ? new V1Socket(channel, this) : new V2Socket(channel, this, sv2);
         channel.pipeline().addLast(connection);
         hadWork = false;
         lastId = 0;
@@ -191,12 +190,18 @@ public final class Miner {
     }
 
     private Submit slot(long id) {
-        return submits[(int) id & (submits.length - 1)];
+        int index = (int) id & (submits.length - 1);
+        Submit submit = submits[index];
+        if (submit == null) {
+            submit = new Submit();
+            submits[index] = submit;
+        }
+        return submit;
     }
 
     // ---- what the connection tells
 
-    void onJob(Job job) {
+    void onJob(AssignedJob job) {
         boolean isNewBlock = !job.tip().previousBlock().equals(previousBlock);
         previousBlock = job.tip().previousBlock();
         source = new ShareSource(job, settings);
@@ -234,7 +239,7 @@ public final class Miner {
         connection = null;
         source = null;
         outstanding = 0;
-        Arrays.stream(submits).forEach(submit -> submit.id = 0);
+        Arrays.fill(submits, null);
         listener.onClosed(this, unanswered, why);
     }
 }

@@ -36,7 +36,7 @@ final class ShareSource {
 
     int nonce;
 
-    private final Job job;
+    private final AssignedJob job;
     private final MinerSettings settings;
 
     /** Begins anywhere, so that two runs on one job do not send the same shares. */
@@ -45,7 +45,7 @@ final class ShareSource {
     /** Counter and nonce of each share that was found beforehand. */
     private LongBuffer stock = LongBuffer.allocate(0);
 
-    ShareSource(Job job, MinerSettings settings) {
+    ShareSource(AssignedJob job, MinerSettings settings) {
         this.job = job;
         this.settings = settings;
         this.extranonce2 = new byte[job.extranonce2Size()];

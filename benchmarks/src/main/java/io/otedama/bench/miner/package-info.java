@@ -3,8 +3,8 @@
  *
  * <pre>
  *   Miner: submits, and matches each answer to its share --&gt; Miner.Listener
- *     |-- ShareSource: finds the shares of a Job, or makes them up where every hash is one
- *     `-- Connection: V1Connection or V2Connection, on one of the MinerLoops
+ *     |-- ShareSource: finds the shares of a AssignedJob, or makes them up where every hash is one
+ *     `-- MinerSocket: V1Socket or V2Socket, on one of the MinerLoops
  * </pre>
  *
  * It is not the product's client, because thousands of it must cost less than the server that they measure: submits gather in one

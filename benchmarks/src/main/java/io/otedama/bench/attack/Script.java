@@ -2,8 +2,8 @@ package io.otedama.bench.attack;
 
 import java.util.function.IntFunction;
 
-/** An attacker that says one thing after the other and listens to nothing. */
-final class Talker implements Attacker {
+/** An attacker that sends one message after the other, whatever comes back. */
+final class Script implements Attacker {
     private final AttackWire wire;
     private final String greeting;
     private final int perTurn;
@@ -17,7 +17,7 @@ final class Talker implements Attacker {
      * @param everyMillis the least from one message to the next
      * @param messages by their number, from 0 on; empty: it is silent from now on
      */
-    Talker(AttackWire wire, String greeting, int perTurn, long everyMillis, IntFunction<String> messages) {
+    Script(AttackWire wire, String greeting, int perTurn, long everyMillis, IntFunction<String> messages) {
         this.wire = wire;
         this.greeting = greeting;
         this.perTurn = perTurn;

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A miner's Stratum V1: the whole handshake at once, then jobs in and submits out. Event loop only. */
-final class V1Connection extends Connection implements LineSink {
+final class V1Socket extends MinerSocket implements LineSink {
     private static final int MAX_LINE_BYTES = 1 << 16;
     private static final int SUBSCRIBE = 2;
     private static final int SUGGEST = 4;
@@ -56,9 +56,9 @@ final class V1Connection extends Connection implements LineSink {
     private int answersMissing = 2;
     private @Nullable Notify notify;
 
-    private record Notify(Job.Notice notice, Job.Tip tip) {}
+    private record Notify(AssignedJob.Notice notice, AssignedJob.Tip tip) {}
 
-    V1Connection(Channel channel, Miner miner) {
+    V1Socket(Channel channel, Miner miner) {
         super(channel, miner);
     }
 
@@ -180,19 +180,19 @@ final class V1Connection extends Connection implements LineSink {
         List<Hash256> branch = new ArrayList<>();
         params.path(4).forEach(node -> branch.add(Hash256.ofInternal(Hex.decode(node.asText()))));
         return new Notify(
-                new Job.Notice(
+                new AssignedJob.Notice(
                         quoted(params.path(0).asText()),
                         number.applyAsInt(5),
                         null,
                         bytes.apply(2),
                         bytes.apply(3),
                         branch),
-                new Job.Tip(Hash256.ofInternal(previous.array()), number.applyAsInt(7), number.applyAsInt(6)));
+                new AssignedJob.Tip(Hash256.ofInternal(previous.array()), number.applyAsInt(7), number.applyAsInt(6)));
     }
 
     private void offerJob() {
-        if (answersMissing == 0 && notify != null) {
-            miner.onJob(new Job(notify.notice, notify.tip, extranonce1, extranonce2Size, target));
+        if (answersMissing <= 0 && notify != null) {
+            miner.onJob(new AssignedJob(notify.notice, notify.tip, extranonce1, extranonce2Size, target));
         }
     }
 

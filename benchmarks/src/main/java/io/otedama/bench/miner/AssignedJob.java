@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Work of one connection, in either protocol. The arrays are never changed. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record Job(Notice notice, Tip tip, byte[] extranonce1, int extranonce2Size, Target target) {
+record AssignedJob(Notice notice, Tip tip, byte[] extranonce1, int extranonce2Size, Target target) {
     /**
      * What a server tells all its miners alike.
      *

@@ -48,7 +48,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A miner's Stratum V2 with one channel, so that every message is meant for it. Event loop only. */
-final class V2Connection extends Connection implements FrameSink, Handshake.Result {
+final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result {
     private static final long UNKNOWN_JOB = 0;
     private static final int MAX_FUTURE_JOBS = 64;
 
@@ -64,7 +64,7 @@ final class V2Connection extends Connection implements FrameSink, Handshake.Resu
     private final MinerSettings.Sv2 terms;
 
     /** By id: jobs that wait for their previous block. */
-    private final Map<Long, Job> future = RecentMap.byAge(MAX_FUTURE_JOBS);
+    private final Map<Long, AssignedJob> future = RecentMap.byAge(MAX_FUTURE_JOBS);
 
     private @Nullable NoiseKeys keys;
     private @Nullable FrameDecoder decoder;
@@ -73,13 +73,13 @@ final class V2Connection extends Connection implements FrameSink, Handshake.Resu
     private byte[] extranonce1 = NOTHING;
     private int extranonce2Size;
     private Target target = Target.MAX;
-    private Job.Tip tip = new Job.Tip(Hash256.ZERO, 0, 0);
+    private AssignedJob.Tip tip = new AssignedJob.Tip(Hash256.ZERO, 0, 0);
     private long jobId;
     private int version;
 
     private record Buffers(FrameBuffers frames, FrameWriter out, MessageReader in) {}
 
-    V2Connection(Channel channel, Miner miner, MinerSettings.Sv2 terms) {
+    V2Socket(Channel channel, Miner miner, MinerSettings.Sv2 terms) {
         super(channel, miner);
         this.terms = terms;
         if (!terms.plain()) {
@@ -199,7 +199,7 @@ final class V2Connection extends Connection implements FrameSink, Handshake.Resu
                 onJob(
                         job.jobId(),
                         job.minNtime(),
-                        new Job.Notice("", (int) job.version(), job.merkleRoot(), NOTHING, NOTHING, List.of()));
+                        new AssignedJob.Notice("", (int) job.version(), job.merkleRoot(), NOTHING, NOTHING, List.of()));
             }
             case NEW_EXTENDED_MINING_JOB -> onJob(message.read(NewExtendedMiningJob.class));
             case SET_NEW_PREV_HASH -> onNewBlock(message.read(SetNewPrevHash.class));
@@ -232,7 +232,7 @@ final class V2Connection extends Connection implements FrameSink, Handshake.Resu
         onJob(
                 job.jobId(),
                 job.minNtime(),
-                new Job.Notice(
+                new AssignedJob.Notice(
                         "",
                         (int) job.version(),
                         null,
@@ -241,31 +241,32 @@ final class V2Connection extends Connection implements FrameSink, Handshake.Resu
                         job.merklePath()));
     }
 
-    private void onJob(long id, long minTime, Job.Notice notice) {
-        Job job = new Job(notice, tip, extranonce1, extranonce2Size, target);
+    private void onJob(long id, long minTime, AssignedJob.Notice notice) {
+        AssignedJob job = new AssignedJob(notice, tip, extranonce1, extranonce2Size, target);
         if (minTime == FrameWriter.ABSENT) {
             future.put(id, job);
         } else {
-            activate(id, job, new Job.Tip(tip.previousBlock(), (int) minTime, tip.bits()));
+            activate(id, job, new AssignedJob.Tip(tip.previousBlock(), (int) minTime, tip.bits()));
         }
     }
 
     private void onNewBlock(SetNewPrevHash block) {
-        Job job = future.get(block.jobId());
+        AssignedJob job = future.get(block.jobId());
         future.clear();
         if (job == null) {
             close("not understood: SetNewPrevHash names job " + block.jobId() + ", which has not come");
         } else {
-            activate(block.jobId(), job, new Job.Tip(block.prevHash(), (int) block.minNtime(), (int) block.nbits()));
+            activate(block.jobId(), job, new AssignedJob.Tip(block.prevHash(), (int) block.minNtime(), (int)
+                    block.nbits()));
         }
     }
 
     /** A job keeps the extranonce that held when it came, and gets the target of now. */
-    private void activate(long id, Job job, Job.Tip on) {
+    private void activate(long id, AssignedJob job, AssignedJob.Tip on) {
         jobId = id;
         tip = on;
         version = job.notice().version();
-        miner.onJob(new Job(job.notice(), on, job.extranonce1(), extranonce2Size, target));
+        miner.onJob(new AssignedJob(job.notice(), on, job.extranonce1(), extranonce2Size, target));
     }
 
     private void onRefusal(SubmitSharesError error) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The socket of a miner, whatever it speaks: what is sent gathers until {@link #flush}. Event loop only. */
 @SuppressWarnings("FutureReturnValueIgnored") // failed writes and closes show as channelInactive
-abstract class Connection extends ChannelInboundHandlerAdapter {
+abstract class MinerSocket extends ChannelInboundHandlerAdapter {
     static final String AGENT = "otedama-load";
     static final String VERSION = "0.1";
 
@@ -22,7 +22,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     private @Nullable ByteBuf gathered;
     private @Nullable String closedFor;
 
-    Connection(Channel channel, Miner miner) {
+    MinerSocket(Channel channel, Miner miner) {
         this.channel = channel;
         this.miner = miner;
     }
