@@ -30,7 +30,7 @@ enum FirstBytes {
     /** Bytes that are looked at: no request of Stratum V1 is shorter. */
     private static final int TEXT_BYTES = 8;
 
-    private static final int PLAIN_HEADER_ZEROES = 3;
+    private static final byte[] PLAIN_HEADER = {0, 0, 0};
     private static final byte[][] PROXY_HEADERS = {
         {'P', 'R', 'O', 'X', 'Y', ' '}, {'\r', '\n', '\r', '\n', 0, '\r', '\n', 'Q', 'U', 'I', 'T', '\n'}
     };
@@ -72,11 +72,10 @@ enum FirstBytes {
                 return readable < method.length ? UNDECIDED : V1;
             }
         }
-        return switch (bytes.getByte(start)) {
-            case '{' -> json(bytes, start, readable);
-            case 0 -> plain(bytes, start, readable);
-            default -> V2_NOISE;
-        };
+        if (begins(bytes, start, readable, PLAIN_HEADER)) {
+            return readable < PLAIN_HEADER.length ? UNDECIDED : V2_PLAIN;
+        }
+        return bytes.getByte(start) == '{' ? json(bytes, start, readable) : V2_NOISE;
     }
 
     /** True when what has come is the header, or the beginning of it. */
@@ -109,14 +108,5 @@ enum FirstBytes {
             named |= !space;
         }
         return readable < TEXT_BYTES ? UNDECIDED : V1;
-    }
-
-    private static FirstBytes plain(ByteBuf bytes, int start, int readable) {
-        for (int i = 1; i < Math.min(readable, PLAIN_HEADER_ZEROES); i++) {
-            if (bytes.getByte(start + i) != 0) {
-                return V2_NOISE;
-            }
-        }
-        return readable < PLAIN_HEADER_ZEROES ? UNDECIDED : V2_PLAIN;
     }
 }

@@ -14,6 +14,7 @@ import io.otedama.bench.miner.MinerLoops;
 import io.otedama.security.AddressVerdict;
 import io.otedama.session.FrontEnd;
 import io.otedama.session.MinerIngress;
+import io.otedama.session.PortDifficulty;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.ConnectionGate;
@@ -93,7 +94,7 @@ final class LocalV1FrontEnd implements FrontEnd {
         if (gate.enter(from) != AddressVerdict.ADMITTED) {
             throw new IllegalStateException("more connections than the limits allow");
         }
-        to.serve(channel, from);
+        to.serve(channel, from, PortDifficulty.POOL);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.agrona.BitUtil;
 import org.jspecify.annotations.Nullable;
@@ -184,10 +185,15 @@ public abstract class MinerLoop<J extends LoopJob> {
         if (sessions) {
             sessionTickNs = now;
         }
+        forEachConnection(connection -> connection.onTick(now, sessions));
+    }
+
+    /** Backwards, since a connection may end in its turn. */
+    private void forEachConnection(Consumer<LoopConnection<J>> turn) {
         for (int i = connections.size() - 1; i >= 0; i--) {
             LoopConnection<J> connection = connections.get(i);
             try {
-                connection.onTick(now, sessions);
+                turn.accept(connection);
             } catch (RuntimeException | Error e) {
                 connection.fail(e);
             }
@@ -197,10 +203,10 @@ public abstract class MinerLoop<J extends LoopJob> {
     // ---- jobs
 
     /** Job thread: hands over one reference of the job. */
-    void offer(J job, JobFanOut fanOut) {
+    void offer(J job, Runnable written) {
         if (!execute(() -> {
             deliver(job);
-            fanOut.written();
+            written.run();
         })) {
             job.letGo();
         }
@@ -217,14 +223,7 @@ public abstract class MinerLoop<J extends LoopJob> {
             current = job;
         }
         beginTurn();
-        for (int i = connections.size() - 1; i >= 0; i--) {
-            LoopConnection<J> connection = connections.get(i);
-            try {
-                connection.onJob(job);
-            } catch (RuntimeException | Error e) {
-                connection.fail(e);
-            }
-        }
+        forEachConnection(connection -> connection.onJob(job));
         if (!job.isForEverybody()) {
             job.letGo();
         } else if (before != null) {
@@ -246,13 +245,7 @@ public abstract class MinerLoop<J extends LoopJob> {
     /** Delivers the verdicts that have arrived, then ends all connections. */
     void dismiss() {
         replies.drain();
-        endAll();
-    }
-
-    private void endAll() {
-        for (int i = connections.size() - 1; i >= 0; i--) {
-            connections.get(i).close();
-        }
+        forEachConnection(LoopConnection::close);
     }
 
     /**
@@ -279,7 +272,7 @@ public abstract class MinerLoop<J extends LoopJob> {
                 timer.cancel(false);
             }
         }
-        endAll();
+        forEachConnection(LoopConnection::close);
         if (current != null) {
             current.letGo();
             current = null;

@@ -3,6 +3,8 @@ package io.otedama.stratum.loop;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.otedama.internal.Timeouts;
+import io.otedama.metrics.FlightEvents;
+import io.otedama.metrics.JobBroadcastEvent;
 import io.otedama.spi.JobListener;
 import io.otedama.spi.MetricsSink.Gauge;
 import io.otedama.spi.MiningJob;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -88,13 +91,30 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
         if (closed) {
             return;
         }
-        JobFanOut fanOut = new JobFanOut(job, terms.metrics(), terms.clock(), loops.size());
+        Runnable written = measureFanOut(job);
         J encoded = encode(job);
         for (L loop : loops.values()) {
             encoded.hold();
-            loop.offer(encoded, fanOut);
+            loop.offer(encoded, written);
         }
         encoded.letGo();
+    }
+
+    /** Measures from now until each loop has run the result, which says that it has written the job. */
+    @SuppressWarnings("removal")
+    private Runnable measureFanOut(MiningJob job) {
+        JobBroadcastEvent recording = FlightEvents.begin(JobBroadcastEvent::beginIfWanted);
+        AtomicInteger left = new AtomicInteger(loops.size());
+        long toldNs = terms.clock().nanoTime();
+        return () -> {
+            if (left.decrementAndGet() == 0) {
+                long tookNs = terms.clock().nanoTime() - toldNs;
+                if (recording != null) {
+                    recording.end(job.number(), job.height(), job.purpose().name(), loops.size());
+                }
+                terms.metrics().fanOutLatency.record(tookNs); // last: who sees it counted finds it recorded
+            }
+        };
     }
 
     /** Asks all miners to connect again, spread evenly over a time so that they do not come all at once. */

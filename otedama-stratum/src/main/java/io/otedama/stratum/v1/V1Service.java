@@ -23,11 +23,6 @@ public final class V1Service extends MinerService<EncodedJob, V1Loop> {
         return new EncodedJob(job, PooledByteBufAllocator.DEFAULT);
     }
 
-    /** Takes over an admitted connection of a port that says nothing about difficulty, on its event loop. */
-    public void serve(Channel channel, InetAddress address) {
-        serve(channel, address, PortDifficulty.POOL);
-    }
-
     /** Takes over an admitted connection, on its event loop. */
     public void serve(Channel channel, InetAddress address, PortDifficulty port) {
         takeOver(

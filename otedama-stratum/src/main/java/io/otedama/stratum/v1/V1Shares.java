@@ -5,9 +5,9 @@ import io.otedama.security.Misbehaviour;
 import io.otedama.session.MinerSession;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
-import io.otedama.stratum.loop.InFlight;
 import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.loop.RequestPace;
+import org.agrona.collections.LongArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /** The submits of one connection: from decoded fields into the engine, and the verdicts back. Event loop only. */
@@ -19,7 +19,11 @@ final class V1Shares {
     private final V1Outbound out;
     private final IdTable ids;
     private final AuthorizedWorkers workers;
-    private final InFlight inFlight;
+    private final int maxInFlight;
+
+    /** Submits without a verdict yet, which come in this order: of each the time when it was decoded, then its worker's place. */
+    private final LongArrayQueue inFlight = new LongArrayQueue();
+
     private final PeerGuard guard;
     private final RequestPace pace;
 
@@ -30,16 +34,16 @@ final class V1Shares {
         this.out = out;
         this.ids = out.ids();
         this.workers = workers;
-        this.inFlight = new InFlight(loop.terms().limits().maxInFlightSubmits());
+        this.maxInFlight = loop.terms().limits().maxInFlightSubmits();
     }
 
     /** False while as many submits are under way as may be. */
     boolean isReady() {
-        return !inFlight.isFull() && !ids.isFull();
+        return underWay() < maxInFlight && !ids.isFull();
     }
 
     int underWay() {
-        return inFlight.count();
+        return inFlight.size() / 2;
     }
 
     /**
@@ -82,7 +86,8 @@ final class V1Shares {
             worker.onShare(loop.nowNs());
         }
         if (verdict == ShareVerdict.PENDING) {
-            inFlight.add(loop.nowNs(), place);
+            inFlight.addLong(loop.nowNs());
+            inFlight.addLong(place);
             return;
         }
         answer(token, verdict);
@@ -99,8 +104,8 @@ final class V1Shares {
 
     /** The verdict of a submit that was pending. */
     void onVerdict(long token, ShareVerdict verdict) {
-        int place = inFlight.oldestMark();
-        loop.terms().metrics().shareLatency.record(loop.nowNs() - inFlight.remove());
+        loop.terms().metrics().shareLatency.record(loop.nowNs() - inFlight.pollLong());
+        int place = (int) inFlight.pollLong();
         answer(token, verdict);
         judge(place, verdict);
     }

@@ -27,27 +27,14 @@ final class ChannelJobs {
     private final V2Loop loop;
     private final V2Outbound out;
     private final ChannelTable channels;
-    private boolean standardJobsOnly;
-    private boolean ownWork;
+
+    /** The client cannot make a merkle root: standard channels get jobs of their own, always. */
+    boolean standardJobsOnly;
 
     ChannelJobs(V2Loop loop, V2Outbound out, ChannelTable channels) {
         this.loop = loop;
         this.out = out;
         this.channels = channels;
-    }
-
-    /** The client cannot make a merkle root: standard channels get jobs of their own, always. */
-    void useStandardJobsOnly() {
-        standardJobsOnly = true;
-    }
-
-    /** The client selects its work itself: it is told targets and nothing else. */
-    void sendTargetsOnly() {
-        ownWork = true;
-    }
-
-    boolean isStandardOnly() {
-        return standardJobsOnly;
     }
 
     /** Says the target in force once more, unless another is about to come. */
@@ -63,7 +50,7 @@ final class ChannelJobs {
         if (target != null) {
             Target inForce = target.target();
             boolean taken = inForce.compareTo(channel.easiestTarget) <= 0;
-            out.send(new SetTarget(channel.id(), taken ? inForce : channel.easiestTarget));
+            out.send(new SetTarget(channel.id, taken ? inForce : channel.easiestTarget));
         }
     }
 
@@ -79,7 +66,7 @@ final class ChannelJobs {
     /** Repeats a target, also while another one waits for its job. */
     void breakSilence() {
         if (!channels.isEmpty()) {
-            repeatTarget(channels.all().iterator().next());
+            repeatTarget(channels.first());
         }
     }
 
@@ -91,44 +78,40 @@ final class ChannelJobs {
         for (MiningChannel channel : channels.all()) {
             if (!channel.passesOver(job)) {
                 assign(channel, job.job());
-                writeJob(channel, job.job());
-                out.seal();
+                send(channel, job.job());
             }
         }
-    }
-
-    /** The first job of a channel; its target was in the answer to the opening. */
-    void sendFirst(MiningChannel channel, V2Job job) {
-        writeJob(channel, job.job());
-        out.seal();
     }
 
     private void assign(MiningChannel channel, MiningJob job) {
         boolean changed = channel.session().assign(job);
         ShareTarget target = channel.session().currentTarget();
         if (changed && target != null) {
-            new SetTarget(channel.id(), target.target()).encode(out.frames());
+            new SetTarget(channel.id, target.target()).encode(out.frames());
         }
     }
 
-    private void writeJob(MiningChannel channel, MiningJob job) {
-        if (channel.selectsWork()) {
+    /** Sends a job that is assigned; to a channel that selects its work, nothing but what was written before. */
+    void send(MiningChannel channel, MiningJob job) {
+        if (channel.ownWork) {
             channel.lastJob = job.number();
+            out.seal();
             return;
         }
         FrameWriter frames = out.frames();
         boolean future = isNewBlockFor(channel, job);
         JobVariant variant = channel.variantOf(job);
-        if (channel.isExtended()) {
-            writeExtended(channel.id(), job, variant, minNtime(channel, job), rolls(channel));
+        if (channel.extended) {
+            writeExtended(channel.id, job, variant, minNtime(channel, job), rolls(channel));
         } else {
             Hash256 root = loop.merkleRoots.of(job, variant, channel.extranoncePrefix());
-            new NewMiningJob(channel.id(), V2Job.id(job), minNtime(channel, job), job.version(), root).encode(frames);
+            new NewMiningJob(channel.id, V2Job.id(job), minNtime(channel, job), job.version(), root).encode(frames);
         }
         if (future) {
-            writePrevHash(channel.id(), job);
+            writePrevHash(channel.id, job);
         }
         told(channel, job, future);
+        out.seal();
     }
 
     /** Also on a test network's change of difficulty within a block: SetNewPrevHash alone says the bits. */
@@ -179,13 +162,12 @@ final class ChannelJobs {
     // ---- the group
 
     private boolean isForGroup(V2Job job) {
-        if (standardJobsOnly || ownWork || channels.size() < 2 || !job.isForEverybody()) {
+        if (standardJobsOnly || channels.size() < 2 || !job.isForEverybody()) {
             return false;
         }
-        MiningChannel first = null;
+        MiningChannel first = channels.first();
         for (MiningChannel channel : channels.all()) {
-            first = first == null ? channel : first;
-            if (channel.passesOver(job) || !isLike(channel, first, job.job())) {
+            if (channel.ownWork || channel.passesOver(job) || !isLike(channel, first, job.job())) {
                 return false;
             }
         }
@@ -199,7 +181,7 @@ final class ChannelJobs {
     }
 
     private void sendToGroup(MiningJob job) {
-        MiningChannel first = channels.all().iterator().next();
+        MiningChannel first = channels.first();
         long minNtime = minNtime(first, job);
         for (MiningChannel channel : channels.all()) {
             minNtime = Math.max(minNtime, minNtime(channel, job)); // all are absent, or none is

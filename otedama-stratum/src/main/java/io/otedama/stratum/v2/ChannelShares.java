@@ -44,7 +44,7 @@ final class ChannelShares {
         MiningChannel channel = channels.find(share.channelId);
         if (channel == null) {
             refuse(share.channelId, share.sequenceNumber, ErrorCodes.INVALID_CHANNEL_ID);
-        } else if (share.isExtended != channel.isExtended() || share.extranonceSize != channel.extranonceSize()) {
+        } else if (share.isExtended != channel.extended || share.extranonceSize != channel.extranonceSize()) {
             answer(channel, share.sequenceNumber, ShareVerdict.BAD_EXTRANONCE2);
         } else {
             submit(channel, share);
@@ -69,7 +69,7 @@ final class ChannelShares {
         s.worker = channel.worker();
         s.minTime = channel.minTime;
         if (CustomJobTable.isCustom(s.jobNumber) && !findCustomJob(channel, s)) {
-            refuse(channel.id(), share.sequenceNumber, ErrorCodes.INVALID_JOB_ID);
+            refuse(channel.id, share.sequenceNumber, ErrorCodes.INVALID_JOB_ID);
             guard.answered(channel.guarded(), ShareVerdict.JOB_NOT_FOUND);
             return;
         }
@@ -77,7 +77,7 @@ final class ChannelShares {
         s.token = (s.jobNumber << 32) | share.sequenceNumber;
         ShareVerdict verdict = loop.shareBatch().submit(channel.session(), s, pace, loop.nowNs());
         if (verdict == ShareVerdict.PENDING) {
-            channel.inFlight.add(loop.nowNs());
+            channel.inFlight.addLong(loop.nowNs());
             inFlight++;
             parked = channel.session().isParked() ? channel : null;
         } else {
@@ -123,7 +123,7 @@ final class ChannelShares {
     /** The verdict of a submit that was pending. */
     void onVerdict(MiningChannel channel, long token, ShareVerdict verdict) {
         inFlight--;
-        loop.terms().metrics().shareLatency.record(loop.nowNs() - channel.inFlight.remove());
+        loop.terms().metrics().shareLatency.record(loop.nowNs() - channel.inFlight.pollLong());
         answer(channel, token, verdict);
     }
 
@@ -136,7 +136,7 @@ final class ChannelShares {
                 acknowledge(channel);
             }
         } else {
-            refuse(channel.id(), sequence, errorCode(verdict, channel.session().versionMask() != 0));
+            refuse(channel.id, sequence, errorCode(verdict, channel.session().versionMask() != 0));
         }
         guard.answered(channel.guarded(), verdict); // may end the channel
     }
@@ -165,11 +165,11 @@ final class ChannelShares {
     /** The channel ends: verdicts of what it has under way will not come. */
     void forget(MiningChannel channel) {
         acknowledgeRest(channel);
-        inFlight -= channel.inFlight.count();
+        inFlight -= channel.inFlight.size();
     }
 
     private void acknowledge(MiningChannel channel) {
-        channel.acknowledgement.write(out.frames(), channel.id());
+        channel.acknowledgement.write(out.frames(), channel.id);
         out.seal();
     }
 

@@ -37,7 +37,7 @@ final class ChannelTable {
     }
 
     void add(MiningChannel channel) {
-        byId.put(channel.id(), channel);
+        byId.put(channel.id, channel);
     }
 
     @Nullable
@@ -57,7 +57,7 @@ final class ChannelTable {
     }
 
     void remove(MiningChannel channel) {
-        byId.remove(channel.id());
+        byId.remove(channel.id);
     }
 
     boolean isEmpty() {
@@ -71,6 +71,11 @@ final class ChannelTable {
     /** All channels; not to be changed meanwhile. */
     Collection<MiningChannel> all() {
         return byId.values();
+    }
+
+    /** Any of them, where there is one. */
+    MiningChannel first() {
+        return all().iterator().next();
     }
 
     /** A copy, for those who remove. */

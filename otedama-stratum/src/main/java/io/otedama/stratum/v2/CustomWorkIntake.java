@@ -78,7 +78,7 @@ final class CustomWorkIntake {
     /** The channel, or those of the group, that select their work. */
     private List<MiningChannel> selecting(long channelId) {
         return channels.named(channelId).stream()
-                .filter(MiningChannel::selectsWork)
+                .filter(channel -> channel.ownWork)
                 .toList();
     }
 

@@ -10,7 +10,6 @@ import java.util.List;
 final class MerkleRoots {
     private final Sha256d sha = new Sha256d();
     private final byte[] pair = new byte[2 * Hash256.BYTES];
-    private byte[] coinbase = new byte[1024];
 
     /**
      * The merkle root of the block that this extranonce makes: double SHA-256 of the coinbase, then of it and each sibling.
@@ -20,14 +19,10 @@ final class MerkleRoots {
     Hash256 of(MiningJob job, JobVariant variant, byte[] extranonce) {
         byte[] prefix = variant.coinbasePrefix();
         byte[] suffix = variant.coinbaseSuffix();
-        int size = prefix.length + extranonce.length + suffix.length;
-        if (coinbase.length < size) {
-            coinbase = new byte[size];
-        }
-        System.arraycopy(prefix, 0, coinbase, 0, prefix.length);
-        System.arraycopy(extranonce, 0, coinbase, prefix.length, extranonce.length);
-        System.arraycopy(suffix, 0, coinbase, prefix.length + extranonce.length, suffix.length);
-        sha.hash(coinbase, 0, size, pair, 0);
+        sha.update(prefix, 0, prefix.length);
+        sha.update(extranonce, 0, extranonce.length);
+        sha.update(suffix, 0, suffix.length);
+        sha.finish(pair, 0);
         List<Hash256> branch = job.merkleBranch();
         for (int i = 0; i < branch.size(); i++) {
             branch.get(i).writeTo(pair, Hash256.BYTES);

@@ -11,15 +11,18 @@ import io.otedama.share.FixedRoot;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
-import io.otedama.stratum.loop.InFlight;
 import java.util.Objects;
+import org.agrona.collections.LongArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /** One channel: a session of the engine with the number that the connection knows it by. Event loop only. */
 final class MiningChannel implements MinerConnection {
-    private final long id;
-    private final boolean extended;
-    private final boolean ownWork;
+    final long id;
+    final boolean extended;
+
+    /** True when the miner selects its work itself: the pool sends no jobs here. */
+    final boolean ownWork;
+
     private final V2Connection connection;
 
     private boolean wide;
@@ -27,8 +30,8 @@ final class MiningChannel implements MinerConnection {
     private @Nullable Worker worker;
     private @Nullable GuardedWorker guarded;
 
-    /** Submits of this channel without a verdict yet. */
-    final InFlight inFlight;
+    /** When each submit was decoded that has no verdict yet; verdicts come in this order. */
+    final LongArrayQueue inFlight = new LongArrayQueue();
 
     final Acknowledgement acknowledgement = new Acknowledgement();
 
@@ -54,11 +57,7 @@ final class MiningChannel implements MinerConnection {
     /** Earliest header time by the last SetNewPrevHash, unsigned. */
     int minTime;
 
-    /**
-     * @param ownWork true when the miner selects his work himself: the pool sends him none
-     */
-    MiningChannel(long id, boolean extended, boolean ownWork, V2Connection connection, int maxInFlight) {
-        this.inFlight = new InFlight(maxInFlight);
+    MiningChannel(long id, boolean extended, boolean ownWork, V2Connection connection) {
         this.ownWork = ownWork;
         this.id = id;
         this.extended = extended;
@@ -71,19 +70,6 @@ final class MiningChannel implements MinerConnection {
         guarded = hand;
         session = opened;
         worker = owner;
-    }
-
-    long id() {
-        return id;
-    }
-
-    boolean isExtended() {
-        return extended;
-    }
-
-    /** True when the pool sends no jobs here. */
-    boolean selectsWork() {
-        return ownWork;
     }
 
     MinerSession session() {

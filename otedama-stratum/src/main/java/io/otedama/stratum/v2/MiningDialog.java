@@ -121,7 +121,7 @@ final class MiningDialog implements Dialog {
     }
 
     private void open(OpenExtendedMiningChannel wish) {
-        if (jobs.isStandardOnly()) {
+        if (jobs.standardJobsOnly) {
             refuse(wish.requestId(), ErrorCodes.EXTENDED_CHANNELS_NOT_SUPPORTED_FOR_STANDARD_JOBS);
             return;
         }
@@ -165,8 +165,8 @@ final class MiningDialog implements Dialog {
         if (channels.isFull()) {
             return refuse(requestId, "too-many-channels");
         }
-        int maxInFlight = loop.terms().limits().maxInFlightSubmits();
-        MiningChannel channel = new MiningChannel(channels.nextId(), extended, ownWork, connection, maxInFlight);
+
+        MiningChannel channel = new MiningChannel(channels.nextId(), extended, ownWork, connection);
         String refusal = loop.gate.enter(connection.address());
         if (refusal != null) {
             return refuse(requestId, refusal);
@@ -238,10 +238,10 @@ final class MiningDialog implements Dialog {
             return refuse(requestId, WORKER_BANNED);
         }
 
-        int own = channels.all().iterator().next().session().extranonce1Size();
-        byte[] prefix = new byte[banned.isExtended() ? own : own + WideCoinbase.EXTRANONCE2_BYTES];
+        int own = channels.first().session().extranonce1Size();
+        byte[] prefix = new byte[banned.extended ? own : own + WideCoinbase.EXTRANONCE2_BYTES];
         confirm(requestId, banned, maxTarget, WideCoinbase.EXTRANONCE2_BYTES, prefix, ChannelTable.WIDE_GROUP);
-        out.send(new CloseChannel(banned.id(), WORKER_BANNED));
+        out.send(new CloseChannel(banned.id, WORKER_BANNED));
         return null;
     }
 
@@ -249,10 +249,10 @@ final class MiningDialog implements Dialog {
     private void confirm(
             long requestId, MiningChannel channel, Target target, int extranonceSize, byte[] prefix, long group) {
         out.send(
-                channel.isExtended()
+                channel.extended
                         ? new OpenExtendedMiningChannelSuccess(
-                                requestId, channel.id(), target, extranonceSize, prefix, group)
-                        : new OpenStandardMiningChannelSuccess(requestId, channel.id(), target, prefix, group));
+                                requestId, channel.id, target, extranonceSize, prefix, group)
+                        : new OpenStandardMiningChannelSuccess(requestId, channel.id, target, prefix, group));
     }
 
     private void begin(long requestId, MiningChannel channel) {
@@ -263,7 +263,7 @@ final class MiningDialog implements Dialog {
         channels.add(channel);
         V2Job job = loop.currentJob();
         if (job != null) {
-            jobs.sendFirst(channel, job);
+            jobs.send(channel, job.job()); // its target was in the answer
             connection.spoke();
         }
     }
@@ -335,7 +335,7 @@ final class MiningDialog implements Dialog {
 
     private void dismiss(MiningChannel channel, String code) {
         close(channel);
-        out.send(new CloseChannel(channel.id(), code));
+        out.send(new CloseChannel(channel.id, code));
     }
 
     private void end(MiningChannel channel) {

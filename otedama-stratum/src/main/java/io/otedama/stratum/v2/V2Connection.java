@@ -67,12 +67,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
 
     /** SetupConnection is answered: from now on this is a miner's or a proxy's connection. */
     void mine(String userAgent, boolean standardJobsOnly, boolean ownWork) {
-        if (ownWork) {
-            jobs.sendTargetsOnly();
-        }
-        if (standardJobsOnly) {
-            jobs.useStandardJobsOnly();
-        }
+        jobs.standardJobsOnly = standardJobsOnly;
         dialog = new MiningDialog(loop, out, this, channels, jobs, shares, userAgent, ownWork);
     }
 

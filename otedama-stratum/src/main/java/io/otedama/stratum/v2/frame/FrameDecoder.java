@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>What a peer claims costs nothing: both grow only by bytes that have arrived. A frame of one chunk is opened into the
- * loop's buffer, without allocation. While the sink is not ready the channel is not read, so that what waits is at most one
+ * loop's buffer, without allocation. A sink that is not ready stops reading its channel, so that what waits is at most one
  * read and one unfinished chunk. After {@code onFrameError} everything that comes is thrown away.
  */
 public final class FrameDecoder extends ChannelInboundHandlerAdapter {
@@ -30,11 +30,10 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private final FrameSink sink;
     private int maxPayloadBytes;
 
-    private @Nullable ChannelHandlerContext context;
     private @Nullable ByteBuf pending;
     private boolean borrowed;
     private boolean decoding;
-    private boolean suspended;
+
     private boolean ended;
 
     private int extensionType;
@@ -75,31 +74,26 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void handlerAdded(ChannelHandlerContext ctx) {
-        context = ctx;
-    }
-
-    @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
-        end();
+        close();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        end();
+        close();
         ctx.fireChannelInactive();
     }
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        if (message instanceof ByteBuf bytes && !ended) {
+        if (message instanceof ByteBuf bytes) {
             feed(bytes);
         } else {
             ReferenceCountUtil.release(message);
         }
     }
 
-    /** What has been read, by a handler that keeps the pace itself; takes over the reference. */
+    /** What has been read; takes over the reference. */
     public void feed(ByteBuf in) {
         if (ended) {
             in.release();
@@ -136,7 +130,6 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
             decoding = false;
             keepTheRest();
         }
-        readAsTheSinkLikes();
     }
 
     private boolean mayRead() {
@@ -238,21 +231,8 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         return own;
     }
 
-    private void readAsTheSinkLikes() {
-        ChannelHandlerContext ctx = context;
-        boolean hold = !ended && !sink.isReady();
-        if (ctx != null && hold != suspended) {
-            suspended = hold;
-            ctx.channel().config().setAutoRead(!hold);
-        }
-    }
-
     /** The connection is gone: gives back what is held. */
     public void close() {
-        end();
-    }
-
-    private void end() {
         ended = true;
         if (!decoding) {
             keepTheRest();

@@ -12,13 +12,7 @@ public final class Text {
      * What a peer sent, fit for a log: control characters, line separators and bytes that are not UTF-8 become U+FFFD.
      */
     public static String decode(byte[] bytes, int offset, int length) {
-        String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
-        for (int i = 0; i < text.length(); i++) {
-            if (isControl(text.charAt(i))) {
-                return withoutControls(text);
-            }
-        }
-        return text;
+        return withoutControls(new String(bytes, offset, length, StandardCharsets.UTF_8));
     }
 
     private static String withoutControls(String text) {

@@ -93,25 +93,22 @@ class FrameDecoderTest {
     }
 
     @Test
-    void aSinkWithoutRoomStopsTheReading() {
+    void framesWaitForASinkWithoutRoom() {
         collector.room = 2;
         for (int type = 1; type <= 5; type++) {
             collector.feed(sealed(type, type));
         }
         assertThat(collector.frames).hasSize(2);
-        assertThat(collector.channel.config().isAutoRead()).isFalse();
 
         collector.room = 1;
         collector.decoder.resume();
         assertThat(collector.frames).hasSize(3);
-        assertThat(collector.channel.config().isAutoRead()).isFalse();
 
         collector.room = 10;
         collector.decoder.resume();
         assertThat(collector.frames)
                 .extracting(FrameCollector.Frame::messageType)
                 .containsExactly(1, 2, 3, 4, 5);
-        assertThat(collector.channel.config().isAutoRead()).isTrue();
         assertThat(collector.decoder.heldBytes()).isZero();
     }
 
