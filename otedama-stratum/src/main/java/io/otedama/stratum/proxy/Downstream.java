@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One machine that speaks Stratum V1, and its channel at a pool. Event loop of the machine. */
 @SuppressWarnings("removal")
-final class Downstream extends ChannelInboundHandlerAdapter implements LineSink, Uplink.Events {
+final class Downstream extends ChannelInboundHandlerAdapter implements LineSink {
     /** Bytes that may wait for a machine that does not read; a whole read of requests is answered before any is sent. */
     private static final WriteBufferWaterMark MAX_UNSENT = new WriteBufferWaterMark(1 << 19, 1 << 20);
 
@@ -32,7 +32,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
 
     private final Channel channel;
     private final ProxyTally tally;
-    private final BiFunction<String, Uplink.Events, Uplink> toUplink;
+    private final BiFunction<String, Downstream, Uplink> toUplink;
     private final MachineShares shares;
     private final StrikeCounter strikes;
     private final int maxMachines;
@@ -58,7 +58,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
             ProxyConfig config,
             StratumLimits limits,
             ProxyTally tally,
-            BiFunction<String, Uplink.Events, Uplink> toUplink) {
+            BiFunction<String, Downstream, Uplink> toUplink) {
         this.channel = channel;
         this.maxMachines = config.maxMachines();
         this.strikes = PeerGuard.newStrikeCounter(limits, System.nanoTime());
@@ -207,22 +207,15 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
         String user = Machine.userIdentity(request.text(0), request.text(1));
         Uplink known = uplink;
         if (user.isEmpty() || user.length() > MAX_USER_CHARS || !user.chars().allMatch(c -> c >= ' ' && c <= '~')) {
-            reply(
-                    request,
-                    V1Replies.error(V1Replies.UNAUTHORIZED, "user name must be 1 to 255 printable ASCII characters"));
+            refuse(request, "user name must be 1 to 255 printable ASCII characters");
         } else if (known != null && !known.minesFor(user)) {
-            reply(
+            refuse(
                     request,
-                    V1Replies.error(
-                            V1Replies.UNAUTHORIZED,
-                            "this connection mines for " + known.account() + ": use another one for "
-                                    + request.text(0)));
+                    "this connection mines for " + known.account() + ": use another one for " + request.text(0));
         } else if (authorized) {
             reply(request, V1Replies.TRUE);
         } else if (!takesPlace()) {
-            reply(
-                    request,
-                    V1Replies.error(V1Replies.UNAUTHORIZED, "the proxy has " + maxMachines + " machines already"));
+            refuse(request, "the proxy has " + maxMachines + " machines already");
         } else {
             answerLogin(V1Replies.error(V1Replies.OTHER, "asked again"));
             authorizing = request;
@@ -237,23 +230,26 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
         }
     }
 
+    private void refuse(MachineRequest login, String why) {
+        reply(login, V1Replies.error(V1Replies.UNAUTHORIZED, why));
+    }
+
     private boolean takesPlace() {
         hasPlace = hasPlace || tally.takePlace(maxMachines);
         return hasPlace;
     }
 
-    // ---- the channel
+    // ---- what the uplink tells, on some event loop, one call at a time
 
-    @Override
-    public void opened() {
+    void opened() {
         onLoop(() -> {
             authorized = true;
             answerLogin(V1Replies.TRUE);
         });
     }
 
-    @Override
-    public void refused(String why) {
+    /** Every pool has refused this user. */
+    void refused(String why) {
         onLoop(() -> {
             answerLogin(V1Replies.error(V1Replies.UNAUTHORIZED, why));
             if (authorized) { // it would go on with work that no pool takes
@@ -271,8 +267,8 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
         }
     }
 
-    @Override
-    public void job(Sv2Job job, long line) {
+    /** @param line number of the connection that the job came over; never used twice */
+    void job(Sv2Job job, long line) {
         onLoop(() -> {
             ProxyJob before = last;
             boolean newBlock = before == null
@@ -292,9 +288,9 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink,
         if (mask != null) {
             write(NotifyEncoder.versionMask(mask));
         }
-        if (told == null || !job.difficulty().equals(told)) {
-            told = job.difficulty();
-            write(NotifyEncoder.difficulty(job.difficulty()));
+        if (told == null || !job.told().difficulty().equals(told)) {
+            told = job.told().difficulty();
+            write(NotifyEncoder.difficulty(job.told().difficulty()));
         }
         write(job.notification());
         if (!remark.isEmpty()) {

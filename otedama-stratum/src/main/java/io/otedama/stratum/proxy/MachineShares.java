@@ -7,6 +7,7 @@ import io.netty.channel.EventLoop;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.chain.ShareTarget;
 import io.otedama.internal.RecentMap;
 import io.otedama.pow.PowHasher;
 import io.otedama.share.ShareVerdict;
@@ -15,6 +16,7 @@ import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.v1.Ascii;
 import io.otedama.stratum.v1.V1Replies;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -98,12 +100,8 @@ final class MachineShares {
         }
         boolean brings = withoutTransactions && !job.merkleBranch().isEmpty();
         withoutTransactions = job.merkleBranch().isEmpty();
-        ProxyJob made = new ProxyJob(
-                number,
-                job,
-                line,
-                machine.toldFor(job.target(), config.algorithm().shareMultiplier()),
-                newBlock || brings);
+        ShareTarget asked = machine.toldFor(job.target(), config.algorithm().shareMultiplier());
+        ProxyJob made = new ProxyJob(Long.toHexString(number), job, line, asked, newBlock || brings, new HashSet<>());
         jobs.put(made.id(), made);
         return made;
     }
@@ -148,7 +146,7 @@ final class MachineShares {
         int rolled = (job.version() | bits) & upstream.versionMask(); // the job's own have room for the machine's
         BlockHeader header = upstream.header(extranonce, time, nonce, rolled);
         hasher.hash(header.toBytes(), 0, hash, 0);
-        if (!job.advertised().isMetBy(hash, 0) && !upstream.networkTarget().isMetBy(hash, 0)) {
+        if (!job.told().target().isMetBy(hash, 0) && !upstream.networkTarget().isMetBy(hash, 0)) {
             return wrong(request, V1Replies.verdict(ShareVerdict.LOW_DIFFICULTY));
         }
         if (!job.isNew(header.hash())) {

@@ -3,6 +3,7 @@ package io.otedama.stratum.proxy;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.otedama.chain.Target;
+import io.otedama.internal.Backoff;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.stratum.client.DisconnectReason;
@@ -17,6 +18,7 @@ import io.otedama.stratum.client.sv2.Sv2Job;
 import io.otedama.stratum.client.sv2.Sv2Listener;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.SplittableRandom;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -40,13 +42,22 @@ final class Uplink {
     /** A pool that drops a channel sooner has not really taken it: the next one is tried, and the pauses grow. */
     private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final long FIRST_PAUSE_MS = 250;
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final int JITTER_PERCENT = 50;
+
     private final ProxyConfig config;
     private final EventLoopGroup group;
     private final String user;
-    private final Events events;
+    private final Downstream downstream;
     private final RepeatLog log;
     private final Duration lookBack;
-    private final PoolOrder order;
+    private final Backoff pauses =
+            new Backoff(Duration.ofMillis(FIRST_PAUSE_MS), LONGEST_PAUSE, JITTER_PERCENT, new SplittableRandom());
+
+    /** In the list, of the pool that is tried next or has the machine. */
+    private int place;
+
     private Machine machine = Machine.UNKNOWN;
     private Target network = Target.of(BigInteger.ONE); // of the last job; before the first, as hard as can be
     private @Nullable Attempt current;
@@ -56,32 +67,22 @@ final class Uplink {
     private volatile long openLine;
     private long lines;
 
-    /** What a machine's side has to know. Called on some event loop, one call at a time. */
-    interface Events {
-        void opened();
-
-        /**
-         * New work.
-         *
-         * @param line number of the connection it came over; never used twice
-         */
-        void job(Sv2Job job, long line);
-
-        /** Every pool has refused this user. */
-        void refused(String why);
-    }
-
     /**
      * @param lookBack about how often earlier pools are tried
      */
-    Uplink(ProxyConfig config, EventLoopGroup group, String user, Events events, RepeatLog log, Duration lookBack) {
+    Uplink(
+            ProxyConfig config,
+            EventLoopGroup group,
+            String user,
+            Downstream downstream,
+            RepeatLog log,
+            Duration lookBack) {
         this.config = config;
         this.group = group;
         this.user = user;
-        this.events = events;
+        this.downstream = downstream;
         this.log = log;
         this.lookBack = lookBack;
-        this.order = new PoolOrder(config.upstreams().size());
     }
 
     synchronized void start(Machine said) {
@@ -135,7 +136,7 @@ final class Uplink {
         }
         UpstreamAddress elsewhere = sentTo;
         sentTo = null;
-        current = elsewhere == null ? attempt(order.place()) : attempt(elsewhere, order.place(), false);
+        current = elsewhere == null ? attempt(place) : attempt(elsewhere, place, false);
     }
 
     private Attempt attempt(int place) {
@@ -168,7 +169,7 @@ final class Uplink {
      */
     private synchronized boolean opened(Attempt by) {
         if (by != current) {
-            if (closed || by.place >= order.place()) {
+            if (closed || by.place >= place) {
                 by.client.disconnect();
                 return false;
             }
@@ -176,17 +177,17 @@ final class Uplink {
                 current.client.disconnect();
             }
             current = by;
-            order.takenAt(by.place);
+            place = by.place;
         }
         openLine = by.line;
-        events.opened();
+        downstream.opened();
         lookBackLater(by.line);
         return true;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // it looks whether the machine still mines there
     private void lookBackLater(long line) {
-        if (order.place() > 0) {
+        if (place > 0) {
             long half = lookBack.toMillis() / 2;
             later(() -> lookBack(line), half + ThreadLocalRandom.current().nextLong(2 * half));
         }
@@ -195,7 +196,7 @@ final class Uplink {
     /** Tries an earlier pool, while the machine mines on. */
     private synchronized void lookBack(long line) {
         if (!closed && isOpen(line)) {
-            attempt(ThreadLocalRandom.current().nextInt(order.place()));
+            attempt(ThreadLocalRandom.current().nextInt(place));
             lookBackLater(line);
         }
     }
@@ -203,7 +204,7 @@ final class Uplink {
     /** Work of a connection that the machine has left must not come behind that of the next one. */
     private synchronized void job(Sv2Job job, long line) {
         if (isOpen(line)) {
-            events.job(job, line);
+            downstream.job(job, line);
             Target before = easiest();
             network = job.networkTarget();
             if (!easiest().equals(before)) {
@@ -220,15 +221,22 @@ final class Uplink {
         return by == current;
     }
 
-    /** One attempt is over. */
+    /** One attempt is over. After one that lasted, and when no pool is left, the first is next, after a pause. */
     private synchronized void ended(Attempt by, boolean lasted, boolean refused, String why) {
         if (by != current) {
             return;
         }
         current = null;
-        long pause = order.next(lasted);
-        if (refused && !lasted && order.place() == 0) {
-            events.refused(why);
+        place = lasted ? 0 : (place + 1) % config.upstreams().size();
+        long pause = 0;
+        if (lasted) {
+            pauses.succeeded();
+            pause = ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS / 2, FIRST_PAUSE_MS);
+        } else if (place == 0) {
+            pause = TimeUnit.NANOSECONDS.toMillis(pauses.failed());
+        }
+        if (refused && !lasted && place == 0) {
+            downstream.refused(why);
         }
         retry = later(this::connect, pause);
     }
@@ -238,7 +246,7 @@ final class Uplink {
         if (by == current) {
             current = null;
             sentTo = elsewhere;
-            retry = later(this::connect, PoolOrder.pauseWhenSent());
+            retry = later(this::connect, ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS)); // all are sent at once
         }
     }
 
