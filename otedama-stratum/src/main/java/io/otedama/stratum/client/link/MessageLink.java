@@ -103,8 +103,12 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         if (open == null) {
             return null;
         }
-        ByteBuf plain = open.alloc().heapBuffer(writer.length()).writeBytes(writer.array(), 0, writer.length());
-        return open.writeAndFlush(plain);
+        return open.writeAndFlush(framesOf(writer, open));
+    }
+
+    /** A copy of what was written, as that channel takes it to be sealed. */
+    protected static ByteBuf framesOf(FrameWriter written, Channel open) {
+        return open.alloc().heapBuffer(written.length()).writeBytes(written.array(), 0, written.length());
     }
 
     // ---- the handshake

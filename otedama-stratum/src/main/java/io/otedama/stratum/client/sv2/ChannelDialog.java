@@ -38,18 +38,17 @@ final class ChannelDialog {
 
     private final Sv2Connection connection;
     private final Sv2Client client;
-    private final ChannelSubmits shares;
+
     private final JobBook book;
     private final Map<Long, Request> proposed = new HashMap<>();
     private long nextRequest = FIRST_REQUEST;
     private volatile Sv2Channel current;
     private volatile @Nullable Sv2Job currentJob;
 
-    ChannelDialog(
-            Sv2Channel granted, int versionMask, Sv2Connection connection, Sv2Client client, ChannelSubmits shares) {
+    ChannelDialog(Sv2Channel granted, int versionMask, Sv2Connection connection, Sv2Client client) {
         this.connection = connection;
         this.client = client;
-        this.shares = shares;
+
         this.book = new JobBook(granted, versionMask);
         this.current = granted;
     }
@@ -68,7 +67,7 @@ final class ChannelDialog {
         switch (message.type()) {
             case SUBMIT_SHARES_SUCCESS -> {
                 if (message.u32("channel_id") == current.id()) { // field by field: it comes for every share
-                    shares.accepted(message.u32("last_sequence_number"));
+                    connection.onAccepted(message.u32("last_sequence_number"));
                 }
             }
             case SUBMIT_SHARES_ERROR -> onRefused(message.read(SubmitSharesError.class));
@@ -90,7 +89,7 @@ final class ChannelDialog {
 
     private void onRefused(SubmitSharesError error) {
         if (error.channelId() == current.id()) {
-            shares.refused(error.sequenceNumber(), error.errorCode());
+            connection.onRefused(error.sequenceNumber(), error.errorCode());
         }
     }
 

@@ -8,6 +8,7 @@ import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.ExtranonceSpace;
 import io.otedama.stratum.client.ListenerFan;
 import io.otedama.stratum.client.ReconnectPolicy;
+import io.otedama.stratum.client.link.MessageLink.Trust;
 import io.otedama.stratum.transport.ClientChecks;
 import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.message.SetupFlags;
@@ -70,10 +71,7 @@ public final class Sv2ClientBuilder {
 
     /** Encrypts, and demands a certificate by this authority: at every connection, wherever a server sends the client. */
     public Sv2ClientBuilder authority(AuthorityKey key) {
-        config.authority = key;
-        config.encrypted = true;
-        trustDecided = true;
-        return this;
+        return trust(new Trust(true, key));
     }
 
     /**
@@ -81,16 +79,16 @@ public final class Sv2ClientBuilder {
      * known.
      */
     public Sv2ClientBuilder anyAuthority() {
-        config.authority = null;
-        config.encrypted = true;
-        trustDecided = true;
-        return this;
+        return trust(new Trust(true, null));
     }
 
     /** Does not encrypt. Servers take that from their own machine or network only. */
     public Sv2ClientBuilder plaintext() {
-        config.authority = null;
-        config.encrypted = false;
+        return trust(new Trust(false, null));
+    }
+
+    private Sv2ClientBuilder trust(Trust decided) {
+        config.trust = decided;
         trustDecided = true;
         return this;
     }
@@ -186,7 +184,7 @@ public final class Sv2ClientBuilder {
      * @throws ConfigurationException with every mistake found; nothing has been started then
      */
     public Sv2Client build() {
-        if (config.encrypted) {
+        if (config.trust.encrypted()) {
             Libraries.requireNoise(Sv2ClientBuilder.class);
         }
         check();

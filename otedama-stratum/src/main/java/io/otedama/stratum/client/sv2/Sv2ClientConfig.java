@@ -3,8 +3,8 @@ package io.otedama.stratum.client.sv2;
 import io.otedama.chain.Target;
 import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.ReconnectPolicy;
+import io.otedama.stratum.client.link.MessageLink.Trust;
 import io.otedama.stratum.v2.message.SetupFlags;
-import io.otedama.stratum.v2.noise.AuthorityKey;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +13,7 @@ final class Sv2ClientConfig implements Cloneable {
     @Nullable
     SocketAddress localAddress;
 
-    /** Who must have signed the server's certificate; null: every server is believed. */
-    @Nullable
-    AuthorityKey authority;
-
-    boolean encrypted = true;
+    Trust trust = new Trust(true, null);
     String user = "";
     ChannelKind kind = ChannelKind.STANDARD;
 

@@ -4,22 +4,28 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.ExtranonceSpace;
+import io.otedama.stratum.client.PendingSubmits;
 import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.client.Redirect;
 import io.otedama.stratum.client.SubmitListener;
 import io.otedama.stratum.client.SubmitOutcome;
+import io.otedama.stratum.client.SubmitReply;
 import io.otedama.stratum.client.link.MessageLink;
 import io.otedama.stratum.v2.frame.FrameException;
+import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.CommonMessages.Reconnect;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnection;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionError;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
+import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MessageReader;
 import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannel;
 import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannelSuccess;
 import io.otedama.stratum.v2.message.MiningMessages.OpenMiningChannelError;
 import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannel;
 import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannelSuccess;
+import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
+import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.Protocol;
 import io.otedama.stratum.v2.message.SetupFlags;
 import java.net.InetSocketAddress;
@@ -38,10 +44,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sv2Connection extends MessageLink {
     private static final long REQUEST_ID = 1;
+    private static final long FIRST_SHARE = 1;
+    private static final long U32 = 0xffff_ffffL;
 
     private final Sv2ClientConfig config;
     private final Sv2Client client;
-    private final ChannelSubmits shares;
+    private final PendingSubmits shares;
+    private final FrameWriter shareWriter = new FrameWriter();
     private ChannelRequest demand; // as the server was told
     private long setupFlags;
     private boolean setUp;
@@ -50,17 +59,10 @@ final class Sv2Connection extends MessageLink {
 
     Sv2Connection(Sv2ClientConfig config, long number, InetSocketAddress server, EventLoop loop, Sv2Client client) {
 
-        super(
-                number,
-                server,
-                config.localAddress,
-                loop,
-                config.timeouts,
-                new Trust(config.encrypted, config.authority),
-                config.maxFrameBytes);
+        super(number, server, config.localAddress, loop, config.timeouts, config.trust, config.maxFrameBytes);
         this.config = config;
         this.client = client;
-        this.shares = new ChannelSubmits(config.maxOutstanding);
+        this.shares = new PendingSubmits(config.maxOutstanding, FIRST_SHARE);
         this.demand = client.demand();
     }
 
@@ -71,19 +73,61 @@ final class Sv2Connection extends MessageLink {
     }
 
     int outstanding() {
-        return shares.outstanding();
+        return shares.size();
     }
 
-    /** Sends one share; the listener hears exactly once. Any thread. */
+    // ---- shares
+
+    /** Numbers and sends one share; the listener hears exactly once. Any thread. */
+    @SuppressWarnings("FutureReturnValueIgnored") // failed writes show as the end of the connection
     void submit(
             long token, Sv2Job job, byte[] extranonce, int time, int nonce, int versionBits, SubmitListener listener) {
         Channel open = channel();
         if (open == null) {
             listener.onReply(token, SubmitOutcome.NOT_SENT, 0, "no connection");
-        } else {
-            int version = job.rolledVersion(versionBits);
-            shares.submit(open, replyDeadlineNs(), token, job, extranonce, time, nonce, version, listener);
+            return;
         }
+        if (extranonce.length > ExtranonceSpace.MAX_BYTES) {
+            throw new IllegalArgumentException("an extranonce has at most " + ExtranonceSpace.MAX_BYTES + " bytes");
+        }
+        synchronized (shareWriter) { // what is numbered first is sent first: answers speak for all numbers up to theirs
+            long number = shares.add(token, listener, replyDeadlineNs());
+            if (number > 0) {
+                long id = job.channel().id();
+                int version = job.rolledVersion(versionBits);
+                shareWriter.reset();
+                if (job.channel().kind() == ChannelKind.EXTENDED) {
+                    SubmitSharesExtended.encode(shareWriter, id, number, job.id(), nonce, time, version, extranonce);
+                } else {
+                    SubmitSharesStandard.encode(shareWriter, id, number, job.id(), nonce, time, version);
+                }
+                open.writeAndFlush(framesOf(shareWriter, open), open.voidPromise());
+                return;
+            }
+        }
+        listener.onReply(token, SubmitOutcome.NOT_SENT, 0, "no connection, or too many submits outstanding");
+    }
+
+    /** Every outstanding share up to that one is accepted. */
+    void onAccepted(long lastNumber) {
+        shares.acceptThrough(whole(lastNumber));
+    }
+
+    /** That share is refused; it is counted by the code that Stratum V1 has for the same refusal. */
+    void onRefused(long number, String errorCode) {
+        int code = switch (errorCode) {
+            case ErrorCodes.STALE_SHARE, ErrorCodes.INVALID_JOB_ID -> SubmitReply.JOB_NOT_FOUND;
+            case ErrorCodes.DUPLICATE_SHARE -> SubmitReply.DUPLICATE_SHARE;
+            case ErrorCodes.DIFFICULTY_TOO_LOW -> SubmitReply.LOW_DIFFICULTY;
+            default -> SubmitReply.OTHER;
+        };
+        shares.complete(whole(number), SubmitOutcome.REJECTED, code, errorCode);
+    }
+
+    /** Numbers go on beyond the 32 bits of an answer; meant is the last one that was given out and ends like this. */
+    private long whole(long number) {
+        long newest = shares.newestId();
+        return newest - ((newest - number) & U32);
     }
 
     // ---- life
@@ -245,7 +289,7 @@ final class Sv2Connection extends MessageLink {
     }
 
     private void open(Sv2Channel granted) {
-        ChannelDialog opened = new ChannelDialog(granted, config.versionMask, this, client, shares);
+        ChannelDialog opened = new ChannelDialog(granted, config.versionMask, this, client);
         dialog = opened;
         ChannelRequest wanted = client.demand();
         if (!wanted.equals(demand)) { // it has changed while the server was asked
@@ -265,7 +309,7 @@ final class Sv2Connection extends MessageLink {
      * @param host empty: the same; {@code port} 0: the same
      */
     private void reconnect(String host, int port) {
-        boolean verified = config.authority != null;
+        boolean verified = config.trust.authority() != null;
         boolean follows = !host.isEmpty() && (verified || Redirect.sameOwner(host, server().getHostString()));
         String to = follows ? host : server().getHostString();
         InetSocketAddress address = InetSocketAddress.createUnresolved(to, port == 0 ? server().getPort() : port);

@@ -5,11 +5,10 @@
  *              caller's threads                         one event loop per client (may be shared by thousands)
  *
  *   CpuMiner --submit--&gt; Sv2Client --&gt; Sv2Connection (one TCP connection, replaced on reconnect: ClientLife, MessageLink)
- *      ^                     |              |  setup, opening of the channel
+ *      ^                     |              |  setup, opening of the channel, numbers of shares
  *      |                     |              v
  *      |                     |          ChannelDialog  everything about the channel, and work of the miner's own
  *      |                     |            JobBook        future and active jobs, a target and an extranonce for each
- *      |                     |            ChannelSubmits numbers of shares, answers to many at once
  *      +---- Sv2Listener, WorkListener, SubmitListener ---+
  *
  *   Sv2Job (value) --load--&gt; WorkUnit (per thread: 80 header bytes) --&gt; PowHasher
