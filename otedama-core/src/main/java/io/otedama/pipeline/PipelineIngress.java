@@ -18,17 +18,24 @@ import io.otedama.spi.MiningJob;
 import io.otedama.spi.PoolClock;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** The engine's face towards front ends. Thread-safe. */
 @Internal
 public final class PipelineIngress implements MinerIngress {
-    private static final long PARK_NS = 1_000_000;
 
-    private final SharePipeline pipeline;
-    private final LaneContext context;
+    // what all lanes share
+    final SharePipeline pipeline;
+    final SessionTerms terms;
+    final JobTable jobs;
+    final ExtranonceAllocator extranonces;
+    final ProofOfWork algorithm;
+    final AtomicInteger connections = new AtomicInteger();
+    final AtomicInteger parked = new AtomicInteger();
+    volatile boolean stopping;
+
+    private final ClientCensus clients = new ClientCensus();
     private final MetricsSink metrics;
     private volatile @Nullable CustomJobs customJobs;
     private volatile @Nullable Guard guard;
@@ -42,7 +49,10 @@ public final class PipelineIngress implements MinerIngress {
             ProofOfWork algorithm,
             MetricsSink metrics) {
         this.pipeline = pipeline;
-        this.context = new LaneContext(terms.on(algorithm.name()), jobs, extranonces, algorithm);
+        this.terms = terms.on(algorithm.name());
+        this.jobs = jobs;
+        this.extranonces = extranonces;
+        this.algorithm = algorithm;
         this.metrics = metrics;
     }
 
@@ -69,7 +79,7 @@ public final class PipelineIngress implements MinerIngress {
 
     @Override
     public IngressLane openLane(ReplyQueue replies) {
-        return new PipelineLane(pipeline, context, replies);
+        return new PipelineLane(this, replies);
     }
 
     @Override
@@ -83,46 +93,39 @@ public final class PipelineIngress implements MinerIngress {
             try {
                 listener.onJob(job);
             } catch (RuntimeException | Error e) {
-                pipeline.errors().onError("job listener " + listener.getClass().getName(), e, false);
+                pipeline.errors.onError("job listener " + listener.getClass().getName(), e, false);
             }
         }
     }
 
     /** From now on connections are refused and shares are answered that the pool is stopping; blocks still count. */
     public void stopAccepting() {
-        context.stopping().set(true);
+        stopping = true;
     }
 
     /** Waits until the event loops have brought every parked share into the ring; false when that took longer. */
     public boolean awaitUnparked(long timeoutMs) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        while (context.parked().get() > 0 && !pipeline.isStopped()) {
-            if (System.nanoTime() - deadline > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(PARK_NS);
-        }
-        return true;
+        return SharePipeline.await(() -> parked.get() <= 0 || pipeline.isStopped(), timeoutMs);
     }
 
     /** Shares that wait for room in the ring now. */
     public int parked() {
-        return context.parked().get();
+        return parked.get();
     }
 
     /** Sessions open now, by what their clients say they are. */
     public ClientCensus clients() {
-        return context.clients();
+        return clients;
     }
 
     /** Sessions open now. */
     public int connections() {
-        return context.connections().get();
+        return connections.get();
     }
 
     @Override
     public @Nullable MiningJob currentJob() {
-        return context.jobs().newest();
+        return jobs.newest();
     }
 
     @Override
@@ -132,12 +135,12 @@ public final class PipelineIngress implements MinerIngress {
 
     @Override
     public boolean allowsVersionRolling() {
-        return context.terms().versionMask() != 0;
+        return terms.versionMask() != 0;
     }
 
     @Override
     public PoolClock clock() {
-        return context.terms().clock();
+        return terms.clock();
     }
 
     @Override

@@ -30,7 +30,7 @@ final class PipelineLane implements IngressLane {
     private static final int ALL_BITS = -1;
 
     private final SharePipeline pipeline;
-    private final LaneContext context;
+    private final PipelineIngress ingress;
     private final ReplyQueue replies;
     private final PoolClock clock;
     private final JobTable jobs;
@@ -41,27 +41,27 @@ final class PipelineLane implements IngressLane {
     private long wallReadNs;
     private long wallSeconds;
 
-    PipelineLane(SharePipeline pipeline, LaneContext context, ReplyQueue replies) {
-        this.pipeline = pipeline;
-        this.context = context;
+    PipelineLane(PipelineIngress ingress, ReplyQueue replies) {
+        this.pipeline = ingress.pipeline;
+        this.ingress = ingress;
         this.replies = replies;
-        this.clock = context.terms().clock();
-        this.jobs = context.jobs();
-        this.validator = pipeline.validatesInRing() ? null : new ShareValidator(context.algorithm());
+        this.clock = ingress.terms.clock();
+        this.jobs = ingress.jobs;
+        this.validator = pipeline.validatesInRing() ? null : new ShareValidator(ingress.algorithm);
     }
 
     @Override
     public @Nullable MinerSession connect(MinerConnection connection, PortDifficulty port) {
-        if (context.stopping().get()) {
+        if (ingress.stopping) {
             return null;
         }
-        long extranonce1 = context.extranonces().allocate(jobs.generation());
+        long extranonce1 = ingress.extranonces.allocate(jobs.generation());
         if (extranonce1 == ExtranonceAllocator.EXHAUSTED) {
             return null;
         }
-        context.connections().incrementAndGet();
-        MinerSession session = new MinerSession(connection, extranonce1, context.terms(), port);
-        session.countIn(context.clients());
+        ingress.connections.incrementAndGet();
+        MinerSession session = new MinerSession(connection, extranonce1, ingress.terms, port);
+        session.countIn(ingress.clients());
         return session;
     }
 
@@ -70,8 +70,8 @@ final class PipelineLane implements IngressLane {
         if (!session.isClosed()) {
             session.close();
             abandon(parked.remove(session));
-            context.extranonces().release(session.extranonce1(), jobs.generation());
-            context.connections().decrementAndGet();
+            ingress.extranonces.release(session.extranonce1(), jobs.generation());
+            ingress.connections.decrementAndGet();
         }
     }
 
@@ -94,7 +94,7 @@ final class PipelineLane implements IngressLane {
         try {
             return verdict.isAccepted() ? enter(session, s, receivedNs) : refused(s.worker, verdict);
         } finally { // a block goes out whatever fails, but behind its share: the books have to see that first
-            Solutions.handOver(scratch);
+            ValidateStage.handOver(scratch);
         }
     }
 
@@ -107,8 +107,8 @@ final class PipelineLane implements IngressLane {
             kept.copyFrom(scratch);
             parked.put(session, new ParkedShare(kept, s.worker, s.token, receivedNs));
             session.setParked(true);
-            context.parked().incrementAndGet();
-            pipeline.metrics().parked.increment();
+            ingress.parked.incrementAndGet();
+            pipeline.metrics.parked.increment();
         }
         return ShareVerdict.PENDING;
     }
@@ -176,7 +176,7 @@ final class PipelineLane implements IngressLane {
         if (Integer.compareUnsigned(s.ntime, s.minTime) < 0) {
             return ShareVerdict.TIME_TOO_OLD;
         }
-        return context.stopping().get() ? ShareVerdict.STOPPING : null;
+        return ingress.stopping ? ShareVerdict.STOPPING : null;
     }
 
     /** The wall clock, which two hours of leeway need not look at for every share. */
@@ -189,7 +189,7 @@ final class PipelineLane implements IngressLane {
     }
 
     private ShareVerdict refused(@Nullable Worker worker, ShareVerdict verdict) {
-        pipeline.metrics().count(verdict);
+        pipeline.metrics.count(verdict);
         if (worker != null) {
             worker.statistics().rejected(verdict.reason());
         }
@@ -202,7 +202,7 @@ final class PipelineLane implements IngressLane {
         if (sequence < 0) {
             return false;
         }
-        ShareEvent event = pipeline.ring().get(sequence);
+        ShareEvent event = pipeline.ring.get(sequence);
         event.candidate.copyFrom(from, validator == null);
         event.fill(session, worker, replies, validator == null);
         if (worker != null) {
@@ -210,13 +210,13 @@ final class PipelineLane implements IngressLane {
         }
         event.token = token;
         event.receivedNs = receivedNs;
-        pipeline.ring().publish(sequence);
+        pipeline.ring.publish(sequence);
         return true;
     }
 
     @Override
     public void beginTurn() {
-        PatientWaitStrategy sleepers = pipeline.patient();
+        PatientWaitStrategy sleepers = pipeline.patient;
         if (!inTurn && sleepers != null) {
             inTurn = true;
             sleepers.hold();
@@ -225,7 +225,7 @@ final class PipelineLane implements IngressLane {
 
     @Override
     public void endTurn() {
-        PatientWaitStrategy sleepers = pipeline.patient();
+        PatientWaitStrategy sleepers = pipeline.patient;
         if (inTurn && sleepers != null) {
             inTurn = false;
             sleepers.release();
@@ -242,9 +242,9 @@ final class PipelineLane implements IngressLane {
             return false;
         }
         parked.remove(session);
-        context.parked().decrementAndGet();
+        ingress.parked.decrementAndGet();
         session.setParked(false);
-        pipeline.metrics().parkedLatency.record(clock.nanoTime() - share.receivedNs);
+        pipeline.metrics.parkedLatency.record(clock.nanoTime() - share.receivedNs);
         return true;
     }
 
@@ -253,10 +253,10 @@ final class PipelineLane implements IngressLane {
         if (share == null) {
             return;
         }
-        context.parked().decrementAndGet();
+        ingress.parked.decrementAndGet();
         if (validator == null) {
-            new ShareValidator(context.algorithm()).validate(share.candidate, clock.epochMillis() / 1000);
-            Solutions.handOver(share.candidate);
+            new ShareValidator(ingress.algorithm).validate(share.candidate, clock.epochMillis() / 1000);
+            ValidateStage.handOver(share.candidate);
         }
     }
 

@@ -42,18 +42,9 @@ final class ReplyStage implements Stage {
             oldestJournaledNs = event.journaledNs;
         }
         replies.offer(session, event.token, event.verdict, target);
-        if (!isTouched(replies)) {
+        if (!touched.contains(replies)) {
             touched.add(replies);
         }
-    }
-
-    private boolean isTouched(ReplyQueue replies) {
-        for (int i = 0; i < touched.size(); i++) {
-            if (touched.get(i) == replies) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override

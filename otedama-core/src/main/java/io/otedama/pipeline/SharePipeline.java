@@ -57,7 +57,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     /** One slot in so many is not for shares: while they wait for a disk, jobs, blocks and payments still find room. */
     private static final int RESERVED_PART = 16;
 
-    private final RingBuffer<ShareEvent> ring;
+    final RingBuffer<ShareEvent> ring;
     private final int maxBatch;
 
     /** Slots that shares leave free. */
@@ -66,9 +66,11 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     /** Those of them that only records take; the others are for questions and the shares of blocks as well. */
     private final int forRecords;
 
-    private final @Nullable PatientWaitStrategy patient;
-    private final PipelineMetrics metrics;
-    private final ErrorHandler errors;
+    /** Null when the stages wait in a way that needs no waking. */
+    final @Nullable PatientWaitStrategy patient;
+
+    final PipelineMetrics metrics;
+    final ErrorHandler errors;
     private final List<BatchEventProcessor<ShareEvent>> processors = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicBoolean failed = new AtomicBoolean();
@@ -226,18 +228,6 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return closed || failed.get();
     }
 
-    ErrorHandler errors() {
-        return errors;
-    }
-
-    PipelineMetrics metrics() {
-        return metrics;
-    }
-
-    RingBuffer<ShareEvent> ring() {
-        return ring;
-    }
-
     /**
      * Puts a record into the order of all things. Any thread but the pipeline's own; waits while the ring is full.
      *
@@ -304,12 +294,6 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         return false;
     }
 
-    /** Null when the stages wait in a way that needs no waking. */
-    @Nullable
-    PatientWaitStrategy patient() {
-        return patient;
-    }
-
     /** Wakes the stages, held or not. */
     private void wake() {
         Optional.ofNullable(patient).ifPresent(PatientWaitStrategy::wake);
@@ -344,15 +328,20 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      * @return false when that took longer
      */
     public boolean drain(long timeoutMs) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         long cursor = ring.getCursor();
-        while (last.get() < cursor && !failed.get()) {
+        return await(() -> last.get() >= cursor || failed.get(), timeoutMs) && !failed.get();
+    }
+
+    /** False when it did not come about in time. */
+    static boolean await(BooleanSupplier done, long timeoutMs) {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        while (!done.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 return false;
             }
             LockSupport.parkNanos(WAIT_STEP_NS);
         }
-        return !failed.get();
+        return true;
     }
 
     /** Ends the threads; what is still in the ring is not processed. */

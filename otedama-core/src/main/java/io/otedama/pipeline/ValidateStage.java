@@ -2,6 +2,9 @@ package io.otedama.pipeline;
 
 import com.lmax.disruptor.EventHandler;
 import io.otedama.internal.Threads;
+import io.otedama.job.Job;
+import io.otedama.job.MergedCommitment;
+import io.otedama.job.Solution;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.share.ShareCandidate;
 import io.otedama.share.ShareValidator;
@@ -79,7 +82,7 @@ final class ValidateStage implements EventHandler<ShareEvent> {
         validator.validate(candidates, verdicts, shares, clock.epochMillis() / 1000);
         for (int i = 0; i < shares; i++) {
             events[i].verdict = verdicts[i];
-            Solutions.handOver(candidates[i]);
+            handOver(candidates[i]);
         }
         if (index == 0 && validated < SHARES_BEFORE_TRIAL) {
             validated += shares;
@@ -89,6 +92,22 @@ final class ValidateStage implements EventHandler<ShareEvent> {
         } else if (!algorithm.equals(quickest.algorithm)) {
             algorithm = quickest.algorithm;
             validator = new ShareValidator(algorithm);
+        }
+    }
+
+    /** Hands a solved candidate to its job's sinks, right after validation, here or on a lane, and before every other rule. */
+    static void handOver(ShareCandidate candidate) {
+        Job job = candidate.job;
+        if (!candidate.isSolution || job == null) {
+            return;
+        }
+        Solution solution = candidate.toSolution();
+        if (candidate.isBlock) {
+            job.solutions().onSolution(solution);
+        }
+        MergedCommitment merged = job.merged();
+        if (merged != null) {
+            merged.onSolution(solution);
         }
     }
 }

@@ -14,7 +14,7 @@ class HeldWakeUpTest {
     void whatIsNoShareIsWorkedOnWhileALoopHoldsItsOwn() throws Exception {
         PipelineConfig config = PipelineConfig.forCores(2).withWaitMode(WaitMode.BLOCKING);
         try (PipelineRig rig = new PipelineRig(config, PipelineRig.SHA256D, new InMemoryJournal()).started()) {
-            PatientWaitStrategy strategy = Objects.requireNonNull(rig.pipeline.patient());
+            PatientWaitStrategy strategy = Objects.requireNonNull(rig.pipeline.patient);
             strategy.hold();
             for (int i = 0; i < 200; i++) { // the stage has gone to sleep before most of them
                 assertThat(rig.pipeline.query(books -> true).get(60, TimeUnit.SECONDS))
