@@ -3,13 +3,19 @@ package io.otedama.session;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.security.PasswordList;
 import io.otedama.share.ShareVerdict;
+import io.otedama.spi.Admission;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.Firmware;
 import io.otedama.spi.JobVariant;
+import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.MiningJob;
 import io.otedama.spi.Owner;
 import java.math.BigInteger;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +34,17 @@ public final class MinerSession {
     private final long extranonce1;
     private final SessionTerms terms;
     private final PortDifficulty port;
-    private final SessionWorkers workers;
+    private final Map<String, Worker> workers = new LinkedHashMap<>(2);
 
     private final SessionDifficulty difficulty;
 
     private @Nullable Firmware firmware;
     private @Nullable ClientCensus census;
+    private @Nullable Owner owner;
+    private String refusal = "";
+    private String remark = "";
+    private boolean loginFailed;
+    private boolean minedSinceLogin = true; // unless the peer's address is known
     private int mask;
     private int formerMask;
     private long maskChangedNs;
@@ -53,7 +64,6 @@ public final class MinerSession {
         this.port = port;
         this.extranonce1 = extranonce1;
         this.terms = terms;
-        this.workers = new SessionWorkers(terms, connection::remoteAddress);
 
         this.difficulty = new SessionDifficulty(terms, port);
     }
@@ -126,7 +136,7 @@ public final class MinerSession {
 
     /** Whom the work of this connection belongs to: the owner of the first worker admitted; null before. */
     public @Nullable Owner owner() {
-        return workers.owner();
+        return owner;
     }
 
     // ---- workers
@@ -137,23 +147,91 @@ public final class MinerSession {
      *
      * @return the worker, or null when it is refused: {@link #refusal()} says why
      */
+    @SuppressWarnings("removal")
     public @Nullable Worker authorize(String user, String password) {
-        Worker worker = workers.authorize(user, password);
+        Worker worker = find(user, password);
+        String from = connection.remoteAddress();
+        if (!from.isEmpty() && (worker != null || loginFailed)) {
+            String account = worker == null ? MinerAuthenticator.accountOf(user) : worker.account();
+            terms.workers().logins().onLogin(from, account, worker != null);
+            minedSinceLogin = false;
+        }
         if (worker != null) {
-            difficulty.applyPassword(workers.difficultyWishes(user, password));
+            PasswordOptions options = PasswordOptions.parse(user, password);
+            remark = PasswordList.join(options.remark(), remark);
+            difficulty.applyPassword(options);
             difficulty.remember(worker);
         }
         return worker;
     }
 
+    private @Nullable Worker find(String user, String password) {
+        refusal = "";
+        remark = "";
+        loginFailed = false;
+        Worker known = workers.get(user);
+        if (known != null) {
+            return known;
+        }
+        int longest = terms.authenticator().maxNameChars();
+        boolean readable = user.chars().allMatch(c -> c >= ' ' && c <= '~'); // it ends up in logs and tables
+        if (user.isEmpty() || user.length() > longest || !readable) {
+            loginFailed = true;
+            return refuse("user name must be 1 to " + longest + " printable ASCII characters");
+        }
+        if (workers.size() >= MAX_WORKERS) {
+            return refuse("more than " + MAX_WORKERS + " workers on one connection");
+        }
+        Admission answer = terms.authenticator().admit(user, password);
+        if (answer instanceof Admission.Refused refused) {
+            loginFailed = refused.loginFailed();
+            return refuse(refused.reason());
+        }
+        Admission.Admitted admitted = (Admission.Admitted) answer;
+        remark = admitted.remark();
+        return admit(user, admitted.worker() == null ? user : admitted.worker(), admitted.owner());
+    }
+
+    private @Nullable Worker admit(String user, String name, Owner wanted) {
+        Owner first = owner;
+        if (terms.perOwner() && !wanted.hasScript()) {
+            return refuse("account " + wanted + " has no payout script, and every coinbase here pays its owner");
+        }
+        if (terms.perOwner() && first != null && !first.equals(wanted)) {
+            return refuse("this connection mines for " + first + ": use another one for " + wanted);
+        }
+        Worker worker = terms.workers().acquire(name, wanted, terms.clock().epochMillis());
+        if (worker == null) {
+            return refuse("pool takes no more worker names: too many have mined within "
+                    + TimeUnit.MILLISECONDS.toDays(SessionKeeper.FORGET_MS) + " days");
+        }
+        workers.put(user, worker);
+        owner = first == null ? wanted : first;
+        return worker;
+    }
+
+    private @Nullable Worker refuse(String reason) {
+        refusal = reason;
+        return null;
+    }
+
+    /** A good share has come: after a login the first one tells that it was no guess. */
+    private void mined() {
+        if (!minedSinceLogin) {
+            minedSinceLogin = true;
+            String from = connection.remoteAddress();
+            workers.values().forEach(worker -> terms.workers().logins().onMined(from, worker.account()));
+        }
+    }
+
     /** What the last worker wished that is not understood, and how to write it, for people to read; or empty. */
     public String remark() {
-        return workers.remark();
+        return remark;
     }
 
     /** Why the last worker was refused, for the miner to read; empty when it was not. */
     public String refusal() {
-        return workers.refusal();
+        return refusal;
     }
 
     /**
@@ -161,11 +239,11 @@ public final class MinerSession {
      * then is the miner to blame.
      */
     public boolean isLoginFailed() {
-        return workers.isLoginFailed();
+        return loginFailed;
     }
 
     public boolean isAuthorized() {
-        return workers.count() > 0;
+        return !workers.isEmpty();
     }
 
     // ---- version rolling
@@ -325,7 +403,8 @@ public final class MinerSession {
                 census.left(clientClass());
                 census = null;
             }
-            workers.releaseAll();
+            workers.values().forEach(terms.workers()::release);
+            workers.clear();
         }
     }
 
@@ -340,7 +419,7 @@ public final class MinerSession {
         }
         if (verdict.isGoodWork() && target != null) {
             difficulty.onShare(target, verdict.isAccepted());
-            workers.mined();
+            mined();
         }
         connection.onVerdict(token, verdict);
         boolean first = !delivering;

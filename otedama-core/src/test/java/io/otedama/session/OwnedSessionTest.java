@@ -15,6 +15,14 @@ import org.junit.jupiter.api.Test;
 
 /** Which client a session serves, and for whom. */
 class OwnedSessionTest {
+    private static final MinerConnection CONNECTION = new MinerConnection() {
+        @Override
+        public void onVerdict(long token, ShareVerdict verdict) {}
+
+        @Override
+        public void onVerdictsDelivered() {}
+    };
+
     private static final String FIRST = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     private static final String SECOND = "2MxFajLApXpYk4VodBSZSt7rw8y4ryABkfA";
 
@@ -35,16 +43,7 @@ class OwnedSessionTest {
                 workers,
                 new VirtualClock(1_700_000_000),
                 () -> {});
-        return new MinerSession(
-                new MinerConnection() {
-                    @Override
-                    public void onVerdict(long token, ShareVerdict verdict) {}
-
-                    @Override
-                    public void onVerdictsDelivered() {}
-                },
-                1,
-                terms);
+        return new MinerSession(CONNECTION, 1, terms);
     }
 
     @Test
@@ -129,7 +128,9 @@ class OwnedSessionTest {
     void workersOfOneConnectionAreCounted() {
         authenticator = (user, password) -> Admission.admitted(Owner.of("a"));
         WorkerTable room = new WorkerTable(1_000);
-        SessionWorkers many = new SessionWorkers(
+        MinerSession many = new MinerSession(
+                CONNECTION,
+                1,
                 new SessionTerms(
                         new StaticVardiff(Difficulty.ONE),
                         1,
@@ -141,8 +142,7 @@ class OwnedSessionTest {
                         authenticator,
                         room,
                         new VirtualClock(1),
-                        () -> {}),
-                () -> "");
+                        () -> {}));
         for (int i = 0; i < MinerSession.MAX_WORKERS; i++) {
             assertThat(many.authorize("w" + i, "x")).isNotNull();
         }
