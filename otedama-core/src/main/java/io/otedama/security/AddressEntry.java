@@ -186,8 +186,9 @@ final class AddressEntry implements BoundedTable.Ranked {
     }
 
     /** What strangers did, and, where there is no such thing, what the workers did together: to be explained. */
-    synchronized BehaviourScore conduct(long nowMillis) {
-        return strangers == null && crowd != null ? crowd : strangers(nowMillis);
+    synchronized GuardRecord told(long nowMillis) {
+        BehaviourScore conduct = strangers == null && crowd != null ? crowd : strangers(nowMillis);
+        return conduct.record(source.text(), conduct.events(), nowMillis);
     }
 
     /**
@@ -203,7 +204,7 @@ final class AddressEntry implements BoundedTable.Ranked {
         }
         return strangers == null
                 ? new GuardRecord(source.text(), 0, 0, GuardStep.NONE.name(), nowMillis, events, null)
-                : GuardArchive.record(source.text(), strangers, events, nowMillis);
+                : strangers.record(source.text(), events, nowMillis);
     }
 
     /** Takes in a {@link #record}, none of whose times is later than now. */
@@ -217,8 +218,7 @@ final class AddressEntry implements BoundedTable.Ranked {
             }
         }
         if (kept.badMilli() > 0 || !others.isEmpty()) {
-            GuardStep step = GuardStep.named(kept.step());
-            strangers(kept.atMillis()).restore(kept.goodMilli(), kept.badMilli(), step, kept.atMillis(), others);
+            strangers(kept.atMillis()).restore(kept, others);
         }
         keptOutUntil(nowMillis);
     }

@@ -13,7 +13,8 @@ public final class AddressRange {
     private final byte[] network;
     private final int prefixBits;
 
-    private AddressRange(byte[] network, int prefixBits) {
+    /** @param network 4 or 16 bytes, owned by the range from here on */
+    AddressRange(byte[] network, int prefixBits) {
         this.network = network;
         this.prefixBits = prefixBits;
         for (int i = 0; i < network.length; i++) {

@@ -70,8 +70,7 @@ final class BanBook {
         long longest = config.maxBan().toMillis();
         int doublings = Math.min(times - 1, Long.numberOfLeadingZeros(first) - 1);
         long millis = Math.min(first << doublings, longest);
-        BanRecord ban =
-                new BanRecord(AddressRange.parse(source.text()), worker, nowMillis, nowMillis + millis, times, reason);
+        BanRecord ban = new BanRecord(source.range(), worker, nowMillis, nowMillis + millis, times, reason);
         keep(ban, nowMillis);
         return ban;
     }

@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.spi.GuardRecord;
 import io.otedama.spi.PoolControl.StandingEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,12 +105,6 @@ final class BehaviourScore {
         return Math.max(excess(), 0);
     }
 
-    /** Good less bad, in points. */
-    long score(long nowMillis) {
-        forget(nowMillis);
-        return (good - bad) / POINT;
-    }
-
     /** The step it has come to, as far as it is not forgotten. */
     GuardStep step(long nowMillis) {
         return config.ladder().stepAt(excess(nowMillis)).atMost(step);
@@ -141,16 +136,16 @@ final class BehaviourScore {
     }
 
     /** What it was when a store kept it, together with what has happened here since. */
-    void restore(long goodMilli, long badMilli, GuardStep lastStep, long millis, List<StandingEvent> events) {
-        long keptGood = Math.min(Math.max(goodMilli, 0), config.maxGoodPoints() * POINT);
-        long keptBad = Math.min(Math.max(badMilli, 0), HalfLife.MAX_AMOUNT);
+    void restore(GuardRecord kept, List<StandingEvent> events) {
+        long keptGood = Math.min(Math.max(kept.goodMilli(), 0), config.maxGoodPoints() * POINT);
+        long keptBad = Math.min(Math.max(kept.badMilli(), 0), HalfLife.MAX_AMOUNT);
         if (good == 0 && bad == 0) {
-            atMillis = millis;
+            atMillis = kept.atMillis();
         }
-        long steps = HalfLife.steps(atMillis - millis, config.halfLifeMillis());
+        long steps = HalfLife.steps(atMillis - kept.atMillis(), config.halfLifeMillis());
         good = Math.min(good + HalfLife.left(keptGood, steps), config.maxGoodPoints() * POINT);
         bad = Math.min(bad + HalfLife.left(keptBad, steps), HalfLife.MAX_AMOUNT);
-        step = step.atLeast(lastStep);
+        step = step.atLeast(GuardStep.named(kept.step()));
         for (StandingEvent event : events) {
             restoreWork(event);
             for (Misbehaviour kind : KINDS) {
@@ -162,16 +157,10 @@ final class BehaviourScore {
         }
     }
 
-    long goodMilli() {
-        return good;
-    }
-
-    long badMilli() {
-        return bad;
-    }
-
-    long atMillis() {
-        return atMillis;
+    /** As a store keeps it, and as it is told. */
+    GuardRecord record(String subject, List<StandingEvent> events, long nowMillis) {
+        GuardStep reached = step(nowMillis); // first: it forgets what is due
+        return new GuardRecord(subject, good, bad, reached.name(), atMillis, events, null);
     }
 
     /** What moved the score, newest first. */

@@ -79,14 +79,19 @@ public final class Guard {
                 return GuardVerdict.BANNED;
             }
         }
+        return pace(source, GuardedAction.CONNECT);
+    }
+
+    /** Counts one against the limits, from the narrowest on, until one is met. */
+    private GuardVerdict pace(Source source, GuardedAction action) {
         long nowNs = judge.clock.nanoTime();
-        if (!judge.address(source).rates().take(GuardedAction.CONNECT, nowNs)) {
+        if (!judge.address(source).rates().take(action, nowNs)) {
             return GuardVerdict.TOO_FAST_ADDRESS;
         }
-        if (!judge.subnet(source).take(GuardedAction.CONNECT, nowNs)) {
+        if (!judge.subnet(source).take(action, nowNs)) {
             return GuardVerdict.TOO_FAST_SUBNET;
         }
-        return judge.global.take(GuardedAction.CONNECT, nowNs) ? GuardVerdict.ADMITTED : GuardVerdict.TOO_FAST_GLOBAL;
+        return judge.global.take(action, nowNs) ? GuardVerdict.ADMITTED : GuardVerdict.TOO_FAST_GLOBAL;
     }
 
     /** Whether a handshake that costs arithmetic may be worked on now. */
@@ -106,14 +111,7 @@ public final class Guard {
 
     private boolean take(InetAddress from, GuardedAction action, Counter refused) {
         byte[] bytes = from.getAddress();
-        if (judge.isExempt(bytes)) {
-            return true;
-        }
-        Source source = Source.of(bytes);
-        long nowNs = judge.clock.nanoTime();
-        boolean admitted = judge.address(source).rates().take(action, nowNs)
-                && judge.subnet(source).take(action, nowNs)
-                && judge.global.take(action, nowNs);
+        boolean admitted = judge.isExempt(bytes) || pace(Source.of(bytes), action) == GuardVerdict.ADMITTED;
         if (!admitted) {
             refused.increment();
         }
@@ -236,12 +234,12 @@ public final class Guard {
 
     /** Grows whenever something changes that is worth keeping, other than {@link #conduct}. */
     long changes() {
-        return judge.changes();
+        return judge.changes.get();
     }
 
     /** Grows with accepted work, by which an address is known that somebody works at, and with points: worth keeping now and then. */
     long conduct() {
-        return judge.conduct();
+        return judge.conduct.sum();
     }
 
     /** What is worth keeping: bans, who is not without points, and where somebody works; the worst first, at most as many. */

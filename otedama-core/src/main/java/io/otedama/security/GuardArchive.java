@@ -46,16 +46,17 @@ record GuardArchive(GuardJudge judge) {
     // ---- standing
 
     Optional<Standing> standing(String text) {
+        long now = judge.clock.epochMillis();
         Subject subject = parse(text);
         List<GuardRecord> found = new ArrayList<>();
         if (subject == null) {
             judge.workers.forEach(entry -> {
                 if (entry.key().worker().equals(text)) {
-                    found.add(record(entry));
+                    found.add(entry.record(now));
                 }
             });
         } else {
-            found.addAll(known(subject, this::told));
+            known(subject, entry -> entry.told(now), now).ifPresent(found::add);
         }
         List<BanRecord> bans = judge.bans.all().stream()
                 .filter(ban -> subject == null
@@ -63,7 +64,7 @@ record GuardArchive(GuardJudge judge) {
                         : ban.subject().equals(subject.toString()))
                 .toList();
         Ban cover = subject == null ? null : cover(subject);
-        return standing(text, found, bans, cover, judge.clock.epochMillis());
+        return standing(text, found, bans, cover, now);
     }
 
     /** Puts together what several records say of one subject. */
@@ -96,18 +97,16 @@ record GuardArchive(GuardJudge judge) {
                 ban));
     }
 
-    private List<GuardRecord> known(Subject subject, Function<AddressEntry, GuardRecord> ofAddress) {
+    private Optional<GuardRecord> known(Subject subject, Function<AddressEntry, GuardRecord> ofAddress, long now) {
         Source source = sourceOf(subject.network());
         if (source == null) {
-            return List.of();
+            return Optional.empty();
         }
         String name = subject.worker();
-        if (name == null) {
-            AddressEntry entry = judge.addresses.find(source);
-            return entry == null ? List.of() : List.of(ofAddress.apply(entry));
-        }
-        WorkerEntry entry = judge.workers.find(new WorkerEntry.Key(source, name));
-        return entry == null ? List.of() : List.of(record(entry));
+        return name == null
+                ? Optional.ofNullable(judge.addresses.find(source)).map(ofAddress)
+                : Optional.ofNullable(judge.workers.find(new WorkerEntry.Key(source, name)))
+                        .map(entry -> entry.record(now));
     }
 
     /** An IPv6 address is known by its /64. */
@@ -127,40 +126,15 @@ record GuardArchive(GuardJudge judge) {
 
     // ---- records
 
-    private GuardRecord told(AddressEntry entry) {
-        long now = judge.clock.epochMillis();
-        synchronized (entry) {
-            BehaviourScore conduct = entry.conduct(now);
-            return record(entry.source().text(), conduct, conduct.events(), now);
-        }
-    }
-
-    private GuardRecord kept(AddressEntry entry) {
-        return entry.record(judge.clock.epochMillis());
-    }
-
-    private GuardRecord record(WorkerEntry entry) {
-        long now = judge.clock.epochMillis();
-        synchronized (entry) {
-            String subject = entry.key().source().text() + " " + entry.key().worker();
-            return record(subject, entry.conduct(), entry.conduct().events(), now);
-        }
-    }
-
-    static GuardRecord record(String subject, BehaviourScore conduct, List<StandingEvent> events, long now) {
-        String step = conduct.step(now).name();
-        return new GuardRecord(
-                subject, conduct.goodMilli(), conduct.badMilli(), step, conduct.atMillis(), events, null);
-    }
-
     List<GuardRecord> records(int most) {
         Map<String, GuardRecord> all = new LinkedHashMap<>();
-        long lately = judge.clock.epochMillis() - judge.config.banMemory().toMillis();
-        judge.addresses.forEach(entry -> put(all, kept(entry), entry.workedSince(lately)));
-        judge.workers.forEach(entry -> put(all, record(entry), false));
+        long now = judge.clock.epochMillis();
+        long lately = now - judge.config.banMemory().toMillis();
+        judge.addresses.forEach(entry -> put(all, entry.record(now), entry.workedSince(lately)));
+        judge.workers.forEach(entry -> put(all, entry.record(now), false));
         for (BanRecord ban : judge.bans.all()) {
             GuardRecord known = all.get(ban.subject());
-            GuardRecord record = known == null ? conductOf(ban) : known;
+            GuardRecord record = known == null ? conductOf(ban, now) : known;
             all.put(ban.subject(), record.withBan(ban.view()));
         }
         return all.values().stream()
@@ -184,11 +158,10 @@ record GuardArchive(GuardJudge judge) {
     }
 
     /** What led to a ban, as far as it is remembered: the points are forgiven by then, the events are not. */
-    private GuardRecord conductOf(BanRecord ban) {
-        return known(new Subject(ban.network(), ban.worker()), this::kept).stream()
-                .findFirst()
+    private GuardRecord conductOf(BanRecord ban, long now) {
+        return known(new Subject(ban.network(), ban.worker()), entry -> entry.record(now), now)
                 .orElseGet(() -> new GuardRecord(
-                        ban.subject(), 0, 0, GuardStep.NONE.name(), ban.sinceMillis(), List.<StandingEvent>of(), null));
+                        ban.subject(), 0, 0, GuardStep.NONE.name(), ban.sinceMillis(), List.of(), null));
     }
 
     /** Takes in what a store kept; what is no subject, or was kept by a future version, is passed over. */
@@ -200,7 +173,12 @@ record GuardArchive(GuardJudge judge) {
         long now = judge.clock.epochMillis();
         Source source = Source.of(subject.network());
         if (source != null && (record.badMilli() > 0 || !record.events().isEmpty())) {
-            restore(notLater(record, now), judge.address(source), subject.worker(), now);
+            AddressEntry address = judge.address(source);
+            if (subject.worker() == null) {
+                address.restore(notLater(record, now), now);
+            } else {
+                judge.worker(address, subject.worker()).restore(notLater(record, now));
+            }
         }
         Ban ban = record.ban();
         if (ban != null) {
@@ -231,22 +209,5 @@ record GuardArchive(GuardJudge judge) {
                 Math.min(record.atMillis(), now),
                 events,
                 record.ban());
-    }
-
-    private void restore(GuardRecord record, AddressEntry address, @Nullable String worker, long now) {
-        if (worker == null) {
-            address.restore(record, now);
-            return;
-        }
-        WorkerEntry entry = judge.worker(address, worker);
-        synchronized (entry) {
-            entry.conduct()
-                    .restore(
-                            record.goodMilli(),
-                            record.badMilli(),
-                            GuardStep.named(record.step()),
-                            record.atMillis(),
-                            record.events());
-        }
     }
 }

@@ -33,8 +33,12 @@ final class GuardJudge {
     final BoundedTable<WorkerEntry.Key, WorkerEntry> workers;
     final Rates global;
     private final Consumer<PoolEvent> events;
-    private final AtomicLong changes = new AtomicLong();
-    private final LongAdder conduct = new LongAdder();
+
+    /** Grows with accepted work and points, which need not be kept as soon as bans. */
+    final LongAdder conduct = new LongAdder();
+
+    /** Grows with everything else worth keeping. */
+    final AtomicLong changes = new AtomicLong();
 
     GuardJudge(GuardConfig config, PoolClock clock, MetricsSink sink, Consumer<PoolEvent> events) {
         this.config = config;
@@ -174,16 +178,6 @@ final class GuardJudge {
         worker.praise(shares, now);
         worker.address().praise(shares, now);
         conduct.increment();
-    }
-
-    /** Grows with accepted work and points, which need not be kept as soon as bans. */
-    long conduct() {
-        return conduct.sum();
-    }
-
-    /** Grows with everything else worth keeping. */
-    long changes() {
-        return changes.get();
     }
 
     /** Refused from that address at the moment, as its worker or altogether; null when it is not. */

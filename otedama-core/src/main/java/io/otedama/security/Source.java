@@ -1,7 +1,5 @@
 package io.otedama.security;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,17 +55,17 @@ record Source(boolean v6, long bits) {
         return new Source(v6, bits & (v6 ? IPV6_SITE : IPV4_SUBNET));
     }
 
-    /** As {@link AddressRange} writes it: {@code 203.0.113.7}, {@code 2001:db8:0:0:0:0:0:0/64}. */
+    /** {@code 203.0.113.7}, {@code 2001:db8:0:0:0:0:0:0/64}. */
     String text() {
+        return range().toString();
+    }
+
+    AddressRange range() {
         byte[] bytes = new byte[v6 ? IPV6_BYTES : IPV4_BYTES];
         int length = v6 ? PREFIX_BYTES : IPV4_BYTES;
         for (int i = 0; i < length; i++) {
             bytes[i] = (byte) (bits >>> (8 * (length - 1 - i)));
         }
-        try {
-            return InetAddress.getByAddress(bytes).getHostAddress() + (v6 ? "/64" : "");
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("4 and 16 bytes always are an address", e);
-        }
+        return new AddressRange(bytes, 8 * length);
     }
 }

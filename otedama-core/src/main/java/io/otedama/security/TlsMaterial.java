@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A certificate chain and the private key that belongs to it, checked against each other. Immutable; shows no secret. */
 @Internal
@@ -154,20 +153,14 @@ public final class TlsMaterial {
     }
 
     private static PrivateKey decode(PKCS8EncodedKeySpec spec) {
-        PrivateKey ec = decode("EC", spec);
-        PrivateKey key = ec == null ? decode("RSA", spec) : ec;
-        if (key == null) {
-            throw new IllegalArgumentException("holds a key that is neither RSA nor EC, or is damaged");
+        for (String algorithm : List.of("EC", "RSA")) {
+            try {
+                return KeyFactory.getInstance(algorithm).generatePrivate(spec);
+            } catch (GeneralSecurityException e) {
+                // the next one, then
+            }
         }
-        return key;
-    }
-
-    private static @Nullable PrivateKey decode(String algorithm, PKCS8EncodedKeySpec spec) {
-        try {
-            return KeyFactory.getInstance(algorithm).generatePrivate(spec);
-        } catch (GeneralSecurityException e) {
-            return null;
-        }
+        throw new IllegalArgumentException("holds a key that is neither RSA nor EC, or is damaged");
     }
 
     /** True when what the one signs the other verifies. */

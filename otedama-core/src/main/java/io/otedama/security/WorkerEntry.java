@@ -1,5 +1,7 @@
 package io.otedama.security;
 
+import io.otedama.spi.GuardRecord;
+
 /** One worker as it comes from one source: its conduct and its bucket of shares. Any thread. */
 final class WorkerEntry implements BoundedTable.Ranked {
     private static final long IN_USE = 1L << 32;
@@ -114,9 +116,12 @@ final class WorkerEntry implements BoundedTable.Ranked {
         address.workerForgotten(sentIn, badIn);
     }
 
-    /** Lock this object while reading it. */
-    BehaviourScore conduct() {
-        return conduct;
+    synchronized GuardRecord record(long nowMillis) {
+        return conduct.record(key.source().text() + " " + key.worker(), conduct.events(), nowMillis);
+    }
+
+    synchronized void restore(GuardRecord kept) {
+        conduct.restore(kept, kept.events());
     }
 
     @Override

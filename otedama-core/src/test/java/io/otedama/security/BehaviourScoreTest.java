@@ -2,6 +2,7 @@ package io.otedama.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BehaviourScoreTest {
@@ -67,7 +68,7 @@ class BehaviourScoreTest {
     @Test
     void goodAndBadStopAtTheirBounds() {
         conduct.praise(Integer.MAX_VALUE, 0);
-        assertThat(conduct.score(0)).isEqualTo(config.maxGoodPoints());
+        assertThat(conduct.record("", List.of(), 0).goodMilli()).isEqualTo(config.maxGoodPoints() * 1_000L);
         GuardConfig harsh = GuardConfig.builder()
                 .points(Misbehaviour.MALFORMED, GuardLadder.MAX_POINTS)
                 .build();

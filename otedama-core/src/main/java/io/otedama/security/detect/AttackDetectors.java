@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class AttackDetectors {
-    /** In the order of the counts of {@link WorkerWatch}. */
+    /** In the order of the counts of {@link WorkerWatch}, as are their tests. */
     private static final List<AlarmKind> STORMS = List.of(
             AlarmKind.STALE_STORM,
             AlarmKind.DUPLICATE_STORM,
@@ -31,17 +31,14 @@ public final class AttackDetectors {
     private final LoginEnumeration logins;
     private final Map<String, WorkerWatch> workers = new HashMap<>();
     private final Map<String, AccountWatch> accounts = new HashMap<>();
-    private final StormTest[] storms = new StormTest[STORMS.size()];
+    private final List<StormTest> storms;
     private final double[] pool = new double[WorkerWatch.COUNTS];
     private long round;
 
     public AttackDetectors(DetectionConfig config) {
         this.config = config;
         this.logins = new LoginEnumeration(config.logins());
-        storms[WorkerWatch.STALE] = config.stale();
-        storms[WorkerWatch.DUPLICATE] = config.duplicate();
-        storms[WorkerWatch.LOW_DIFFICULTY] = config.lowDifficulty();
-        storms[WorkerWatch.MALFORMED] = config.malformed();
+        this.storms = List.of(config.stale(), config.duplicate(), config.lowDifficulty(), config.malformed());
     }
 
     /** Where logins are told. Any thread. */
@@ -103,19 +100,19 @@ public final class AttackDetectors {
         for (int i = 0; i < pool.length; i++) {
             pool[i] = 0;
             for (WorkerWatch watch : seen) {
-                pool[i] += watch.recent(i);
+                pool[i] += watch.recent[i];
             }
         }
     }
 
     private void judgeShares(WorkerWatch watch, long nowMillis, Consumer<Alarm> alarms) {
-        String name = watch.sample().name();
-        double all = watch.recent(WorkerWatch.ALL);
+        String name = watch.last.name();
+        double all = watch.recent[WorkerWatch.ALL];
         double othersAll = pool[WorkerWatch.ALL] - all;
-        for (int i = 0; i < storms.length; i++) {
-            double refused = watch.recent(i);
+        for (int i = 0; i < storms.size(); i++) {
+            double refused = watch.recent[i];
             double othersRefused = pool[i] - refused;
-            if (storms[i].isStorm(refused, all, watch.connections(), othersRefused, othersAll)) {
+            if (storms.get(i).isStorm(refused, all, watch.connections, othersRefused, othersAll)) {
                 alarms.accept(alarm(
                         nowMillis,
                         STORMS.get(i),
@@ -127,30 +124,30 @@ public final class AttackDetectors {
                         othersAll));
             }
         }
-        if (config.flood().isFlood(watch.floodShares(), watch.connections())) {
+        if (config.flood().isFlood(watch.floodShares, watch.connections)) {
             alarms.accept(alarm(
                     nowMillis,
                     AlarmKind.SHARE_FLOOD,
                     name,
                     "%.1f shares a second over %.0f connections",
-                    watch.floodShares() * 1e3 / ShareFlood.WINDOW_MS,
-                    watch.connections()));
+                    watch.floodShares * 1e3 / ShareFlood.WINDOW_MS,
+                    watch.connections));
         }
         if (watch.jumped > 0) {
             alarms.accept(
                     alarm(nowMillis, AlarmKind.HASHRATE_JUMP, name, "%.1f times its usual work lately", watch.jumped));
-            watch.acceptJump();
+            watch.jump.accept();
         }
     }
 
     private void judgeBlocks(WorkerWatch watch, long nowMillis, Consumer<Alarm> alarms) {
-        double expected = watch.newExpectedBlocks();
-        long blocks = watch.newBlocks();
-        judge(watch.withholding(), expected, blocks, watch.sample().name(), nowMillis, alarms);
+        double expected = watch.newExpected;
+        long blocks = watch.newBlocks;
+        judge(watch.withholding, expected, blocks, watch.last.name(), nowMillis, alarms);
         AccountWatch account = accounts.computeIfAbsent(
-                watch.sample().account(), name -> new AccountWatch(config.newWithholdingTest(), round));
+                watch.last.account(), name -> new AccountWatch(config.newWithholdingTest(), round));
         account.round = round;
-        boolean isBack = watch.firstRound == round && watch.sample().seenBefore();
+        boolean isBack = watch.firstRound == round && watch.last.seenBefore();
         if (!isBack || account.firstRound == round) { // else the account has it from before the worker was gone
             account.expected += expected;
             account.blocks += blocks;

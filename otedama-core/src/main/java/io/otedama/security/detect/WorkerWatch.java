@@ -15,15 +15,23 @@ final class WorkerWatch {
 
     static final int COUNTS = 5;
 
-    private final WithholdingTest withholding;
-    private final HashrateJump jump = new HashrateJump();
-    private final double[] recent = new double[COUNTS];
-    private double flood;
-    private double connections;
-    private WorkerSample last;
+    final WithholdingTest withholding;
+    final HashrateJump jump = new HashrateJump();
+
+    /** Shares of the storm window. */
+    final double[] recent = new double[COUNTS];
+
+    /** Shares of the flood window, and the connections that brought them. */
+    double floodShares;
+
+    double connections;
+    WorkerSample last;
     private long lastMillis;
-    private double newExpected;
-    private long newBlocks;
+
+    /** Blocks expected and found since the sample before. */
+    double newExpected;
+
+    long newBlocks;
 
     /** The round in which it was seen first. */
     final long firstRound;
@@ -69,7 +77,7 @@ final class WorkerWatch {
         long shares = now.shares() - before.shares();
         add(ALL, kept, shares);
         double keptFlood = Math.exp(-(double) passedMs / ShareFlood.WINDOW_MS);
-        flood = flood * keptFlood + (double) shares;
+        floodShares = floodShares * keptFlood + (double) shares;
         connections =
                 Math.max(now.connections(), connections * keptFlood); // those that left have left their shares behind
         jumped = jump.observe(jumps, passedMs, (double) now.accepted() - before.accepted(), now.work() - before.work());
@@ -77,38 +85,5 @@ final class WorkerWatch {
 
     private void add(int count, double kept, long more) {
         recent[count] = recent[count] * kept + (double) more;
-    }
-
-    /** Shares of the storm window. */
-    double recent(int count) {
-        return recent[count];
-    }
-
-    double floodShares() {
-        return flood;
-    }
-
-    double connections() {
-        return connections;
-    }
-
-    void acceptJump() {
-        jump.accept();
-    }
-
-    double newExpectedBlocks() {
-        return newExpected;
-    }
-
-    long newBlocks() {
-        return newBlocks;
-    }
-
-    WithholdingTest withholding() {
-        return withholding;
-    }
-
-    WorkerSample sample() {
-        return last;
     }
 }
