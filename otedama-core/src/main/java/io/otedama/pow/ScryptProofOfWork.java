@@ -2,7 +2,6 @@ package io.otedama.pow;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Litecoin's and Dogecoin's scrypt: N = 1024, r = 1, p = 1 over the 80-byte header. Only the proof of work; a block's
@@ -15,21 +14,21 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
     /** Expected hashes are counted so that target(1) is 0000ffff00…: 2^16 times easier than Bitcoin's difficulty 1. */
     public static final long SHARE_MULTIPLIER = 65_536;
 
-    private final @Nullable Supplier<ScryptMixer> mixers;
+    private final Supplier<ScryptMixer> mixers;
 
     /** Cheap: memory is taken by {@link #newHasher()}. */
     public ScryptProofOfWork() {
-        this(null);
+        this(ScryptMix::new);
     }
 
-    private ScryptProofOfWork(@Nullable Supplier<ScryptMixer> mixers) {
+    private ScryptProofOfWork(Supplier<ScryptMixer> mixers) {
         super(NAME, CostClass.EXPENSIVE, SHARE_MULTIPLIER);
         this.mixers = mixers;
     }
 
     @Override
     public PowHasher newHasher() {
-        return mixers == null ? new ScryptHasher() : new WideScryptHasher(mixers.get());
+        return new ScryptHasher(mixers.get());
     }
 
     @Override
