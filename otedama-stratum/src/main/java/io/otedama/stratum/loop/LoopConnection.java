@@ -6,6 +6,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.ReferenceCountUtil;
 import io.otedama.security.GuardedConnection;
 import io.otedama.security.Misbehaviour;
+import io.otedama.session.MinerSession;
+import io.otedama.session.ShareSubmission;
+import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.transport.ConnectionTimes;
 import io.otedama.stratum.transport.StratumLimits;
 import java.io.IOException;
@@ -46,6 +49,12 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     private final PeerGuard guard;
     private final ConnectionTimes times;
 
+    /** Submits without a verdict yet. */
+    private int underWay;
+
+    /** Whose share waits for room in the ring; at most one, because then nothing more is read. */
+    private @Nullable MinerSession parked;
+
     private long blockedSinceNs;
     private long spokeNs;
     private boolean held;
@@ -71,10 +80,6 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     public final PeerGuard guard() {
         return guard;
-    }
-
-    protected final RequestPace pace() {
-        return pace;
     }
 
     public final InetAddress address() {
@@ -227,7 +232,12 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     /** True while the next message may be decoded. */
     public final boolean isReady() {
-        return !closing && hasRoomForSubmits() && !isParked() && !isBackedUp() && isInPace();
+        return !closing
+                && underWay < limits.maxInFlightSubmits()
+                && hasRoom()
+                && !isParked()
+                && !isBackedUp()
+                && isInPace();
     }
 
     private boolean isInPace() {
@@ -238,6 +248,45 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
     protected final void countMessage() {
         times.onMessage();
         pace.onRequest(loop.nowNs());
+    }
+
+    // ---- shares
+
+    /** Gives a share to the engine. After {@link ShareVerdict#PENDING} comes {@link #onAnswered} or {@link #forgetSubmits}. */
+    public final ShareVerdict submit(MinerSession session, ShareSubmission share) {
+        ShareVerdict verdict = loop.shareBatch().submit(session, share, pace, loop.nowNs());
+        if (verdict == ShareVerdict.PENDING) {
+            underWay++;
+            parked = session.isParked() ? session : null;
+        }
+        return verdict;
+    }
+
+    /** The verdict has come of a submit that was decoded then. */
+    public final void onAnswered(long decodedNs) {
+        underWay--;
+        loop.terms().metrics().shareLatency.record(loop.nowNs() - decodedNs);
+    }
+
+    /** The verdicts of so many will not come: their session has ended. */
+    public final void forgetSubmits(int count) {
+        underWay -= count;
+    }
+
+    final boolean owesAnswer() {
+        return underWay > 0;
+    }
+
+    private boolean isParked() {
+        return parked != null && !parked.isClosed();
+    }
+
+    /** Tries to bring the parked share into the ring; false while it still waits. */
+    private boolean retryParked() {
+        if (parked != null && (parked.isClosed() || loop.lane().retryParked(parked))) {
+            parked = null;
+        }
+        return parked == null;
     }
 
     // ---- pace
@@ -279,7 +328,7 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
      * @return true when it no longer does
      */
     final boolean retry() {
-        if (closing || (isParked() && !retryParked())) {
+        if (closing || !retryParked()) {
             return closing;
         }
         settle();

@@ -92,7 +92,7 @@ public abstract class MinerLoop<J extends LoopJob> {
         return current;
     }
 
-    public final ShareBatch shareBatch() {
+    final ShareBatch shareBatch() {
         return shareBatch;
     }
 

@@ -27,17 +27,8 @@ abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerA
         return false;
     }
 
-    /** True while a session holds a share for which the ring had no room. */
-    protected abstract boolean isParked();
-
-    /** Tries to bring the parked shares into the ring; false while one is left. */
-    protected abstract boolean retryParked();
-
-    /** False while as many submits are under way as may be. */
-    protected abstract boolean hasRoomForSubmits();
-
-    /** True while a share that was read has no answer yet. */
-    protected abstract boolean owesAnswer();
+    /** False while the protocol has enough under way of something of its own. */
+    protected abstract boolean hasRoom();
 
     /** Every few seconds: idle sessions get easier. */
     protected abstract void tickSessions();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *   anything else                                                     when the limit has room for it
  * </pre>
  */
-public final class RequestPace {
+final class RequestPace {
     /** So many times the limit may come as honest shares: more than a processor finds where every hash is one. */
     static final int SHARE_FACTOR = 100;
 
@@ -45,7 +45,7 @@ public final class RequestPace {
     }
 
     /** Whether the request that is being handled is above the limit. */
-    public boolean isExceeded() {
+    boolean isExceeded() {
         return owed;
     }
 
@@ -55,7 +55,7 @@ public final class RequestPace {
      * @param verdict what the engine has said at once
      * @param solution it is known to solve a block
      */
-    public void onShare(ShareVerdict verdict, boolean solution, long nowNs) {
+    void onShare(ShareVerdict verdict, boolean solution, long nowNs) {
         boolean judged = solution || verdict == ShareVerdict.OVERLOADED || verdict.reason() == RejectReason.STALE;
         if (owed && judged) {
             owed = !sharesAbove(nowNs).tryTake(1, nowNs);

@@ -21,7 +21,7 @@ public final class ServerMetrics {
     public final Counter superseded;
     public final Counter timedOut;
     /** Of shares that had to wait for their verdict; those refused at once would hide the others. */
-    public final LatencyRecorder shareLatency;
+    final LatencyRecorder shareLatency;
 
     final LatencyRecorder fanOutLatency;
 

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  *   sockets: share share share ... -> lane (holds) -> end of the turn, or {@value #MAX_SHARES} shares -> the engine wakes
  * </pre>
  */
-public final class ShareBatch {
+final class ShareBatch {
     /** Shares that wait for one another at most, before the engine hears of them. */
     static final int MAX_SHARES = 64;
 
@@ -33,7 +33,7 @@ public final class ShareBatch {
     }
 
     /** Gives a share to the engine, and tells the pace of its connection what it was. */
-    public ShareVerdict submit(MinerSession session, ShareSubmission share, RequestPace pace, long nowNs) {
+    ShareVerdict submit(MinerSession session, ShareSubmission share, RequestPace pace, long nowNs) {
         next();
         share.aboveLimit = pace.isExceeded();
         share.isSolution = false;

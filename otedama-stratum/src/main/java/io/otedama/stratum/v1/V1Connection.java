@@ -60,7 +60,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
         this.out = out;
         this.decoder = new LineDecoder(limits.maxLineBytes(), limits.maxPendingInboundBytes(), loop.line);
         this.port = port;
-        this.shares = new V1Shares(loop, out, workers, guard(), pace());
+        this.shares = new V1Shares(loop, out, workers, this);
     }
 
     // ---- reading
@@ -129,13 +129,8 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     }
 
     @Override
-    protected boolean hasRoomForSubmits() {
-        return shares.isReady();
-    }
-
-    @Override
-    protected boolean owesAnswer() {
-        return shares.underWay() > 0;
+    protected boolean hasRoom() {
+        return !out.ids().isFull();
     }
 
     // ---- the engine
@@ -155,16 +150,6 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     @Override
     protected boolean mayBeSilent() {
         return started;
-    }
-
-    @Override
-    protected boolean isParked() {
-        return session != null && session.isParked();
-    }
-
-    @Override
-    protected boolean retryParked() {
-        return session == null || loop.lane().retryParked(session);
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.otedama.session.MinerSession;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.loop.PeerGuard;
-import io.otedama.stratum.loop.RequestPace;
 import org.agrona.collections.LongArrayQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -19,31 +18,20 @@ final class V1Shares {
     private final V1Outbound out;
     private final IdTable ids;
     private final AuthorizedWorkers workers;
-    private final int maxInFlight;
 
     /** Submits without a verdict yet, which come in this order: of each the time when it was decoded, then its worker's place. */
     private final LongArrayQueue inFlight = new LongArrayQueue();
 
     private final PeerGuard guard;
-    private final RequestPace pace;
+    private final V1Connection connection;
 
-    V1Shares(V1Loop loop, V1Outbound out, AuthorizedWorkers workers, PeerGuard guard, RequestPace pace) {
-        this.pace = pace;
-        this.guard = guard;
+    V1Shares(V1Loop loop, V1Outbound out, AuthorizedWorkers workers, V1Connection connection) {
+        this.connection = connection;
+        this.guard = connection.guard();
         this.loop = loop;
         this.out = out;
         this.ids = out.ids();
         this.workers = workers;
-        this.maxInFlight = loop.terms().limits().maxInFlightSubmits();
-    }
-
-    /** False while as many submits are under way as may be. */
-    boolean isReady() {
-        return underWay() < maxInFlight && !ids.isFull();
-    }
-
-    int underWay() {
-        return inFlight.size() / 2;
     }
 
     /**
@@ -81,7 +69,7 @@ final class V1Shares {
             return;
         }
         submission.token = token;
-        ShareVerdict verdict = loop.shareBatch().submit(session, submission, pace, loop.nowNs());
+        ShareVerdict verdict = connection.submit(session, submission);
         if (worker != null) {
             worker.onShare(loop.nowNs());
         }
@@ -104,7 +92,7 @@ final class V1Shares {
 
     /** The verdict of a submit that was pending. */
     void onVerdict(long token, ShareVerdict verdict) {
-        loop.terms().metrics().shareLatency.record(loop.nowNs() - inFlight.pollLong());
+        connection.onAnswered(inFlight.pollLong());
         int place = (int) inFlight.pollLong();
         answer(token, verdict);
         judge(place, verdict);

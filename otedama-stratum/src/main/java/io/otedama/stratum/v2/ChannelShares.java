@@ -4,12 +4,10 @@ import io.otedama.job.Job;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
 import io.otedama.stratum.loop.PeerGuard;
-import io.otedama.stratum.loop.RequestPace;
 import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.SubmittedShare;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** The submits of one connection: from messages into the engine, and the verdicts back. Event loop only. */
 final class ChannelShares {
@@ -17,27 +15,14 @@ final class ChannelShares {
     private final V2Outbound out;
     private final ChannelTable channels;
     private final PeerGuard guard;
-    private final RequestPace pace;
-    private final int maxInFlight;
-    private int inFlight;
-    private @Nullable MiningChannel parked;
+    private final V2Connection connection;
 
-    ChannelShares(V2Loop loop, V2Outbound out, ChannelTable channels, PeerGuard guard, RequestPace pace) {
-        this.pace = pace;
-        this.guard = guard;
+    ChannelShares(V2Loop loop, V2Outbound out, ChannelTable channels, V2Connection connection) {
+        this.connection = connection;
+        this.guard = connection.guard();
         this.loop = loop;
         this.out = out;
         this.channels = channels;
-        this.maxInFlight = loop.terms().limits().maxInFlightSubmits();
-    }
-
-    /** False while as many submits are under way as may be. */
-    boolean isReady() {
-        return inFlight < maxInFlight;
-    }
-
-    int underWay() {
-        return inFlight;
     }
 
     void submit(SubmittedShare share) {
@@ -75,11 +60,10 @@ final class ChannelShares {
         }
         channel.guarded().onShare(loop.nowNs());
         s.token = (s.jobNumber << 32) | share.sequenceNumber;
-        ShareVerdict verdict = loop.shareBatch().submit(channel.session(), s, pace, loop.nowNs());
+        ShareVerdict verdict = connection.submit(channel.session(), s);
         if (verdict == ShareVerdict.PENDING) {
             channel.inFlight.addLong(loop.nowNs());
-            inFlight++;
-            parked = channel.session().isParked() ? channel : null;
+
         } else {
             answer(channel, s.token, verdict);
         }
@@ -104,26 +88,9 @@ final class ChannelShares {
         return true;
     }
 
-    /** The channel whose share waits for room in the ring; at most one, because then nothing more is read. */
-    @Nullable
-    MiningChannel parked() {
-        return parked == null || parked.session().isClosed() ? null : parked;
-    }
-
-    /** Tries to bring it into the ring; false when it still waits. */
-    boolean retryParked() {
-        MiningChannel waiting = parked();
-        if (waiting != null && !loop.lane().retryParked(waiting.session())) {
-            return false;
-        }
-        parked = null;
-        return true;
-    }
-
     /** The verdict of a submit that was pending. */
     void onVerdict(MiningChannel channel, long token, ShareVerdict verdict) {
-        inFlight--;
-        loop.terms().metrics().shareLatency.record(loop.nowNs() - channel.inFlight.pollLong());
+        connection.onAnswered(channel.inFlight.pollLong());
         answer(channel, token, verdict);
     }
 
@@ -165,7 +132,7 @@ final class ChannelShares {
     /** The channel ends: verdicts of what it has under way will not come. */
     void forget(MiningChannel channel) {
         acknowledgeRest(channel);
-        inFlight -= channel.inFlight.size();
+        connection.forgetSubmits(channel.inFlight.size());
     }
 
     private void acknowledge(MiningChannel channel) {

@@ -58,7 +58,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         this.out = out;
         this.decoder = new FrameDecoder(in, Sv2Settings.MAX_PAYLOAD_BYTES, loop.buffers, this);
         this.channels = new ChannelTable(loop.settings.maxChannels());
-        this.shares = new ChannelShares(loop, out, channels, guard(), pace());
+        this.shares = new ChannelShares(loop, out, channels, this);
         this.jobs = new ChannelJobs(loop, out, channels);
 
         this.owesFirstMessage = in.overheadBytes() > 0; // a handshake was worked on
@@ -158,13 +158,8 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     }
 
     @Override
-    protected boolean hasRoomForSubmits() {
-        return shares.isReady() && dialog.isReady();
-    }
-
-    @Override
-    protected boolean owesAnswer() {
-        return shares.underWay() > 0;
+    protected boolean hasRoom() {
+        return dialog.isReady();
     }
 
     /** Who takes the second act and leaves has had the arithmetic of a handshake for nothing. */
@@ -193,16 +188,6 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     @Override
     protected boolean mayBeSilent() {
         return dialog.mayBeSilent();
-    }
-
-    @Override
-    protected boolean isParked() {
-        return shares.parked() != null;
-    }
-
-    @Override
-    protected boolean retryParked() {
-        return shares.retryParked();
     }
 
     @Override
