@@ -141,7 +141,7 @@ final class BlockExchange {
         } else if (message instanceof AskForBlock m) {
             onAskForBlock(from, m);
         } else if (message instanceof WholeBlock m) {
-            fetch.onWhole(from, m);
+            fetch.catchupWith(from).ifPresent(catchup -> catchup.onWhole(m));
         } else if (message instanceof HeaderMessage m) {
             onHeaders(from, m);
         } else if (message instanceof Verdict m) {
@@ -160,7 +160,9 @@ final class BlockExchange {
 
     void onClosed(Link link) {
         questions.remove(link);
-        List<Hash256> lost = new ArrayList<>(fetch.onClosed(link));
+        List<Hash256> lost = new ArrayList<>();
+        fetch.catchupWith(link).ifPresent(catchup -> lost.add(catchup.goal()));
+        fetch.onClosed(link);
         rebuilds.values().stream()
                 .filter(rebuild -> rebuild.from() == link)
                 .forEach(rebuild -> lost.add(rebuild.hash()));
@@ -312,7 +314,7 @@ final class BlockExchange {
 
     void onHeaders(Link from, HeaderMessage message) {
         if (message instanceof Headers answer) {
-            fetch.onHeaders(from, answer);
+            fetch.catchupWith(from).ifPresent(catchup -> catchup.onHeaders(answer));
         } else if (message instanceof AskForHeaders question) {
             if (mayAsk(from, HEADERS_COST)) {
                 sendHeaders(from, question.last(), question.last(), new ByteArrayOutputStream());

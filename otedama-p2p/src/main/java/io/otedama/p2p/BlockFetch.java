@@ -4,12 +4,11 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.p2p.OwnNodes.Holding;
 import io.otedama.p2p.link.Link;
-import io.otedama.p2p.wire.HeaderMessage.Headers;
 import io.otedama.p2p.wire.LinkMessage.Tip;
-import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -78,10 +77,8 @@ final class BlockFetch {
         branches.put(link, new Branch());
     }
 
-    /** Gives the block, if any, that was on its way over this link. */
-    List<Hash256> onClosed(Link link) {
-        Branch branch = branches.remove(link);
-        return branch == null || branch.catchup == null ? List.of() : List.of(branch.catchup.goal());
+    void onClosed(Link link) {
+        branches.remove(link);
     }
 
     /** What our nodes refused or left aside before may be welcome now. */
@@ -135,18 +132,9 @@ final class BlockFetch {
         }
     }
 
-    void onWhole(Link from, WholeBlock answer) {
-        Branch branch = branches.get(from);
-        if (branch != null && branch.catchup != null) {
-            branch.catchup.onWhole(answer);
-        }
-    }
-
-    void onHeaders(Link from, Headers answer) {
-        Branch branch = branches.get(from);
-        if (branch != null && branch.catchup != null) {
-            branch.catchup.onHeaders(answer);
-        }
+    /** What is being fetched from this member; it gets the member's answers. */
+    Optional<Catchup> catchupWith(Link member) {
+        return Optional.ofNullable(branches.get(member)).map(branch -> branch.catchup);
     }
 
     private boolean isWanted(Hash256 block) {

@@ -4,6 +4,7 @@ import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.internal.Libraries;
+import io.otedama.internal.Threads;
 import io.otedama.p2p.link.Greeting;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.LinkListener;
@@ -59,12 +60,7 @@ public final class Federation implements BlockRelay {
 
     private final TlsIdentity identity;
     private volatile List<Member> members;
-    private final @Nullable InetSocketAddress listen;
-    private final String name;
-    private final MinerAddresses doors;
-    private final boolean relay;
-    private final boolean watch;
-    private final boolean lookUp;
+    private final Settings settings;
 
     private final WorkQueue work = new WorkQueue(MAX_WAITING);
 
@@ -75,24 +71,19 @@ public final class Federation implements BlockRelay {
     private @Nullable MemberFinder finder;
     private volatile boolean closed;
 
-    Federation(
-            TlsIdentity identity,
-            List<Member> members,
+    /** As {@link FederationBuilder} explains them. */
+    record Settings(
             @Nullable InetSocketAddress listen,
             String name,
             MinerAddresses doors,
             boolean relay,
             boolean watch,
-            boolean lookUp) {
-        this.lookUp = lookUp;
-        this.doors = doors;
-        this.relay = relay;
-        this.watch = watch;
+            boolean lookUp) {}
 
+    Federation(TlsIdentity identity, List<Member> members, Settings settings) {
         this.identity = identity;
         this.members = members;
-        this.listen = listen;
-        this.name = name;
+        this.settings = settings;
     }
 
     public static FederationBuilder builder() {
@@ -132,13 +123,7 @@ public final class Federation implements BlockRelay {
                         "otedama-federation-call"))
                 .toList();
         calls.forEach(Thread::start);
-        try {
-            for (Thread call : calls) {
-                call.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        calls.forEach(call -> Threads.join(call, Long.MAX_VALUE));
         return answers;
     }
 
@@ -169,7 +154,7 @@ public final class Federation implements BlockRelay {
 
     @Override
     public void attachMerged(MergedNode node, Network network) {
-        if (relay) {
+        if (settings.relay) {
             merged.put(network.id(), new MergedExchange(node, network, work));
         }
     }
@@ -185,8 +170,8 @@ public final class Federation implements BlockRelay {
         if (pool == null) {
             throw new IllegalStateException("a federation belongs to a pool: Pool.builder().relay(federation)");
         }
-        pool.links.start(listen);
-        finder = lookUp ? MemberFinder.start(pool.links, work, identity, () -> members) : null;
+        pool.links.start(settings.listen);
+        finder = settings.lookUp ? MemberFinder.start(pool.links, work, identity, () -> members) : null;
         work.execute(pool::tick);
         LOG.info("federation: this pool has the key {}, {} members", key(), members.size());
         if (members.isEmpty()) {
@@ -310,17 +295,17 @@ public final class Federation implements BlockRelay {
 
         Attachment(CoinNode node, Network network) {
             daemons = OwnDaemons.of(node);
-            tips = new TipWatch(System::nanoTime, watch, ProofCheck.decides(network));
+            tips = new TipWatch(System::nanoTime, settings.watch, ProofCheck.decides(network));
             FetchContext with = new FetchContext(daemons, work, network, tips);
-            blocks = new BlockExchange(with, relay);
-            links = new Links(identity, members, new Greeting(network, name, software()), this);
+            blocks = new BlockExchange(with, settings.relay);
+            links = new Links(identity, members, new Greeting(network, settings.name, software()), this);
             others = new MemberMessages(
                     new LiveProtocolContext(links, work),
                     identity,
                     links.keys(),
-                    ServiceOffer.scope(network.genesis(), name),
+                    ServiceOffer.scope(network.genesis(), settings.name),
                     host,
-                    doors,
+                    settings.doors,
                     new TipProofs(with, tips));
             blocks.spreadBy(others);
         }

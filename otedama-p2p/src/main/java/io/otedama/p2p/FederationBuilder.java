@@ -122,7 +122,8 @@ public final class FederationBuilder {
         if (identity == null || !problems.isEmpty()) {
             throw new ConfigurationException(problems);
         }
-        return new Federation(identity, membersBeside(identity.key()), listen, name, doors, relay, watch, lookUp);
+        Federation.Settings settings = new Federation.Settings(listen, name, doors, relay, watch, lookUp);
+        return new Federation(identity, membersBeside(identity.key()), settings);
     }
 
     /** Without this pool itself, which may stand in a list that all share. */

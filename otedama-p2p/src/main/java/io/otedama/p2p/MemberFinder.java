@@ -10,7 +10,6 @@ import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.link.TlsIdentity;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,21 +41,18 @@ final class MemberFinder {
     private final Supplier<List<Member>> members;
     private final Dht dht;
     private final @Nullable AddressBook book;
-    private final Set<MemberKey> linked = new HashSet<>();
+    private Set<MemberKey> linked = Set.of();
     private final Map<MemberKey, Turn> missing = new HashMap<>();
     private long savedMs;
 
-    private MemberFinder(
-            Links links,
-            WorkQueue work,
-            TlsIdentity identity,
-            Supplier<List<Member>> members,
-            @Nullable AddressBook book) {
+    private MemberFinder(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
         this.links = links;
         this.work = work;
         this.world = new LiveProtocolContext(links, work);
         this.members = members;
-        this.book = book;
+        this.book = identity.file()
+                .map(file -> new AddressBook(file.resolveSibling(AddressBook.FILE)))
+                .orElse(null);
         this.savedMs = world.nowMs();
         var listens = links.address();
         this.dht = new Dht(
@@ -69,15 +65,13 @@ final class MemberFinder {
      * @param links have started
      */
     static MemberFinder start(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
-        AddressBook book = identity.file()
-                .map(file -> new AddressBook(file.resolveSibling(AddressBook.FILE)))
-                .orElse(null);
-        MemberFinder finder = new MemberFinder(links, work, identity, members, book);
+
+        MemberFinder finder = new MemberFinder(links, work, identity, members);
         links.strangers()
                 .listen((from, message) ->
                         work.offer(finder, message.sizeBytes(), () -> finder.dht.onMessage(from, message)));
         work.execute(() -> {
-            finder.dht.start(book == null ? List.of() : book.load());
+            finder.dht.start(finder.book == null ? List.of() : finder.book.load());
             finder.tick();
         });
         return finder;
@@ -86,18 +80,9 @@ final class MemberFinder {
     private void tick() {
         world.after(TICK_MS, this::tick); // first: it comes back whatever happens here
         Set<MemberKey> open = links.open().stream().map(Link::member).collect(Collectors.toSet());
-        for (MemberKey key : open) {
-            if (linked.add(key)) {
-                dht.onOpen(new Contact(key, "", 0));
-            }
-        }
-        linked.removeIf(key -> {
-            boolean gone = !open.contains(key);
-            if (gone) {
-                dht.onClosed(key);
-            }
-            return gone;
-        });
+        open.stream().filter(key -> !linked.contains(key)).forEach(key -> dht.onOpen(new Contact(key, "", 0)));
+        linked.stream().filter(key -> !open.contains(key)).forEach(dht::onClosed);
+        linked = open;
         members.get().stream().filter(member -> !open.contains(member.key())).forEach(this::look);
         missing.keySet().removeAll(open);
         if (world.nowMs() - savedMs > SAVE_MS) {

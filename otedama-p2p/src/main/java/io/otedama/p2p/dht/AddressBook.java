@@ -1,6 +1,5 @@
 package io.otedama.p2p.dht;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hex;
@@ -67,18 +66,15 @@ public final class AddressBook {
 
     /** Replaces the file, whole or not at all. */
     public void save(List<SignedRecord> records) {
-        String text = records.stream().limit(MAX_RECORDS).map(AddressBook::line).collect(Collectors.joining());
+        String text = records.stream()
+                .limit(MAX_RECORDS)
+                .map(record -> Hex.encode(record.toBytes()) + "\n")
+                .collect(Collectors.joining());
         try {
             WholeFile.writeUnforced(file, text);
         } catch (IOException e) {
             LOG.warn(
                     "{} cannot be written: {}. After a restart this pool asks its members again", file, e.getMessage());
         }
-    }
-
-    private static String line(SignedRecord record) {
-        ByteBuf bytes = Unpooled.buffer();
-        record.write(bytes);
-        return Hex.encode(bytes.array(), 0, bytes.readableBytes()) + "\n";
     }
 }

@@ -48,12 +48,7 @@ enum AddressReach {
     }
 
     private static boolean isIn(List<AddressRange> ranges, byte[] address) {
-        for (AddressRange range : ranges) {
-            if (range.contains(address)) {
-                return true;
-            }
-        }
-        return false;
+        return ranges.stream().anyMatch(range -> range.contains(address));
     }
 
     /** Whether a pool that lives here may connect there because another has said so. */

@@ -24,13 +24,21 @@ final class Addresses {
 
     static final int RECORDS_PER_SECOND = 32;
 
+    /** Stored beside the members'; a pool is looked for at the twenty nearest to it. */
+    private static final int MAX_NEAREST = 128;
+
     private final LongSupplier calendar;
     private final LongSupplier clock;
     private final MemberKey self;
     private final NodeId place;
     private final OwnAddress own;
     private final RoutingTable table;
-    private final StoredAddresses shelf;
+    private final Set<MemberKey> members;
+
+    /** What others may ask this pool for: the addresses of its members, and of the pools nearest to it. */
+    private final Map<NodeId, AddressRecord> ofMembers = new HashMap<>();
+
+    private final TreeMap<NodeId, AddressRecord> ofNearest;
     private final TokenBucket records;
 
     /**
@@ -44,7 +52,8 @@ final class Addresses {
         this.place = NodeId.of(self);
         this.own = new OwnAddress(signer, calendar, port);
         this.table = new RoutingTable(place);
-        this.shelf = new StoredAddresses(place, members);
+        this.members = members;
+        this.ofNearest = new TreeMap<>(place.byDistance());
         this.records = new TokenBucket(RECORD_BURST, RECORDS_PER_SECOND, nowNs());
     }
 
@@ -66,7 +75,7 @@ final class Addresses {
             AddressRecord record = AddressRecord.of(signed);
             if (record != null && !record.key().equals(self) && signed.isSigned()) {
                 table.remember(record);
-                shelf.put(record);
+                store(record);
             }
         }
     }
@@ -77,7 +86,7 @@ final class Addresses {
         if (nearest.size() < Lookup.PATHS) {
             nearest = table.nearestEver(target, RoutingTable.BUCKET_POOLS);
         }
-        AddressRecord exact = shelf.find(target);
+        AddressRecord exact = stored(target);
         if (exact != null) {
             nearest = new ArrayList<>(nearest);
             nearest.add(0, exact);
@@ -96,14 +105,14 @@ final class Addresses {
         if (record == null || !isNews(record) || !records.tryTake(1, nowNs()) || !said.isSigned()) {
             return null;
         }
-        shelf.put(record);
+        store(record);
         table.renew(record);
         return table.find(record.key()) == null && table.hasRoom(record.id()) ? record : null;
     }
 
     private boolean isNews(AddressRecord record) {
-        AddressRecord shelved = shelf.find(record.id());
-        return shelved == null || shelved.number() < record.number();
+        AddressRecord before = stored(record.id());
+        return before == null || before.number() < record.number();
     }
 
     /**
@@ -118,7 +127,7 @@ final class Addresses {
                 && !record.proof().isSigned()) {
             return null;
         }
-        shelf.put(record);
+        store(record);
         return table.answered(record, clock.getAsLong());
     }
 
@@ -129,7 +138,7 @@ final class Addresses {
         if (mine != null) {
             answer.put(self, mine);
         }
-        AddressRecord exact = shelf.find(target);
+        AddressRecord exact = stored(target);
         if (exact != null && exact.isCurrent(calendar.getAsLong())) {
             answer.put(exact.key(), exact.proof());
         }
@@ -163,68 +172,39 @@ final class Addresses {
     /** What a restart should begin with: pools that answer, and members. */
     List<SignedRecord> known() {
         Map<MemberKey, SignedRecord> known = new LinkedHashMap<>();
-        shelf.ofMembers().forEach(record -> known.put(record.key(), record.proof()));
+        ofMembers.values().forEach(record -> known.put(record.key(), record.proof()));
         table.nearest(place, AddressBook.MAX_RECORDS).forEach(record -> known.put(record.key(), record.proof()));
         return List.copyOf(known.values());
     }
 
     void expire() {
-        shelf.expire(calendar.getAsLong());
+        long nowMs = calendar.getAsLong();
+        ofNearest.values().removeIf(record -> !record.isCurrent(nowMs));
     }
 
     /** All records. */
     int size() {
-        return table.size() + shelf.size();
+        return table.size() + ofMembers.size() + ofNearest.size();
     }
 
-    /** Addresses that others may ask this pool for: those of its members, and of the pools nearest to it. */
-    private static final class StoredAddresses {
-        /** Beside the members'; a pool is looked for at the twenty nearest to it. */
-        static final int MAX_RECORDS = 128;
-
-        private final Set<MemberKey> members;
-        private final Map<NodeId, AddressRecord> ofMembers = new HashMap<>();
-        private final TreeMap<NodeId, AddressRecord> nearest;
-
-        StoredAddresses(NodeId own, Set<MemberKey> members) {
-            this.members = members;
-            this.nearest = new TreeMap<>(own.byDistance());
+    /** Keeps it for those that ask, instead of an older one. */
+    private void store(AddressRecord record) {
+        if (!isNews(record)) {
+            return;
         }
-
-        /** Keeps it instead of an older one. */
-        void put(AddressRecord record) {
-            AddressRecord known = find(record.id());
-            if (known != null && known.number() >= record.number()) {
-                return;
-            }
-            if (members.contains(record.key())) {
-                ofMembers.put(record.id(), record);
-                return;
-            }
-            ofMembers.remove(record.id()); // it may have been a member
-
-            nearest.put(record.id(), record);
-            if (nearest.size() > MAX_RECORDS) {
-                nearest.pollLastEntry();
-            }
+        if (members.contains(record.key())) {
+            ofMembers.put(record.id(), record);
+            return;
         }
-
-        /** The record of the pool at exactly this place, or null. */
-        @Nullable
-        AddressRecord find(NodeId place) {
-            return ofMembers.getOrDefault(place, nearest.get(place));
+        ofMembers.remove(record.id()); // it may have been a member
+        ofNearest.put(record.id(), record);
+        if (ofNearest.size() > MAX_NEAREST) {
+            ofNearest.pollLastEntry();
         }
+    }
 
-        void expire(long calendarMs) {
-            nearest.values().removeIf(record -> !record.isCurrent(calendarMs));
-        }
-
-        Collection<AddressRecord> ofMembers() {
-            return List.copyOf(ofMembers.values());
-        }
-
-        int size() {
-            return ofMembers.size() + nearest.size();
-        }
+    /** The record of the pool at exactly this place, or null. */
+    private @Nullable AddressRecord stored(NodeId id) {
+        return ofMembers.getOrDefault(id, ofNearest.get(id));
     }
 }

@@ -56,10 +56,6 @@ final class Lookup {
             return contact;
         }
 
-        NodeId id() {
-            return id;
-        }
-
         /** Questions that had to be answered, one after the other, to hear of it; and the one to itself. */
         int hop() {
             return hop;
@@ -80,7 +76,7 @@ final class Lookup {
 
     Lookup(NodeId target) {
         this.target = target;
-        this.order = Comparator.comparing(Candidate::id, target.byDistance());
+        this.order = Comparator.comparing(candidate -> candidate.id, target.byDistance());
     }
 
     NodeId target() {
@@ -161,10 +157,8 @@ final class Lookup {
     private List<Candidate> next() {
         List<Candidate> now = new ArrayList<>();
         for (Path path : paths) {
-            Candidate next = next(path);
-            while (next != null) {
+            for (Candidate next = next(path); next != null; next = next(path)) {
                 now.add(ask(next));
-                next = next(path);
             }
         }
         return now;

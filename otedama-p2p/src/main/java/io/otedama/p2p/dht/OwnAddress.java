@@ -6,8 +6,8 @@ import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.link.Signer;
 import io.otedama.p2p.wire.SignedRecord;
 import java.net.InetAddress;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -81,13 +81,9 @@ final class OwnAddress {
 
     /** Of equally many votes the latest counts; a public address before one that only neighbours see. */
     private String winner() {
-        Map<String, Integer> counts = new HashMap<>();
         String best = "";
-        for (String vote : votes.values()) {
-            counts.merge(vote, 1, Integer::sum);
-        }
         Comparator<String> order = Comparator.<String, Boolean>comparing(vote -> reach(vote) == AddressReach.PUBLIC)
-                .thenComparing(counts::get);
+                .thenComparingInt(vote -> Collections.frequency(votes.values(), vote));
         for (String vote : votes.values()) {
             best = best.isEmpty() || order.compare(vote, best) >= 0 ? vote : best;
         }

@@ -147,10 +147,7 @@ final class RoutingTable {
             return false;
         }
         long subnet = record.subnet();
-        int all = 0;
-        for (Bucket each : buckets) {
-            all += count(each, subnet);
-        }
+        int all = buckets.stream().mapToInt(each -> count(each, subnet)).sum();
         return all >= TABLE_SUBNET || count(bucket, subnet) >= BUCKET_SUBNET;
     }
 

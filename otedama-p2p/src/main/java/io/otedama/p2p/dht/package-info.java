@@ -4,9 +4,8 @@
  * <pre>
  *   Dht             questions and answers, upkeep
  *     Lookup        one search: asks the nearest, and whom they name, on paths that share no pool
- *     Addresses       what it believes and tells
+ *     Addresses       what it believes and tells; keeps those of members and of the nearest pools
  *       RoutingTable  pools that have answered, twenty for each distance
- *       StoredAddresses addresses of members and of the pools nearest to this one, to be asked for
  *       OwnAddress    where others see this pool, signed
  *   AddressBook     what a restart begins with
  * </pre>

@@ -19,13 +19,13 @@ public record Greeting(Network network, String federation, String software) {
     static final int VERSION = 3;
 
     /** The first that reads {@link Packed} messages. */
-    private static final int PACKED = 2;
+    static final int PACKED = 2;
 
     /** The first that says one nonce in all its links, and takes a {@link Remark} before it has greeted. */
-    private static final int REMARKS = 3;
+    static final int REMARKS = 3;
 
     /** The first that reads messages about chains that are mined along. */
-    private static final int MERGED = 3;
+    static final int MERGED = 3;
 
     Hello hello(long nonce) {
         return new Hello(VERSION, network.id(), nonce, federation, software);
@@ -38,18 +38,6 @@ public record Greeting(Network network, String federation, String software) {
     @Nullable
     String objection(Visit other) {
         return objection(new Hello(other.version(), other.genesis(), 0, other.federation(), ""));
-    }
-
-    static boolean readsPacked(Hello other) {
-        return other.version() >= PACKED;
-    }
-
-    static boolean takesRemarks(Hello other) {
-        return other.version() >= REMARKS;
-    }
-
-    static boolean readsMerged(Hello other) {
-        return other.version() >= MERGED;
     }
 
     /** Why the two do not belong together, or null. */

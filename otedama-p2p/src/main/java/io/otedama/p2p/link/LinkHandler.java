@@ -1,9 +1,9 @@
 package io.otedama.p2p.link;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleState;
@@ -18,7 +18,6 @@ import io.otedama.p2p.wire.LookupMessage.Visit;
 import io.otedama.p2p.wire.MessageCodec;
 import io.otedama.p2p.wire.Packed;
 import io.otedama.security.RepeatLog;
-import java.net.InetSocketAddress;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -41,10 +40,11 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     private static final Logger LOG = LoggerFactory.getLogger(LinkHandler.class);
 
     private final Links links;
+    private final SocketChannel channel;
     private final @Nullable MemberKey expected;
     private final long pingId = ThreadLocalRandom.current().nextLong();
     private @Nullable MemberKey key; // null: nobody who may say anything
-    private @Nullable Channel channel;
+
     private boolean open;
     private boolean replaced;
     private boolean told;
@@ -58,8 +58,9 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     /**
      * @param expected whom this pool has dialled, or null when it was dialled
      */
-    LinkHandler(Links links, @Nullable MemberKey expected) {
+    LinkHandler(Links links, SocketChannel channel, @Nullable MemberKey expected) {
         this.links = links;
+        this.channel = channel;
         this.expected = expected;
     }
 
@@ -76,19 +77,14 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     }
 
     @Override
-    public void handlerAdded(ChannelHandlerContext context) {
-        channel = context.channel();
-    }
-
-    @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake) {
             if (handshake.isSuccess()) {
-                greet(context);
+                greet();
             } else {
-                LOG.debug("no link to {}: {}", context.channel().remoteAddress(), String.valueOf(handshake.cause()));
+                LOG.debug("no link to {}: {}", channel.remoteAddress(), String.valueOf(handshake.cause()));
                 end = NO_POOL;
-                var unused = context.close();
+                part();
             }
         } else if (event instanceof IdleStateEvent idle) {
             if (idle.state() == IdleState.READER_IDLE) {
@@ -99,10 +95,10 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         }
     }
 
-    private void greet(ChannelHandlerContext context) {
+    private void greet() {
         MemberKey proved;
         try {
-            proved = MemberKey.of(context.pipeline()
+            proved = MemberKey.of(channel.pipeline()
                     .get(SslHandler.class)
                     .engine()
                     .getSession()
@@ -113,51 +109,45 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             return;
         }
         if (expected != null && !expected.equals(proved) && !links.isMember(expected)) {
-            var unused = context.close(); // somebody has named a wrong address for it
+            part(); // somebody has named a wrong address for it
         } else if (expected != null && !expected.equals(proved)) {
             links.log()
                     .warn(
                             "not " + expected,
-                            context.channel().remoteAddress() + " has the key " + proved + ", not " + expected
+                            channel.remoteAddress() + " has the key " + proved + ", not " + expected
                                     + ": correct the list of members if the pool has a new one");
             end = "another pool answers there, with the key " + proved;
-            refuse(context, "it has the key " + proved + ", not " + expected + " as in the list of members");
-        } else if (!links.isMember(proved) && links.strangers().admits(context.channel(), isDialled())) {
-            links.onProved(context.channel());
-            context.pipeline().replace(this, null, new StrangerHandler(links, proved, context.channel(), isDialled()));
+            refuse("it has the key " + proved + ", not " + expected + " as in the list of members");
+        } else if (!links.isMember(proved) && links.strangers().admits(channel, isDialled())) {
+            links.onProved(channel);
+            channel.pipeline().replace(this, null, new StrangerHandler(links, proved, channel, isDialled()));
         } else if (!links.isMember(proved)) {
             String why = "its key " + proved + " is no member's";
-            links.log()
-                    .info("stranger " + proved, "refused " + context.channel().remoteAddress() + ": " + why);
-            refuse(context, why);
+            links.log().info("stranger " + proved, "refused " + channel.remoteAddress() + ": " + why);
+            refuse(why);
         } else {
             key = proved;
-            links.onProved(context.channel());
-            LinkPipeline.trust(context.pipeline());
-            links.handshakes().trust(((InetSocketAddress) context.channel().remoteAddress()).getAddress());
+            links.onProved(channel);
+            LinkPipeline.trust(channel.pipeline());
+            links.handshakes().trust(channel.remoteAddress().getAddress());
             send(links.greeting().hello(links.nonce()));
         }
     }
 
     /** The reason goes out once the other side has greeted: older ones do not take it. */
-    private void refuse(ChannelHandlerContext context, String reason) {
+    private void refuse(String reason) {
         refusal = reason;
-        var unused = context.executor().schedule(this::part, REFUSAL_S, TimeUnit.SECONDS);
-    }
-
-    private void refuse(ChannelHandlerContext context, Hello other, String reason) {
-        if (Greeting.takesRemarks(other)) {
-            send(new Remark(reason));
-        }
-        var unused = context.close();
+        var unused = channel.eventLoop().schedule(this::part, REFUSAL_S, TimeUnit.SECONDS);
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-        if (refusal != null && context.channel().isActive() && MessageCodec.read(frame) instanceof Hello other) {
-            refuse(context, other, refusal);
+        if (refusal != null && channel.isActive() && MessageCodec.read(frame) instanceof Hello other) {
+            hello = other;
+            remark(refusal);
+            part();
         }
-        if (key == null || !context.channel().isActive()) {
+        if (key == null || !channel.isActive()) {
             return; // it was refused, and had said more before it could hear so
         }
         LinkMessage message = MessageCodec.read(open ? Packed.unpack(frame) : frame);
@@ -168,23 +158,23 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         } else if (message instanceof Remark remark) {
             hear(remark);
         } else if (message instanceof Hello other && !open) {
-            greeted(context, other);
-        } else if (message instanceof Visit && !open && links.strangers().admits(context.channel(), false)) {
-            StrangerHandler visitor = new StrangerHandler(links, key, context.channel(), false);
-            context.pipeline().replace(this, null, visitor); // this pool lists it, but not the other way round
+            greeted(other);
+        } else if (message instanceof Visit && !open && links.strangers().admits(channel, false)) {
+            StrangerHandler visitor = new StrangerHandler(links, key, channel, false);
+            channel.pipeline().replace(this, null, visitor); // this pool lists it, but not the other way round
             visitor.hear(message);
         } else if (!open) {
             close("it has not greeted");
         } else if (message instanceof Ping ping) {
             send(new Pong(ping.id()));
         } else if (message instanceof LookupMessage lookup) {
-            links.strangers().hear(key, context.channel(), lookup);
+            links.strangers().hear(key, channel, lookup);
         } else if (message != null && !(message instanceof Pong)) {
             links.listener().onMessage(this, message);
         }
     }
 
-    private void greeted(ChannelHandlerContext context, Hello other) {
+    private void greeted(Hello other) {
         hello = other;
         String objection = links.greeting().objection(other);
         if (objection != null) {
@@ -196,7 +186,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             links.listener().onOpen(this);
             links.strangers().onOpen(member());
         } else {
-            var unused = context.close(); // the other link of the same two pools stays
+            part(); // the other link of the same two pools stays
         }
     }
 
@@ -209,16 +199,21 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
 
     /** Tells the other pool's operator something, if it can hear it. */
     void remark(String text) {
-        Hello other = hello;
-        if (other != null && Greeting.takesRemarks(other)) {
+        if (speaks(Greeting.REMARKS)) {
             send(new Remark(text));
         }
+    }
+
+    /** False before it has greeted. */
+    private boolean speaks(int version) {
+        Hello other = hello;
+        return other != null && other.version() >= version;
     }
 
     /** The same for all links of one run of a pool; 0 when its version does not say so. */
     long process() {
         Hello other = hello;
-        return other != null && Greeting.takesRemarks(other) ? other.nonce() : 0;
+        return other != null && speaks(Greeting.REMARKS) ? other.nonce() : 0;
     }
 
     /** There is a better link. Event loop. */
@@ -228,18 +223,14 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     }
 
     private void part() {
-        if (channel != null) {
-            var unused = channel.close();
-        }
+        var unused = channel.close();
     }
 
     /** There is a newer link of that key, of another run: a pool that answers here all the same is another one. Event loop. */
     void giveWayUnlessItAnswers() {
         replaced = true;
-        if (channel != null) {
-            send(new Ping(~pingId));
-            var unused = channel.eventLoop().schedule(this::giveWay, REFUSAL_S, TimeUnit.SECONDS);
-        }
+        send(new Ping(~pingId));
+        var unused = channel.eventLoop().schedule(this::giveWay, REFUSAL_S, TimeUnit.SECONDS);
     }
 
     @Override
@@ -266,40 +257,33 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
 
     @Override
     public void send(LinkMessage message) {
-        Channel to = channel;
-        if (to == null || !to.isActive()) {
-            return;
-        }
-        if (!to.isWritable()) {
+        if (channel.isActive() && channel.isWritable()) {
+            var unused = channel.writeAndFlush(message, channel.voidPromise());
+        } else {
             close("it does not read what it is sent");
-            return;
         }
-        var unused = to.writeAndFlush(message, to.voidPromise());
     }
 
     @Override
     public void sendPacked(LinkMessage message) {
-        Hello other = hello;
-        send(other != null && Greeting.readsPacked(other) ? Packed.of(message) : message);
+        send(speaks(Greeting.PACKED) ? Packed.of(message) : message);
     }
 
     @Override
     public boolean readsMerged() {
-        Hello other = hello;
-        return other != null && Greeting.readsMerged(other);
+        return speaks(Greeting.MERGED);
     }
 
     @Override
     public void close(String reason) {
-        Channel from = channel;
-        if (from != null && from.isActive()) {
+        if (channel.isActive()) {
             end = reason;
-            Object who = key == null ? from.remoteAddress() : key.shortText();
+            Object who = key == null ? channel.remoteAddress() : key.shortText();
             links.log().info((key == null ? "" : key) + reason, "dropping pool " + who + ": " + reason);
-            if (from.isWritable()) {
+            if (channel.isWritable()) {
                 remark(reason);
             }
-            var unused = from.close();
+            part();
         }
     }
 }

@@ -62,7 +62,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
         tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MS);
         channel.pipeline().addLast(tls);
         addFrames(channel.pipeline());
-        channel.pipeline().addLast(new LinkHandler(links, dialled));
+        channel.pipeline().addLast(new LinkHandler(links, channel, dialled));
     }
 
     /** Silence is judged by bytes: over a slow line a block takes longer than a member may be silent. */

@@ -14,6 +14,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import java.net.InetSocketAddress;
 import java.util.Collections;
@@ -22,9 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
@@ -59,14 +60,8 @@ public final class Links implements AutoCloseable {
     private final Function<Member, InetSocketAddress> lookUp;
 
     /** Names are looked up here, one for each member at a time: the system may take half a minute, and all links share one loop. */
-    private final ThreadPoolExecutor names = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            1,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            new DefaultThreadFactory("otedama-federation-names", true),
-            new ThreadPoolExecutor.DiscardPolicy()); // of what comes after the end
+    private final ExecutorService names =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("otedama-federation-names", true));
 
     private volatile @Nullable InetSocketAddress address;
     private volatile boolean closed;
@@ -169,11 +164,8 @@ public final class Links implements AutoCloseable {
     }
 
     private void dial(Member member, long pauseMs) {
-        if (closed) {
-            return;
-        }
         long jitterMs = ThreadLocalRandom.current().nextLong(pauseMs / 2 + 1);
-        var unused = loops.schedule(() -> dialNow(member, pauseMs), pauseMs / 2 + jitterMs, TimeUnit.MILLISECONDS);
+        schedule(() -> dialNow(member, pauseMs), pauseMs / 2 + jitterMs);
     }
 
     private void dialNow(Member member, long pauseMs) {
@@ -185,7 +177,7 @@ public final class Links implements AutoCloseable {
             dial(member, LONGEST_PAUSE_MS / 10);
             return;
         }
-        names.execute(() -> {
+        var unused = Threads.offer(names, () -> {
             InetSocketAddress found = lookUp.apply(member);
             if (found.isUnresolved()) {
                 troubles.note(member.key(), "the name " + member.host() + " is not known");

@@ -95,7 +95,7 @@ final class StrangerHandler extends SimpleChannelInboundHandler<ByteBuf> {
                     .info(
                             "stranger " + key,
                             "refused " + channel.remoteAddress() + ": its key " + key + " is no member's");
-            if (Greeting.takesRemarks(hello)) {
+            if (hello.version() >= Greeting.REMARKS) {
                 send(new Remark("its key " + key + " is no member's"));
             }
             close();

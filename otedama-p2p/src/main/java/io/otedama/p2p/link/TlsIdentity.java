@@ -200,9 +200,7 @@ public final class TlsIdentity implements Signer {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(client);
         engine.setEnabledProtocols(new String[] {"TLSv1.3"});
-        if (!client) {
-            engine.setNeedClientAuth(true);
-        }
+        engine.setNeedClientAuth(!client);
         return engine;
     }
 
@@ -210,20 +208,16 @@ public final class TlsIdentity implements Signer {
     private static final class AnyKey implements X509TrustManager {
         private static final Set<String> NAMES = Set.of("EdDSA", ED25519);
 
-        private static void check(X509Certificate[] chain) throws CertificateException {
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
             if (chain.length != 1 || !NAMES.contains(chain[0].getPublicKey().getAlgorithm())) {
                 throw new CertificateException("a pool shows one certificate, with an Ed25519 key");
             }
         }
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            check(chain);
-        }
-
-        @Override
         public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            check(chain);
+            checkClientTrusted(chain, type);
         }
 
         @Override

@@ -1,8 +1,5 @@
 package io.otedama.p2p.wire;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import java.util.List;
@@ -20,9 +17,7 @@ public sealed interface GossipMessage extends LinkMessage {
     record News(SignedRecord record) implements GossipMessage {
         /** Hash of the whole record. */
         public Hash256 id() {
-            ByteBuf bytes = Unpooled.buffer();
-            record.write(bytes);
-            return Sha256d.of(ByteBufUtil.getBytes(bytes));
+            return Sha256d.of(record.toBytes());
         }
     }
 

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.ByteArrays;
 import io.otedama.p2p.wire.GossipMessage.Have;
 import io.otedama.p2p.wire.GossipMessage.News;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
@@ -29,7 +30,6 @@ import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -92,8 +92,7 @@ public final class MessageCodec {
             write(m, out);
         } else if (message instanceof GossipMessage m) {
             write(m, out);
-        } else if (message instanceof HeaderMessage m) {
-            write(m, out);
+
         } else if (message instanceof Packed m) {
             m.write(out);
         } else if (message instanceof Merged m) {
@@ -137,14 +136,6 @@ public final class MessageCodec {
         ids.forEach(id -> out.writeBytes(id.toBytes()));
     }
 
-    private static void write(HeaderMessage message, ByteBuf out) {
-        if (message instanceof AskForHeaders m) {
-            out.writeByte(ASK_FOR_HEADERS).writeBytes(m.last().toBytes());
-        } else if (message instanceof Headers m) {
-            out.writeByte(HEADERS).writeBytes(m.last().toBytes()).writeBytes(m.headers());
-        }
-    }
-
     private static void writeBlock(LinkMessage message, ByteBuf out) {
         if (message instanceof CompactBlock m) {
             out.writeByte(2)
@@ -171,6 +162,11 @@ public final class MessageCodec {
         } else if (message instanceof WholeBlock m) {
             write(m.hash(), out.writeByte(WHOLE_BLOCK));
             out.writeBytes(m.rawBlock());
+        } else if (message instanceof AskForHeaders m) {
+            write(m.last(), out.writeByte(ASK_FOR_HEADERS));
+        } else if (message instanceof Headers m) {
+            write(m.last(), out.writeByte(HEADERS));
+            out.writeBytes(m.headers());
         }
     }
 
@@ -247,10 +243,8 @@ public final class MessageCodec {
         if (shortIds.length % ShortIds.BYTES != 0) {
             throw new CorruptedFrameException("short ids of " + shortIds.length + " bytes");
         }
-        int proofBytes = in.readableBytes();
-        header = Arrays.copyOf(header, BlockHeader.BYTES + proofBytes);
-        in.readBytes(header, BlockHeader.BYTES, proofBytes);
-        return new CompactBlock(height, header, witness, coinbase, shortIds, mweb);
+        byte[] proof = exactly(in, in.readableBytes());
+        return new CompactBlock(height, ByteArrays.concat(header, proof), witness, coinbase, shortIds, mweb);
     }
 
     private static List<SignedRecord> records(ByteBuf in) {

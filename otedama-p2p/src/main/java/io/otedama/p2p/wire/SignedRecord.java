@@ -1,6 +1,8 @@
 package io.otedama.p2p.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hex;
 import java.nio.charset.StandardCharsets;
@@ -132,6 +134,13 @@ public final class SignedRecord {
                 .writeShort(body.length)
                 .writeBytes(body)
                 .writeBytes(signature);
+    }
+
+    /** As drawn above. */
+    public byte[] toBytes() {
+        ByteBuf out = Unpooled.buffer();
+        write(out);
+        return ByteBufUtil.getBytes(out);
     }
 
     /**
