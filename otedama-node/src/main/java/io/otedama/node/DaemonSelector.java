@@ -37,24 +37,15 @@ final class DaemonSelector {
         long now = clock.nanoTime();
         boolean leave = offersOldWork && active != null && active.probe().behind();
         if (active != null && isUsable(active, now) && !isStuck(active, now) && !leave) {
-            CoinDaemon better = firstBefore(active, now);
-            return better != null ? better : active;
+            return daemons.stream()
+                    .takeWhile(d -> d != active)
+                    .filter(d -> isUsable(d, now) && !d.probe().behind() && d.isGoodFor(returnAfterNs, now))
+                    .findFirst()
+                    .orElse(active);
         }
         CoinDaemon chosen = first(d -> isUsable(d, now) && !d.probe().behind());
         chosen = chosen != null ? chosen : first(d -> isUsable(d, now) && !isStuck(d, now));
         return chosen != null ? chosen : first(d -> isUsable(d, now));
-    }
-
-    private @Nullable CoinDaemon firstBefore(CoinDaemon active, long now) {
-        for (CoinDaemon daemon : daemons) {
-            if (daemon == active) {
-                return null;
-            }
-            if (isUsable(daemon, now) && !daemon.probe().behind() && daemon.isGoodFor(returnAfterNs, now)) {
-                return daemon;
-            }
-        }
-        return null;
     }
 
     private @Nullable CoinDaemon first(Predicate<CoinDaemon> condition) {

@@ -3,7 +3,6 @@ package io.otedama.node;
 import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CircuitState;
 import io.otedama.spi.ComponentHealth;
-import io.otedama.spi.ComponentHealth.Status;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -141,10 +140,10 @@ final class NodeHealth {
     }
 
     private static String joined(String first, String second) {
-        if (first.isEmpty() || second.isEmpty() || second.contains(first)) {
-            return first.isEmpty() || second.contains(first) ? second : first;
+        if (second.contains(first)) {
+            return second;
         }
-        return first + "; " + second;
+        return second.isEmpty() ? first : first + "; " + second;
     }
 
     /** What is known of one daemon: what the watch saw and how the calls fared. */
@@ -188,6 +187,6 @@ final class NodeHealth {
         if (probe.behind()) {
             return ComponentHealth.degraded(daemon.name(), height + ", another node is higher");
         }
-        return ComponentHealth.of(daemon.name(), Status.UP, height);
+        return ComponentHealth.up(daemon.name(), height);
     }
 }

@@ -42,9 +42,12 @@ public final class UnknownChain {
     }
 
     private static String description(CoinRpc rpc, Hash256 genesis) {
-        String obstacle = obstacle(rpc);
-        if (!obstacle.isEmpty()) {
-            return "Leave it out; a description would not help, as the pool cannot use its work: " + obstacle;
+        try {
+            var unused = rpc.template(RULES);
+        } catch (MalformedAnswerException e) {
+            return "Leave it out; a description would not help, as the pool cannot use its work: " + e.getMessage();
+        } catch (NodeException e) {
+            // silence, or a demand that a description explains
         }
         List<String> told = new ArrayList<>();
         told.add("genesis: " + genesis);
@@ -81,18 +84,6 @@ public final class UnknownChain {
             }
         }
         return others.isEmpty() ? "" : ", and it lacks block " + String.join(" and ", others);
-    }
-
-    /** What is wrong with its work; empty when nothing is, or it gives none at the moment. */
-    private static String obstacle(CoinRpc rpc) {
-        try {
-            var unused = rpc.template(RULES);
-            return "";
-        } catch (MalformedAnswerException e) {
-            return String.valueOf(e.getMessage());
-        } catch (NodeException e) {
-            return ""; // silence, or a demand that a description explains
-        }
     }
 
     /** Between the last blocks, on average; 0 when there are too few. */

@@ -24,10 +24,10 @@ public final class LongPoll implements AutoCloseable {
     private final TipListener listener;
     private final ErrorHandler errors;
     private final Backoff backoff;
-    private final Object lock = new Object();
-    private @Nullable LongPollTarget next; // guarded by lock; null: nothing new to wait for
-    private @Nullable LongPollTarget current; // guarded by lock; the call under way
-    private boolean closed; // guarded by lock
+
+    private @Nullable LongPollTarget next; // guarded by this; null: nothing new to wait for
+    private volatile @Nullable LongPollTarget current; // the call under way
+    private boolean closed; // guarded by this
     private final Thread thread = Threads.of(THREAD, this::run);
 
     /**
@@ -49,15 +49,13 @@ public final class LongPoll implements AutoCloseable {
      * tip is old; one at another node is given up. Any thread; returns at once.
      */
     public void follow(LongPollTarget target) {
-        LongPollTarget given = null;
-        synchronized (lock) {
+        LongPollTarget given;
+        synchronized (this) {
             next = target;
-            if (current != null && !current.node().equals(target.node())) {
-                given = current;
-            }
-            lock.notifyAll();
+            given = current;
+            notifyAll();
         }
-        if (given != null) {
+        if (given != null && !given.node().equals(target.node())) {
             given.cancel().run();
         }
     }
@@ -89,33 +87,27 @@ public final class LongPoll implements AutoCloseable {
             errors.onError(THREAD, e, false);
             again(target, backoff.failed());
         } finally {
-            synchronized (lock) {
-                current = null;
-            }
+            current = null;
         }
     }
 
     /** True when the template that woke us has been fetched in the meantime. */
-    private boolean isSuperseded(LongPollTarget answered, Hash256 tip) {
-        synchronized (lock) {
-            if (next != null && next.tip().equals(answered.tip()) && isSameNode(answered)) {
-                next = null; // would answer the same at once
-            }
-            return next != null && next.tip().equals(tip);
+    private synchronized boolean isSuperseded(LongPollTarget answered, Hash256 tip) {
+        if (next != null && next.tip().equals(answered.tip()) && isSameNode(answered)) {
+            next = null; // would answer the same at once
         }
+        return next != null && next.tip().equals(tip);
     }
 
     /** Waits out the pause, or less when there is something newer to wait for; then tries the same target again. */
-    private void again(LongPollTarget target, long pauseNs) throws InterruptedException {
+    private synchronized void again(LongPollTarget target, long pauseNs) throws InterruptedException {
         long deadlineNs = System.nanoTime() + pauseNs;
-        synchronized (lock) {
-            for (long leftNs = pauseNs; leftNs > 0 && !closed && isSameNode(target); ) {
-                TimeUnit.NANOSECONDS.timedWait(lock, leftNs);
-                leftNs = deadlineNs - System.nanoTime();
-            }
-            if (next == null) {
-                next = target;
-            }
+        for (long leftNs = pauseNs; leftNs > 0 && !closed && isSameNode(target); ) {
+            TimeUnit.NANOSECONDS.timedWait(this, leftNs);
+            leftNs = deadlineNs - System.nanoTime();
+        }
+        if (next == null) {
+            next = target;
         }
     }
 
@@ -123,42 +115,29 @@ public final class LongPoll implements AutoCloseable {
         return next == null || next.node().equals(target.node());
     }
 
-    private @Nullable LongPollTarget take() throws InterruptedException {
-        synchronized (lock) {
-            while (next == null && !closed) {
-                lock.wait();
-            }
-            current = closed ? null : next;
-            next = null;
-            return current;
+    private synchronized @Nullable LongPollTarget take() throws InterruptedException {
+        while (next == null && !closed) {
+            wait();
         }
+        current = closed ? null : next;
+        next = null;
+        return current;
     }
 
     /** Gives up the call under way and ends the thread; returns when it is gone. Call it from another thread. */
     @Override
     public void close() {
-        synchronized (lock) {
+        synchronized (this) {
             closed = true;
-            lock.notifyAll();
+            notifyAll();
         }
 
-        try {
-            for (long waitedMs = 0; thread.isAlive() && waitedMs < CLOSE_TIMEOUT_MS; waitedMs += JOIN_MS) {
-                cancelCurrent(); // again and again: the call may have been about to begin
-                thread.join(JOIN_MS);
+        for (long waitedMs = 0; thread.isAlive() && waitedMs < CLOSE_TIMEOUT_MS; waitedMs += JOIN_MS) {
+            LongPollTarget given = current;
+            if (given != null) {
+                given.cancel().run(); // again and again: the call may have been about to begin
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void cancelCurrent() {
-        LongPollTarget given;
-        synchronized (lock) {
-            given = current;
-        }
-        if (given != null) {
-            given.cancel().run();
+            Threads.join(thread, JOIN_MS);
         }
     }
 }

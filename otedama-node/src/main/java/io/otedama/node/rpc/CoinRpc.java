@@ -15,14 +15,16 @@ import io.otedama.spi.BlockHolding.Part;
 import io.otedama.spi.MergedWork;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,11 +87,11 @@ public final class CoinRpc {
     public ChainState chainState() {
         JsonNode answer = client.askWarm(CHAIN_STATE);
         Fields fields = fields(CHAIN_STATE, answer);
-        int height = (int) fields.number("blocks", 0, Integer.MAX_VALUE);
+        int height = fields.height("blocks");
         return new ChainState(
                 fields.hash("bestblockhash"),
                 height,
-                fields.has("headers") ? (int) fields.number("headers", 0, Integer.MAX_VALUE) : height,
+                fields.has("headers") ? fields.height("headers") : height,
                 fields.has("initialblockdownload") && fields.flag("initialblockdownload"),
                 warnings(answer.path("warnings")),
                 fields.work());
@@ -97,12 +99,8 @@ public final class CoinRpc {
 
     /** One text in old nodes, a list of texts in new ones. */
     private static String warnings(JsonNode said) {
-        if (!said.isArray()) {
-            return RpcMessage.excerpt(said.asText(""));
-        }
-        List<String> all = new ArrayList<>();
-        said.forEach(one -> all.add(one.asText("")));
-        return RpcMessage.excerpt(String.join("; ", all));
+        Stream<JsonNode> all = said.isArray() ? said.valueStream() : Stream.of(said);
+        return RpcMessage.excerpt(all.map(one -> one.asText("")).collect(Collectors.joining("; ")));
     }
 
     /** What the node says of a block, or empty when it has never heard of it. */
@@ -119,7 +117,7 @@ public final class CoinRpc {
         return unless(RpcException.NOT_FOUND, () -> {
             Fields fields = fields(HEADER, call.get());
             return new HeaderState(
-                    (int) fields.number("height", 0, Integer.MAX_VALUE),
+                    fields.height("height"),
                     (int) fields.number("confirmations", -1, Integer.MAX_VALUE),
                     fields.work(),
                     fields.has("time") ? fields.number("time", 0, MAX_UINT32) : 0,
@@ -192,16 +190,20 @@ public final class CoinRpc {
         } catch (ForbiddenException e) {
             return false;
         }
-        JsonNode active = MissingNode.getInstance();
-        for (JsonNode tip : tips) {
-            active = tip.path("status").asText().equals("active") ? tip : active;
-        }
-        for (JsonNode tip : tips) {
-            if (tip.path("height").asLong() > active.path("height").asLong() && isPending(tip, active)) {
-                return true;
-            }
-        }
-        return false;
+        JsonNode active = highest(tips, "active");
+        return tips.valueStream().anyMatch(tip -> heightOf(tip) > heightOf(active) && isPending(tip, active));
+    }
+
+    /** A missing node when no branch has this status. */
+    private static JsonNode highest(JsonNode tips, String status) {
+        return tips.valueStream()
+                .filter(tip -> tip.path("status").asText().equals(status))
+                .max(Comparator.comparingLong(CoinRpc::heightOf))
+                .orElse(MissingNode.getInstance());
+    }
+
+    private static long heightOf(JsonNode tip) {
+        return tip.path("height").asLong();
     }
 
     /** The branches that the node knows; none where it cannot tell. */
@@ -224,19 +226,12 @@ public final class CoinRpc {
      */
     public Optional<RefusedBranch> refusedBranch() {
         JsonNode tips = tips();
-        JsonNode active = MissingNode.getInstance();
-        JsonNode refused = MissingNode.getInstance();
-        for (JsonNode tip : tips) {
-            String status = tip.path("status").asText();
-            active = status.equals("active") ? tip : active;
-            boolean higher = tip.path("height").asInt() > refused.path("height").asInt(0);
-            refused = status.equals("invalid") && higher ? tip : refused;
-        }
-        if (refused.isMissingNode() || work(refused).compareTo(work(active)) <= 0) {
+        JsonNode refused = highest(tips, "invalid");
+        if (refused.isMissingNode() || work(refused).compareTo(work(highest(tips, "active"))) <= 0) {
             return Optional.empty();
         }
         Fields fields = fields(TIPS, refused);
-        return Optional.of(new RefusedBranch(fields.hash("hash"), (int) fields.number("height", 0, Integer.MAX_VALUE)));
+        return Optional.of(new RefusedBranch(fields.hash("hash"), fields.height("height")));
     }
 
     private BigInteger work(JsonNode tip) {
@@ -373,7 +368,7 @@ public final class CoinRpc {
                 fields.hash("hash"),
                 (int) fields.number("chainid", 0, MAX_CHAIN_ID),
                 fields.hash("previousblockhash"),
-                (int) fields.number("height", 0, Integer.MAX_VALUE),
+                fields.height("height"),
                 fields.bits(),
                 fields.number("coinbasevalue", 0, Amount.MAX_UNITS));
     }

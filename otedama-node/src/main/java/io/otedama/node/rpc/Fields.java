@@ -7,6 +7,7 @@ import io.otedama.error.NodeException;
 import io.otedama.internal.MalformedAnswerException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.function.Predicate;
 
 /**
  * Strict reading of one JSON object: every mistake becomes a {@link NodeException} that names the node, the method and
@@ -29,31 +30,25 @@ record Fields(String where, JsonNode object) {
     }
 
     String text(String name) {
-        JsonNode value = required(name);
-        if (!value.isTextual()) {
-            throw wrong(name, "is not a text");
-        }
-        return value.textValue();
+        return required(name, JsonNode::isTextual, "is not a text").textValue();
     }
 
     long number(String name, long min, long max) {
-        JsonNode value = required(name);
-        if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-            throw wrong(name, "is not a whole number");
-        }
-        long number = value.longValue();
+        long number = required(
+                        name, value -> value.isIntegralNumber() && value.canConvertToLong(), "is not a whole number")
+                .longValue();
         if (number < min || number > max) {
             throw wrong(name, "is " + number + ", expected " + min + " to " + max);
         }
         return number;
     }
 
+    int height(String name) {
+        return (int) number(name, 0, Integer.MAX_VALUE);
+    }
+
     boolean flag(String name) {
-        JsonNode value = required(name);
-        if (!value.isBoolean()) {
-            throw wrong(name, "is neither true nor false");
-        }
-        return value.booleanValue();
+        return required(name, JsonNode::isBoolean, "is neither true nor false").booleanValue();
     }
 
     Hash256 hash(String name) {
@@ -96,17 +91,13 @@ record Fields(String where, JsonNode object) {
     }
 
     JsonNode array(String name) {
-        JsonNode value = required(name);
-        if (!value.isArray()) {
-            throw wrong(name, "is not a list");
-        }
-        return value;
+        return required(name, JsonNode::isArray, "is not a list");
     }
 
-    private JsonNode required(String name) {
-        JsonNode value = object.get(name);
-        if (value == null || value.isNull()) {
-            throw wrong(name, "is missing");
+    private JsonNode required(String name, Predicate<JsonNode> kind, String otherwise) {
+        JsonNode value = object.path(name);
+        if (!kind.test(value)) {
+            throw wrong(name, has(name) ? otherwise : "is missing");
         }
         return value;
     }

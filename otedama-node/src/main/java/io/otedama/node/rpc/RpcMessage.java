@@ -79,28 +79,24 @@ final class RpcMessage {
     }
 
     private static JsonNode parse(String node, String method, Answer answer) {
-        JsonNode reply;
+        NodeException nonsense;
         try {
-            reply = MAPPER.readTree(answer.body());
-        } catch (IOException e) {
-            if (answer.status() != 200) {
-                throw badStatus(node, method, answer);
+            JsonNode reply = MAPPER.readTree(answer.body());
+            if (reply.isObject()) {
+                return reply;
             }
+            nonsense = new NodeException(
+                    node + " answers " + method + " with JSON that is not an object: " + text(answer));
+        } catch (IOException e) {
             // the cause is left out: it may repeat pieces of the text without end
-            throw new NodeException(
+            nonsense = new NodeException(
                     node + " answers " + method + " with " + answer.body().length
                             + " bytes that are not valid JSON; is this really the RPC port of a node? It begins with: "
                             + text(answer),
                     Outage.RPC_PORT,
                     null);
         }
-        if (!reply.isObject()) {
-            if (answer.status() != 200) {
-                throw badStatus(node, method, answer);
-            }
-            throw new NodeException(node + " answers " + method + " with JSON that is not an object: " + text(answer));
-        }
-        return reply;
+        throw answer.status() == 200 ? nonsense : badStatus(node, method, answer);
     }
 
     /** A proxy before the daemon refuses a request for its length. */

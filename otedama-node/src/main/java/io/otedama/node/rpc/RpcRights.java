@@ -6,8 +6,6 @@ import io.otedama.error.NodeException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -17,9 +15,22 @@ public final class RpcRights {
     public static final String PROXY_SIZE = "20 MB (nginx: client_max_body_size 20m), for Bitcoin Cash and eCash 70 MB";
 
     /** {@code waitfornewblock} beside these brings new blocks sooner and may be missing. */
-    private static final Map<String, List<Object>> NEEDED = needed();
+    private static final List<String> NEEDED = List.of(
+            "getblockhash",
+            "getbestblockhash",
+            "getblockheader",
+            "getblockchaininfo",
+            "getchaintips",
+            "getblocktemplate",
+            "submitblock");
 
-    private static final Map<String, List<Object>> NEEDED_MERGED = neededMerged();
+    private static final List<String> NEEDED_MERGED = List.of(
+            "getblockhash",
+            "getbestblockhash",
+            "getblockheader",
+            "getblockchaininfo",
+            "createauxblock",
+            "submitauxblock");
 
     /** Of the largest block that Bitcoin allows. */
     private static final int BLOCK_BYTES = 4_000_000;
@@ -30,37 +41,25 @@ public final class RpcRights {
         this.client = client;
     }
 
-    /** With parameters that cost a node nothing and change nothing. */
-    private static Map<String, List<Object>> needed() {
-        Map<String, List<Object>> calls = new LinkedHashMap<>();
-        calls.put("getblockhash", List.of(0));
-        calls.put("getbestblockhash", List.of());
-        calls.put("getblockheader", List.of(Hash256.ZERO.toString()));
-        calls.put("getblockchaininfo", List.of());
-        calls.put("getchaintips", List.of());
-        calls.put("getblocktemplate", List.of(Map.of("mode", "none")));
-        calls.put("submitblock", List.of(""));
-        return Collections.unmodifiableMap(calls);
-    }
-
-    private static Map<String, List<Object>> neededMerged() {
-        Map<String, List<Object>> calls = new LinkedHashMap<>();
-        for (String method : List.of("getblockhash", "getbestblockhash", "getblockheader", "getblockchaininfo")) {
-            calls.put(method, NEEDED.getOrDefault(method, List.of()));
-        }
-        calls.put("createauxblock", List.of()); // without an address it makes none
-        calls.put("submitauxblock", List.of());
-        return Collections.unmodifiableMap(calls);
+    /** Parameters that cost a node nothing and change nothing. */
+    private static List<?> harmless(String method) {
+        return switch (method) {
+            case "getblockhash" -> List.of(0);
+            case "getblockheader" -> List.of(Hash256.ZERO.toString());
+            case "getblocktemplate" -> List.of(Map.of("mode", "none"));
+            case "submitblock" -> List.of("");
+            default -> List.of(); // createauxblock makes none without an address
+        };
     }
 
     /** Names of the methods that a pool needs. */
     public static Collection<String> neededMethods() {
-        return NEEDED.keySet();
+        return NEEDED;
     }
 
     /** Names of the methods that a pool needs of the daemon of a merged chain. */
     public static Collection<String> neededMergedMethods() {
-        return NEEDED_MERGED.keySet();
+        return NEEDED_MERGED;
     }
 
     /** Tries every method that a pool needs; all of them are forbidden when the daemon does not let us call at all. */
@@ -108,17 +107,17 @@ public final class RpcRights {
         return true;
     }
 
-    private List<String> forbidden(Map<String, List<Object>> needed) {
+    private List<String> forbidden(List<String> needed) {
         List<String> forbidden = new ArrayList<>();
-        needed.forEach((method, parameters) -> {
+        for (String method : needed) {
             try {
-                client.ask(method, parameters.toArray());
+                client.ask(method, harmless(method).toArray());
             } catch (ForbiddenException e) {
                 forbidden.add(method);
             } catch (RpcException e) {
                 // it may be called, and says that the parameters are none
             }
-        });
+        }
         return forbidden;
     }
 }

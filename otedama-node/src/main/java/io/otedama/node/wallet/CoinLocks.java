@@ -135,14 +135,7 @@ final class CoinLocks {
      * @return false when one of them needs neither: it is spent, was changed meanwhile, or is another wallet's
      */
     private boolean tryChange(boolean unlock, List<TxOutPoint> coins) {
-        try {
-            rpc.lockUnspent(unlock, coins);
-            return true;
-        } catch (RpcException e) {
-            if (e.code() != RpcException.BAD_PARAMETER) {
-                throw e;
-            }
-            return false;
-        }
+        return WalletRpc.unless(RpcException.BAD_PARAMETER, () -> rpc.lockUnspent(unlock, coins))
+                .isPresent();
     }
 }

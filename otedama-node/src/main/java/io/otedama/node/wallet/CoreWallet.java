@@ -54,7 +54,6 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     private final WalletRpc rpc;
     private final CoinLocks locks;
     private final TransactionMaker maker;
-    private final TransactionRaiser raiser;
     private final SendHistory history;
     private final WalletLag lag;
     private final TransactionTracker tracker;
@@ -77,7 +76,6 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         this.rpc = new WalletRpc(client, network.rules());
         this.locks = new CoinLocks(rpc, new LockNotes(lockNotes));
         this.maker = new TransactionMaker(rpc, locks, new KeyUnlock(rpc, passphrase));
-        this.raiser = new TransactionRaiser(rpc, maker);
         this.history = new SendHistory(rpc, network);
         this.lag = new WalletLag(rpc);
         this.tracker = new TransactionTracker(rpc, lag);
@@ -125,7 +123,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
 
     @Override
     public PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
-        return ask(() -> raiser.raise(plan, raw, fee));
+        return ask(() -> maker.raise(plan, raw, fee));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.internal.LittleEndian;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
 import java.io.ByteArrayOutputStream;
@@ -70,8 +71,8 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
         }
         CompactSize.write(out, outputs.size());
         for (PaymentOutput output : outputs) {
-            writeInt(out, (int) output.amount());
-            writeInt(out, (int) (output.amount() >>> Integer.SIZE));
+            out.writeBytes(
+                    LittleEndian.bytes(Long.BYTES).putLong(output.amount()).array());
             CompactSize.write(out, output.script().length);
             out.writeBytes(output.script());
         }
@@ -80,9 +81,7 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
     }
 
     private static void writeInt(ByteArrayOutputStream out, int value) {
-        for (int i = 0; i < Integer.BYTES; i++) {
-            out.write(value >>> (8 * i));
-        }
+        out.writeBytes(LittleEndian.bytes(Integer.BYTES).putInt(value).array());
     }
 
     /** Virtual ones: what fee rates are about. */

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.StreamSupport;
 
 /** What the wallet has sent, whoever asked it to. */
 final class SendHistory {
@@ -161,7 +160,8 @@ final class SendHistory {
     /** Whether {@code abandontransaction} was told so, and it did not come back since. */
     boolean isAbandoned(Hash256 txid) {
         return rpc.find(txid)
-                .filter(known -> StreamSupport.stream(known.path("details").spliterator(), false)
+                .filter(known -> known.path("details")
+                        .valueStream()
                         .anyMatch(one -> one.path("abandoned").asBoolean(false)))
                 .isPresent();
     }

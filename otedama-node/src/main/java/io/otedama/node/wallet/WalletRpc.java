@@ -95,12 +95,12 @@ final class WalletRpc {
         return locked;
     }
 
-    void lockUnspent(boolean unlock, List<TxOutPoint> coins) {
+    JsonNode lockUnspent(boolean unlock, List<TxOutPoint> coins) {
         List<Map<String, Object>> list = coins.stream()
                 .<Map<String, Object>>map(
                         coin -> Map.of("txid", coin.txid().toString(), "vout", Integer.toUnsignedLong(coin.index())))
                 .toList();
-        call("lockunspent", unlock, list);
+        return call("lockunspent", unlock, list);
     }
 
     /** Names of all calls, each on a line, or what one of them can be told; empty when it says nothing to our user. */
@@ -230,13 +230,13 @@ final class WalletRpc {
 
     /** Ids of the wallet's latest transactions, the newest last. */
     List<Hash256> recent() {
-        List<Hash256> ids = new ArrayList<>();
-        call("listtransactions", "*", RECENT).forEach(one -> {
-            if (one.path("category").asText().equals("send") && one.path("txid").isTextual()) {
-                ids.add(hash("listtransactions", one.path("txid")));
-            }
-        });
-        return ids.stream().distinct().toList();
+        return call("listtransactions", "*", RECENT)
+                .valueStream()
+                .filter(one -> one.path("category").asText().equals("send")
+                        && one.path("txid").isTextual())
+                .map(one -> hash("listtransactions", one.path("txid")))
+                .distinct()
+                .toList();
     }
 
     TxOutPoint outPoint(String method, JsonNode one) {

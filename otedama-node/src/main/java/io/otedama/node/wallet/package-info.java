@@ -5,7 +5,7 @@
  * <pre>
  *   CoreWallet (CoreWalletBuilder)   each task whole or not at all: CallCircuit; first WalletAbilities: what can this daemon do?
  *     |-- prepare    TransactionMaker: CoinSelection -> fund -> share the fee -> lock -> KeyUnlock( sign ) -> relay check
- *     |-- raise      TransactionRaiser: the same coins and payments, less change
+ *     |-- raise      TransactionMaker: the same coins and payments, less change
  *     |-- find, sentSince, owns   SendHistory
  *     |-- broadcast  send; whatever is unclear, ask TransactionTracker
  *     |-- state      TransactionTracker: wallet, memory pool, spent inputs
