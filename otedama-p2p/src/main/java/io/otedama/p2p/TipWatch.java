@@ -40,7 +40,7 @@ final class TipWatch implements ForkWatch {
     private final LongSupplier clock;
     private final boolean tells;
     private final boolean provable;
-    private final Branch own;
+    private final Branch own = new Branch();
     private final Map<MemberKey, Branch> members = new LinkedHashMap<>();
 
     /**
@@ -51,7 +51,6 @@ final class TipWatch implements ForkWatch {
         this.provable = provable;
         this.clock = clock;
         this.tells = tells;
-        this.own = new Branch();
     }
 
     /** The latest tips of one pool. */

@@ -56,12 +56,8 @@ final class RoutingTable {
         this.own = own;
     }
 
-    private int number(NodeId id) {
-        return Math.min(own.sharedBits(id), BUCKETS - 1);
-    }
-
     private Bucket bucket(NodeId id) {
-        return buckets.get(number(id));
+        return buckets.get(Math.min(own.sharedBits(id), BUCKETS - 1));
     }
 
     private static @Nullable Entry find(Bucket bucket, MemberKey key) {
@@ -194,35 +190,14 @@ final class RoutingTable {
         return nearest(target, most, Integer.MAX_VALUE);
     }
 
-    /**
-     * A pool in the target's own bucket is nearer than all others; then come those of the higher buckets, which all share equally many
-     * bits with the target; then the lower buckets, one after the other.
-     */
     private List<AddressRecord> nearest(NodeId target, int most, int unanswered) {
-        Comparator<AddressRecord> order = Comparator.comparing(AddressRecord::id, target.byDistance());
-        int middle = number(target);
-        List<AddressRecord> found = new ArrayList<>();
-        add(found, buckets.subList(middle, middle + 1), unanswered, order);
-        if (found.size() < most) {
-            add(found, buckets.subList(middle + 1, buckets.size()), unanswered, order);
-        }
-        for (int i = middle - 1; i >= 0 && found.size() < most; i--) {
-            add(found, buckets.subList(i, i + 1), unanswered, order);
-        }
-        return found.size() > most ? found.subList(0, most) : found;
-    }
-
-    private static void add(
-            List<AddressRecord> found, List<Bucket> from, int unanswered, Comparator<AddressRecord> order) {
-        int start = found.size();
-        for (Bucket bucket : from) {
-            for (Entry entry : bucket.entries) {
-                if (entry.unanswered < unanswered) {
-                    found.add(entry.record);
-                }
-            }
-        }
-        found.subList(start, found.size()).sort(order);
+        return buckets.stream()
+                .flatMap(bucket -> bucket.entries.stream())
+                .filter(entry -> entry.unanswered < unanswered)
+                .map(entry -> entry.record)
+                .sorted(Comparator.comparing(AddressRecord::id, target.byDistance()))
+                .limit(most)
+                .toList();
     }
 
     /** Number of the last bucket that has somebody in it. */

@@ -1,11 +1,11 @@
 package io.otedama.p2p.gossip;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.RecentMap;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.wire.LinkMessage;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +23,7 @@ final class RecentMessages {
     /** A pool that asks for the same again and again gets it so often: messages can be lost. */
     private static final int MAX_GIVEN = 3;
 
-    private final Map<Hash256, Item> items = new LinkedHashMap<>();
-    private long bytes;
+    private final Map<Hash256, Item> items = RecentMap.byAge(MAX_ITEMS);
 
     /** One content. */
     static final class Item {
@@ -51,9 +50,9 @@ final class RecentMessages {
      */
     void add(Hash256 id, LinkMessage content, int size, long nowMs, int rounds) {
         items.put(id, new Item(content, size, nowMs, rounds));
-        bytes += size;
+        long bytes = items.values().stream().mapToLong(item -> item.size).sum();
         Iterator<Item> oldest = items.values().iterator();
-        while (items.size() > 1 && (items.size() > MAX_ITEMS || bytes > MAX_BYTES)) {
+        while (items.size() > 1 && bytes > MAX_BYTES) {
             bytes -= oldest.next().size;
             oldest.remove();
         }
@@ -74,15 +73,7 @@ final class RecentMessages {
 
     /** Forgets what is old, and gives what is to be announced once more. */
     List<Hash256> nextRound(long nowMs) {
-        Iterator<Item> oldest = items.values().iterator();
-        while (oldest.hasNext()) {
-            Item item = oldest.next();
-            if (nowMs - item.sinceMs < KEPT_MS) {
-                break;
-            }
-            bytes -= item.size;
-            oldest.remove();
-        }
+        items.values().removeIf(item -> nowMs - item.sinceMs >= KEPT_MS);
         return items.entrySet().stream()
                 .filter(entry -> entry.getValue().rounds-- > 0)
                 .map(Map.Entry::getKey)

@@ -4,6 +4,7 @@ import io.otedama.chain.Hex;
 import java.security.PublicKey;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * The public Ed25519 key by which a pool is known to others.
@@ -12,6 +13,7 @@ import java.util.Locale;
  */
 public record MemberKey(String text) implements Comparable<MemberKey> {
     private static final int BYTES = 32;
+    private static final Pattern TEXT = Pattern.compile("[0-9a-f]{64}");
 
     /** The algorithm's name and the length, as X.509 writes them before an Ed25519 key. */
     private static final byte[] X509_PREFIX = Hex.decode("302a300506032b6570032100");
@@ -20,22 +22,10 @@ public record MemberKey(String text) implements Comparable<MemberKey> {
      * @throws IllegalArgumentException when it is no key
      */
     public MemberKey {
-        if (!isKey(text)) {
-            text = text.trim().toLowerCase(Locale.ROOT);
-            if (!isKey(text)) {
-                throw new IllegalArgumentException("a pool's key has 64 hex digits: `federation key` shows it");
-            }
+        text = text.trim().toLowerCase(Locale.ROOT);
+        if (!TEXT.matcher(text).matches()) {
+            throw new IllegalArgumentException("a pool's key has 64 hex digits: `federation key` shows it");
         }
-    }
-
-    private static boolean isKey(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            char digit = text.charAt(i);
-            if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'f')) {
-                return false;
-            }
-        }
-        return text.length() == 2 * BYTES;
     }
 
     /**
