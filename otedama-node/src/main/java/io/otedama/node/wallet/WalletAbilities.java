@@ -51,14 +51,7 @@ record WalletAbilities(String sign, boolean judges, boolean leavesCoins, boolean
         if (!calls.contains("listunspent")) {
             var unused = rpc.unspent(); // says why there is no wallet
         }
-        return of(rpc.name(), calls, rpc.help(FUND));
-    }
-
-    /**
-     * @param daemon for the message
-     * @param options text that names those of {@code fundrawtransaction}
-     */
-    private static WalletAbilities of(String daemon, Set<String> calls, String options) {
+        String options = rpc.help(FUND);
         boolean signs = calls.contains(SIGN);
         List<String> missing = new ArrayList<>(NEEDED);
         missing.removeAll(calls);
@@ -71,7 +64,7 @@ record WalletAbilities(String sign, boolean judges, boolean leavesCoins, boolean
         if (!missing.isEmpty()) {
             throw new WalletException(
                     Reason.REFUSED,
-                    "the daemon at " + daemon + " is too old to pay miners, it lacks " + String.join(", ", missing)
+                    "the daemon at " + rpc.name() + " is too old to pay miners, it lacks " + String.join(", ", missing)
                             + "; use a newer version");
         }
         return new WalletAbilities(

@@ -3,6 +3,7 @@ package io.otedama.storage.jdbc;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.zaxxer.hikari.HikariDataSource;
 import io.otedama.error.StoreException;
+import io.otedama.internal.SafeClose;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
@@ -200,15 +201,8 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
 
         @Override
         public void close() {
-            Connection open = connection;
+            SafeClose.close(connection);
             connection = null;
-            if (open != null) {
-                try {
-                    open.close();
-                } catch (SQLException e) {
-                    LOG.debug("{}: a connection did not close cleanly", address, e);
-                }
-            }
         }
     }
 }

@@ -46,11 +46,7 @@ final class SqliteFile implements Database {
      *
      * @param snapshot true: what the file has when it is opened is read, and nothing is written or created
      */
-    SqliteFile(Path file, Duration busyTimeout, boolean snapshot) {
-        this(file, busyTimeout, snapshot, SqliteSchema.OWN);
-    }
-
-    private SqliteFile(Path file, Duration busyTimeout, boolean snapshot, SqliteSchema schema) {
+    SqliteFile(Path file, Duration busyTimeout, boolean snapshot, SqliteSchema schema) {
         this.file = file;
         this.busyTimeout = busyTimeout;
         this.snapshot = snapshot;

@@ -60,7 +60,7 @@ public final class SqliteStore extends JdbcStore {
      */
     public static SqliteStore at(Path file) {
         SqliteLibrary.requireClasses();
-        return new SqliteStore(new SqliteFile(file, DEFAULT_BUSY_TIMEOUT, false));
+        return new SqliteStore(new SqliteFile(file, DEFAULT_BUSY_TIMEOUT, false, SqliteSchema.OWN));
     }
 
     /** Where {@link #ofCoin} has its store. */
@@ -82,10 +82,7 @@ public final class SqliteStore extends JdbcStore {
      * @throws StoreException when it cannot be opened, is damaged, of a newer version or of another program
      */
     public static SqliteStore open(Path file, Duration busyTimeout) {
-        SqliteLibrary.requireClasses();
-        SqliteFile opened = new SqliteFile(file, busyTimeout, false);
-        opened.current();
-        return new SqliteStore(opened);
+        return open(file, busyTimeout, false);
     }
 
     /**
@@ -94,8 +91,12 @@ public final class SqliteStore extends JdbcStore {
      * @throws StoreException when there is none, or it cannot be opened, is damaged, of another version or of another program
      */
     public static SqliteStore openSnapshot(Path file) {
+        return open(file, DEFAULT_BUSY_TIMEOUT, true);
+    }
+
+    private static SqliteStore open(Path file, Duration busyTimeout, boolean snapshot) {
         SqliteLibrary.requireClasses();
-        SqliteFile opened = new SqliteFile(file, DEFAULT_BUSY_TIMEOUT, true);
+        SqliteFile opened = new SqliteFile(file, busyTimeout, snapshot, SqliteSchema.OWN);
         opened.current();
         return new SqliteStore(opened);
     }

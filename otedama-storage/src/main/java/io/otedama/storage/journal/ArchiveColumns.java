@@ -259,11 +259,7 @@ final class ArchiveColumns {
             share.put(HASH_AT, hash, hash.position(), length);
             hash.position(hash.position() + length);
             int changes = columns[CHANGES].get();
-            if (changes != 0) {
-                change(changes);
-            } else {
-                share.putInt(FLAGS_AT, 0);
-            }
+            change(changes);
             int target = lastTargets[placeOf(worker)];
             if ((changes & TARGET) != 0) {
                 target = (int) Column.number(columns[CHANGED]);

@@ -50,11 +50,7 @@ final class ArchiveReader implements RecordFile {
     public long passShares() throws IOException {
         long before = next;
         while (next <= header.last()) {
-            ArchiveColumns.Reader now = records;
-            if (left == 0 || now == null) {
-                now = readBlock(false);
-            }
-            int passed = now.passShares(left);
+            int passed = current(false).passShares(left);
             left -= passed;
             next += passed;
             if (left > 0) {
@@ -69,10 +65,7 @@ final class ArchiveReader implements RecordFile {
         if (next > header.last()) {
             return false;
         }
-        ArchiveColumns.Reader now = records;
-        if (left == 0 || now == null) {
-            now = readBlock(true);
-        }
+        ArchiveColumns.Reader now = current(true);
         try {
             now.next(record);
         } catch (RuntimeException e) { // whatever bytes can do that nobody has written
@@ -81,6 +74,11 @@ final class ArchiveReader implements RecordFile {
         left--;
         next++;
         return true;
+    }
+
+    /** The block that has the next record. */
+    private ArchiveColumns.Reader current(boolean withShares) throws IOException {
+        return left == 0 || records == null ? readBlock(withShares) : records;
     }
 
     private int packedBytes() {
@@ -125,11 +123,10 @@ final class ArchiveReader implements RecordFile {
         if (read < packedBytes() || block.getInt(0) != (int) crc.getValue()) {
             throw damaged("the checksum of the block does not match");
         }
-        ArchiveColumns.Reader now = new ArchiveColumns.Reader(unpack(packed.array(), withShares), next);
+        records = new ArchiveColumns.Reader(unpack(packed.array(), withShares), next);
         position += ArchiveWriter.BLOCK_HEADER_BYTES + packedBytes();
         left = records();
-        records = now;
-        return now;
+        return records;
     }
 
     private byte[] unpack(byte[] packed, boolean withShares) {

@@ -258,14 +258,12 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         long done = 0;
         for (Segment segment : now.segments()) {
             boolean open = now.lastOf(segment) == Long.MAX_VALUE;
+            long end = open ? last : now.lastOf(segment);
             try {
-                if (!open) {
-                    SegmentTail.scan(disk, segment, now.lastOf(segment), now.lastOf(segment));
-                } else if (damage != null) {
+                if (open && damage != null) {
                     throw damage;
-                } else {
-                    SegmentTail.scan(disk, segment, last, last);
                 }
+                SegmentTail.scan(disk, segment, end, end);
             } catch (JournalDamagedException e) {
                 found.add(e);
             } catch (IOException e) {

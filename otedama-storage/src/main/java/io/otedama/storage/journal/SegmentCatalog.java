@@ -107,12 +107,8 @@ final class SegmentCatalog {
 
     /** With one more; it replaces those that begin at its first sequence or later, which hold nothing that counts. */
     SegmentCatalog with(Segment added) {
-        List<Segment> all = new ArrayList<>();
-        for (Segment segment : segments) {
-            if (segment.first() < added.first()) {
-                all.add(segment);
-            }
-        }
+        List<Segment> all = new ArrayList<>(segments);
+        all.removeIf(segment -> segment.first() >= added.first());
         all.add(added);
         return new SegmentCatalog(all);
     }

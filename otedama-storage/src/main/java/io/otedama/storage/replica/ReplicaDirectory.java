@@ -10,10 +10,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Properties;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
+import org.apache.ratis.util.FileUtils;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a member beside its journal, and how it may begin with them. */
@@ -50,13 +49,7 @@ record ReplicaDirectory(ReplicaConfig config) {
     /** Forgets all but the journal. */
     void beginJoin() throws IOException {
         leave();
-        if (Files.exists(log())) {
-            try (Stream<Path> files = Files.walk(log())) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-        }
+        FileUtils.deleteFully(log());
         Files.deleteIfExists(mark());
     }
 

@@ -58,11 +58,6 @@ final class ReplicaFormats {
         return own;
     }
 
-    /** What a machine says that it reads. */
-    void say(String member, int format) {
-        keep(member, format);
-    }
-
     /** The newest that is in the journal, as far as this machine has seen it; 0 when it has seen none. */
     int written() {
         return formats.getOrDefault(WRITTEN, 0);
@@ -71,11 +66,12 @@ final class ReplicaFormats {
     /** One of this format is in the journal. */
     void write(int format) {
         if (format > written()) {
-            keep(WRITTEN, format);
+            say(WRITTEN, format);
         }
     }
 
-    private synchronized void keep(String name, int format) {
+    /** What a machine says that it reads. */
+    synchronized void say(String name, int format) {
         Integer before = formats.put(name, format);
         if (before != null && before == format) {
             return;
