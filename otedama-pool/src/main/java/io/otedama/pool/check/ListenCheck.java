@@ -11,7 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.SocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -22,13 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Looks whether a pool could listen where it shall, and whether anybody else could connect there. */
 final class ListenCheck {
-    private static final int CONNECT_MS = 2_000;
-
-    /** Ports up to here may need a right that this user lacks. */
-    private static final int LAST_PRIVILEGED_PORT = 1_023;
 
     private final PoolSettings settings;
 
@@ -62,39 +59,35 @@ final class ListenCheck {
 
     private static void tryPort(
             String key, InetSocketAddress address, Set<Integer> own, Problems problems, Problems taken) {
+        String refusal = refusal(address);
+        if (refusal == null) {
+            return;
+        }
+        String problem = ListenAddress.show(address, address.getPort()) + " cannot be taken: " + refusal;
+        if (!refusal.equals(refusalOfTaken(address.getAddress()))) {
+            problems.add(key, problem, "Use an address of this machine, and a port above 1023");
+        } else if (!own.contains(address.getPort())) {
+            taken.add(key, problem, "Stop the program that has it, or name another port: else the pool does not start");
+        }
+    }
+
+    /** The system's words; null when the port can be had. */
+    private static @Nullable String refusal(SocketAddress address) {
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
             probe.bind(address);
+            return null;
         } catch (IOException e) {
-
-            String problem = ListenAddress.show(address, address.getPort()) + " cannot be taken: " + e.getMessage();
-            if (!isTaken(address)) {
-                problems.add(key, problem, "Use an address of this machine, and a port above " + LAST_PRIVILEGED_PORT);
-            } else if (!own.contains(address.getPort())) {
-                taken.add(
-                        key,
-                        problem,
-                        "Stop the program that has it, or name another port: else the pool does not start");
-            }
+            return String.valueOf(e.getMessage());
         }
     }
 
-    /** Of a port that cannot be had. Java has one exception for every reason, with the system's words in the user's language. */
-    private static boolean isTaken(InetSocketAddress address) {
-        try (ServerSocket other = new ServerSocket()) {
-            other.bind(new InetSocketAddress(address.getAddress(), 0));
+    /** Java has one exception for every reason, in the user's language. So this asks twice for a free port, and hears what taken means. */
+    private static @Nullable String refusalOfTaken(InetAddress host) {
+        try (ServerSocket first = new ServerSocket(0, 1, host)) {
+            return refusal(first.getLocalSocketAddress());
         } catch (IOException e) {
-            return false; // no address of this machine
-        }
-        return address.getPort() > LAST_PRIVILEGED_PORT || answers(address);
-    }
-
-    static boolean answers(InetSocketAddress address) {
-        try (Socket probe = new Socket()) {
-            probe.connect(address, CONNECT_MS);
-            return true;
-        } catch (IOException e) {
-            return false;
+            return null; // no address of this machine
         }
     }
 

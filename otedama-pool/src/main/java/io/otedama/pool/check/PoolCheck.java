@@ -12,7 +12,9 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.stratum.template.TemplateProviderConfig;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("removal")
 public record PoolCheck(PoolSettings settings, Problems problems, Problems hints) {
+    private static final int CONNECT_MS = 2_000;
 
     /**
      * @param network that the daemons are on; null when none has told
@@ -108,7 +111,9 @@ public record PoolCheck(PoolSettings settings, Problems problems, Problems hints
     }
 
     private void checkReach(String key, String host, int port, String remedy) {
-        if (!ListenCheck.answers(new InetSocketAddress(host, port))) {
+        try (Socket probe = new Socket()) {
+            probe.connect(new InetSocketAddress(host, port), CONNECT_MS);
+        } catch (IOException e) {
             hints.add(key, "nobody answers at " + host + ":" + port, remedy);
         }
     }

@@ -13,6 +13,10 @@ import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pow.ScryptProofOfWork;
 import io.otedama.testkit.TestCertificate;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,6 +184,38 @@ class PoolCheckTest {
             assertThat(check(node, "--config", file.toString()).err())
                     .contains("federation.listen: 192.0.2.1:3340 cannot be taken");
         }
+    }
+
+    /** Whoever has the port gets no connection that it would have to explain. */
+    @Test
+    void aLowPortIsToldTakenOrForbiddenWithoutCallingIt() throws Exception {
+        try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build());
+                ServerSocketChannel other = ServerSocketChannel.open()) {
+            other.configureBlocking(false);
+            int port = holdLowPort(other);
+            CommandRun check = check(node, "--listen", "127.0.0.1:" + port);
+
+            assertThat(check.err()).contains("--listen: 127.0.0.1:" + port + " cannot be taken");
+            if (other.socket().isBound()) {
+                assertThat(check.out()).contains("check: ok portsTaken=1");
+                assertThat(other.accept()).isNull();
+            } else {
+                assertThat(check.err()).contains("a port above 1023");
+            }
+        }
+    }
+
+    /** Leaves the channel unbound where this user may have no such port. */
+    private static int holdLowPort(ServerSocketChannel channel) throws IOException {
+        for (int port = 1_023; port > 1_000; port--) {
+            try {
+                channel.bind(new InetSocketAddress("127.0.0.1", port));
+                return port;
+            } catch (BindException e) {
+                continue; // taken, or forbidden
+            }
+        }
+        return 1_023;
     }
 
     @Test
