@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,11 +45,11 @@ final class MembersWatch implements AutoCloseable {
             known = first.members();
             seen = time(watched);
             var unused = thread.scheduleWithFixedDelay(
-                    () -> look(watched, federation), EVERY_MS, EVERY_MS, TimeUnit.MILLISECONDS);
+                    () -> look(watched, federation::members), EVERY_MS, EVERY_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void look(Path watched, Federation federation) {
+    void look(Path watched, Consumer<List<String>> federation) {
         FileTime changed = time(watched);
         if (changed.equals(seen)) {
             return;
@@ -57,11 +58,13 @@ final class MembersWatch implements AutoCloseable {
         try {
             FederationSettings now = settings.get();
             if (now != null && !now.members().equals(known)) {
-                federation.members(now.members());
+                federation.accept(now.members());
                 known = now.members();
             }
         } catch (PoolException e) {
             LOG.warn("{} has changed and has mistakes, so the federation stays as it is: {}", watched, e.getMessage());
+        } catch (RuntimeException e) { // it would end the rounds without a word
+            LOG.error("{} has changed, but the federation stays as it is", watched, e);
         }
     }
 

@@ -1,0 +1,32 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.pool.settings.FederationSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MembersWatchTest {
+    @Test
+    void aLookThatFailsUnexpectedlyEndsNoLaterOne(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("pool.yaml"), "");
+        Iterator<List<String>> members = List.of(List.of("a"), List.of("b")).iterator();
+        List<String> told = new ArrayList<>();
+        try (MembersWatch watch =
+                new MembersWatch(file, () -> new FederationSettings(file, null, "", members.next()))) {
+            watch.look(file, refused -> {
+                throw new IllegalStateException("not now");
+            });
+            Files.setLastModifiedTime(file, FileTime.fromMillis(1_000));
+            watch.look(file, told::addAll);
+        }
+        assertThat(told).containsExactly("b");
+    }
+}
