@@ -9,12 +9,13 @@ import io.otedama.spi.JournalCursor;
 import io.otedama.storage.journal.JournalDamagedException;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.journal.JournalSegment;
+import io.otedama.storage.journal.TornTail;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /** What a journal is made of, every record read. */
@@ -23,21 +24,47 @@ import picocli.CommandLine.Command;
         description = "Reads the whole journal and shows its segments, its records by type, and damage.",
         footer = {"", "Exit code 0 when everything can be read, 2 when something cannot."})
 public final class JournalInspectCommand extends DataCommand implements ReadingCommand {
+    /** Records by type. */
+    private final Map<String, Long> counts = new TreeMap<>();
+
+    /** The first of each damaged segment; the records behind it in that segment are not counted. */
+    private final List<JournalDamagedException> damage = new ArrayList<>();
+
     @Override
     protected int read(JournalReader journal) {
-        JournalCensus census = JournalCensus.of(journal);
+        List<JournalSegment> segments = journal.segments();
+        count(journal, segments);
         if (isJson()) {
-            output().json(object(journal, census));
+            List<Damage> found = damage.stream()
+                    .map(one -> new Damage(one.segment(), one.offset(), one.what()))
+                    .toList();
+            output().json(new Report(
+                    journal().toString(),
+                    journal.isLive(),
+                    segments,
+                    journal.tornTail().orElse(null),
+                    counts,
+                    found));
         } else {
-            show(journal, census);
+            show(journal, segments);
         }
-        return census.damage().isEmpty() ? ExitCode.OK : ExitCode.UNREADABLE;
+        return damage.isEmpty() ? ExitCode.OK : ExitCode.UNREADABLE;
     }
 
-    private void show(JournalReader journal, JournalCensus census) {
+    private record Report(
+            String directory,
+            boolean live,
+            List<JournalSegment> segments,
+            @Nullable TornTail tornTail,
+            Map<String, Long> records,
+            List<Damage> damage) {}
+
+    private record Damage(String file, long offset, String problem) {}
+
+    private void show(JournalReader journal, List<JournalSegment> all) {
         output().contract("journal " + journal() + (journal.isLive() ? ", a pool is writing" : ", no pool is writing"));
         TextTable segments = new TextTable("segment", ">first", ">last", ">bytes", "created", ">void from");
-        for (JournalSegment segment : census.segments()) {
+        for (JournalSegment segment : all) {
             segments.row(
                     Path.of(segment.file()).getFileName(),
                     segment.firstSequence(),
@@ -50,61 +77,34 @@ public final class JournalInspectCommand extends DataCommand implements ReadingC
         journal.tornTail()
                 .ifPresent(torn -> output().contract("torn tail: " + torn.bytes() + " bytes at offset " + torn.offset()
                         + " of " + torn.file() + ", never acknowledged; the next start cuts them off"));
-        TextTable counts = new TextTable("type", ">records");
-        census.counts().forEach(counts::row);
-        output().table(counts);
-        census.damage().forEach(damage -> output().contract("damage: " + damage.getMessage()));
-    }
-
-    private Map<String, Object> object(JournalReader journal, JournalCensus census) {
-        Map<String, Object> all = new LinkedHashMap<>();
-        all.put("directory", journal().toString());
-        all.put("live", journal.isLive());
-        all.put("segments", census.segments());
-        all.put("tornTail", journal.tornTail().orElse(null));
-        all.put("records", census.counts());
-        all.put(
-                "damage",
-                census.damage().stream()
-                        .map(one -> Map.of("file", one.segment(), "offset", one.offset(), "problem", one.what()))
-                        .toList());
-        return all;
+        TextTable types = new TextTable("type", ">records");
+        counts.forEach(types::row);
+        output().table(types);
+        damage.forEach(one -> output().contract("damage: " + one.getMessage()));
     }
 
     private Path journal() {
         return DataDirectory.journal(data());
     }
 
-    /**
-     * Every record of a journal, read once and counted.
-     *
-     * @param counts records by type
-     * @param damage the first of each damaged segment; the records behind it in that segment are not counted
-     */
-    private record JournalCensus(
-            List<JournalSegment> segments, Map<String, Long> counts, List<JournalDamagedException> damage) {
-        static JournalCensus of(JournalReader journal) {
-            List<JournalSegment> segments = journal.segments();
-            Map<String, Long> counts = new TreeMap<>();
-            List<JournalDamagedException> damage = new ArrayList<>();
-            boolean endIsKnown = true;
-            try {
-                journal.lastSequence();
-            } catch (JournalDamagedException e) {
-                endIsKnown = false;
-            }
-            for (JournalSegment segment : segments) {
-                boolean last = segment.equals(segments.get(segments.size() - 1));
-                long end = last && !endIsKnown ? Long.MAX_VALUE : segment.lastSequence();
-                try (JournalCursor cursor = journal.readFrom(segment.firstSequence())) {
-                    for (long next = segment.firstSequence(); next <= end && cursor.next(); next++) {
-                        counts.merge(RecordFields.type(cursor.record()), 1L, Long::sum);
-                    }
-                } catch (JournalDamagedException e) {
-                    damage.add(e);
+    /** Reads every record once. */
+    private void count(JournalReader journal, List<JournalSegment> segments) {
+        boolean endIsKnown = true;
+        try {
+            journal.lastSequence();
+        } catch (JournalDamagedException e) {
+            endIsKnown = false;
+        }
+        for (JournalSegment segment : segments) {
+            boolean last = segment.equals(segments.get(segments.size() - 1));
+            long end = last && !endIsKnown ? Long.MAX_VALUE : segment.lastSequence();
+            try (JournalCursor cursor = journal.readFrom(segment.firstSequence())) {
+                for (long next = segment.firstSequence(); next <= end && cursor.next(); next++) {
+                    counts.merge(RecordFields.type(cursor.record()), 1L, Long::sum);
                 }
+            } catch (JournalDamagedException e) {
+                damage.add(e);
             }
-            return new JournalCensus(segments, counts, List.copyOf(damage));
         }
     }
 }

@@ -75,6 +75,15 @@ public final class RecordFields {
         return view;
     }
 
+    /** Keeps the order of the names: that of {@link Map#of} differs from one process to the next. */
+    private static Map<String, Object> part(List<String> names, Object... values) {
+        Map<String, Object> part = new LinkedHashMap<>();
+        for (int i = 0; i < values.length; i++) {
+            part.put(names.get(i), values[i]);
+        }
+        return part;
+    }
+
     private static void weighing(Map<String, Object> fields, WeighingRecord weighing) {
         fields.put("hash", weighing.block().toString());
         fields.put("moment", weighing.moment());
@@ -138,7 +147,8 @@ public final class RecordFields {
     private static void split(Map<String, Object> fields, SplitRecord split) {
         List<Object> entries = new ArrayList<>();
         for (int i = 0; i < split.entries(); i++) {
-            entries.add(Map.of("account", split.account(i), "amount", split.amount(i), "carried", split.carried(i)));
+            entries.add(
+                    part(List.of("account", "amount", "carried"), split.account(i), split.amount(i), split.carried(i)));
         }
         fields.put("split", split.splitId());
         fields.put("computedAt", split.computedAt());
@@ -151,12 +161,12 @@ public final class RecordFields {
         List<Object> inputs = new ArrayList<>();
         for (int i = 0; i < payment.inputs(); i++) {
             PaymentIntentRecord.Input input = payment.input(i);
-            inputs.add(Map.of("txid", input.txid().toString(), "index", input.index()));
+            inputs.add(part(List.of("txid", "index"), input.txid().toString(), input.index()));
         }
         List<Object> outputs = new ArrayList<>();
         for (int i = 0; i < payment.outputs(); i++) {
             PaymentIntentRecord.Output output = payment.output(i);
-            outputs.add(Map.of("account", output.account(), "debited", output.debited(), "sent", output.sent()));
+            outputs.add(part(List.of("account", "debited", "sent"), output.account(), output.debited(), output.sent()));
         }
         fields.put("payment", payment.paymentId());
         fields.put("txid", payment.txid().toString());

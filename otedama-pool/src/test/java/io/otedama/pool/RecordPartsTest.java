@@ -1,0 +1,31 @@
+package io.otedama.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.pool.testkit.CommandRun;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class RecordPartsTest extends ReleasedDirectories {
+    private String tail(String name) throws IOException {
+        return String.join(
+                "\n",
+                CommandRun.of(
+                                "journal",
+                                "tail",
+                                "--from",
+                                "1",
+                                "--data",
+                                unpack(name).toString())
+                        .out());
+    }
+
+    /** So that two printouts of one journal can be compared. */
+    @Test
+    void partsOfRecordsHaveOneOrderInEveryProcess() throws IOException {
+        assertThat(tail(WALLET))
+                .containsPattern("inputs=\"\\[\\{txid=\\w+, index=\\d+}")
+                .containsPattern("outputs=\"\\[\\{account=\\w+, debited=\\d+, sent=\\d+}");
+        assertThat(tail(COINBASE)).containsPattern("entries=\"\\[\\{account=\\d+, amount=\\d+, carried=\\d+}");
+    }
+}
