@@ -3,6 +3,7 @@ package io.otedama.merged;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
+import io.otedama.internal.ChainIds;
 import io.otedama.internal.Threads;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MergedWork;
@@ -86,9 +87,8 @@ final class ChildWatch implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("removal")
     private void take(MergedWork next) {
-        MergedChains.requireId(chain.node().name(), next, chain.name(), chain.chainId());
+        ChainIds.require(chain.node().name(), next.chainId(), chain.name(), chain.chainId());
         Target.ofCompact(next.bits()); // throws: a job must not
         MergedWork before = work;
         answeredMs = clock.epochMillis();

@@ -2,16 +2,14 @@ package io.otedama.merged;
 
 import io.otedama.annotation.Internal;
 import io.otedama.error.ConfigProblem;
-import io.otedama.error.NodeException;
 import io.otedama.internal.ConfigChecks;
-import io.otedama.spi.MergedWork;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What can be wrong with a list of merged chains, and with the ids that their daemons name. Pure. */
+/** What can be wrong with a list of merged chains before any daemon is asked. Pure. */
 @Internal
 public final class MergedChains {
     /** Says in a version that a header has an AuxPoW of its own: some chains take no proof by such a one. */
@@ -56,17 +54,5 @@ public final class MergedChains {
                     "Leave it at 1fffe000, or 0 for no version rolling");
         }
         return checks.problems();
-    }
-
-    /**
-     * @throws NodeException when the daemon's work is of another chain than that of this name and id
-     * @deprecated public for the pool's own modules alone
-     */
-    @Deprecated(forRemoval = true)
-    public static void requireId(String daemon, MergedWork work, String chain, int chainId) {
-        if (work.chainId() != chainId) {
-            String problem = daemon + " mines a chain with id " + work.chainId() + ", not " + chainId;
-            throw new NodeException(problem, "it is no daemon of " + chain, "Name a daemon of " + chain, null);
-        }
     }
 }

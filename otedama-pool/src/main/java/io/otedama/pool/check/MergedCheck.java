@@ -2,7 +2,7 @@ package io.otedama.pool.check;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
-import io.otedama.merged.MergedChains;
+import io.otedama.internal.ChainIds;
 import io.otedama.node.CoreMergedNode;
 import io.otedama.node.CoreNode;
 import io.otedama.node.CoreNodeBuilder;
@@ -63,9 +63,9 @@ record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
         CoreNodeBuilder builder = CoreNode.builder().endpoint(endpoint).network(coin.chain());
         try (CoreMergedNode node = builder.buildMerged()) {
             MergedWork work = node.work(coin.address());
-            MergedChains.requireId(
+            ChainIds.require(
                     endpoint.name(),
-                    work,
+                    work.chainId(),
                     coin.chain().name(),
                     coin.chain().rules().chainId().orElseThrow());
         } catch (ForbiddenException e) {

@@ -84,6 +84,18 @@ class MergedCheckTest {
     }
 
     @Test
+    void aDaemonThatNamesAnotherIdIsOfAnotherChain() throws IOException {
+        try (RegtestServer other = RegtestServer.start(RegtestChain.builder()
+                .network(Network.named("namecoin-regtest").orElseThrow())
+                .mergedChainId(2)
+                .build())) {
+            assertThat(check("merged:\n" + coin("namecoin-regtest", other.url()))
+                            .err())
+                    .contains("mines a chain with id 2, not 1. Name a daemon of namecoin-regtest");
+        }
+    }
+
+    @Test
     void aDaemonWithoutMergedMiningIsTooOld() throws IOException {
         child.failCalls("createauxblock", 1, -32601, "Method not found");
         assertThat(check("merged:\n" + coin("namecoin-regtest", child.url())).err())
