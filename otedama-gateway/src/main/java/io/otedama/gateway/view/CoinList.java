@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The coins of a pool: its own first, then those that are mined along. {@link PoolSource} has one form of each question for the own coin
- * and one for the others; only this class knows that. Any thread.
+ * The coins of a pool: its own first, then those that are mined along. The promised {@link PoolSource} has one form of each question for the
+ * own coin and one for the others; only this class knows that. Any thread.
  */
 public final class CoinList {
     private final PoolSource pool;

@@ -69,7 +69,8 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
 
     /** What amounts are counted in, in the words that scripts were promised. */
     protected final String unit(OfflineLedger ledger) {
-        if (!coin.isOwn()) {
+        if (!coin.isOwn()) { // promised: "unit" of --json has one form for the own coin, another with --coin
+
             return "base unit of " + coin.chain();
         }
         return ledger.network().map(Network::name).orElse("").startsWith(LITECOIN) ? "litoshi" : "satoshi";

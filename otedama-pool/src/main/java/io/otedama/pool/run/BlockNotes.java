@@ -86,7 +86,8 @@ public final class BlockNotes {
 
     /** Completes when the journal has the block. */
     static CompletableFuture<?> recover(Pool pool, String note) {
-        Matcher merged = MERGED.matcher(note);
+        Matcher merged =
+                MERGED.matcher(note); // released members of a group tell a block of the own chain as its bare claim
         if (!merged.matches()) {
             return recover(pool.coins().stream(), note);
         }

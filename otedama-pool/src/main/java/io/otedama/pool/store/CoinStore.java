@@ -27,7 +27,7 @@ public interface CoinStore {
                 : new Postgres(server::open, server::openToRead);
     }
 
-    /** Asked of the pool's store, which wraps those of merged coins as its journal wraps their records. */
+    /** Asked of the pool's store. Released data directories have the own coin in it, and each other one beside it. */
     default CoinStore ofCoin(OfflineCoin coin) {
         return coin.isOwn() ? this : beside(coin.chain());
     }
