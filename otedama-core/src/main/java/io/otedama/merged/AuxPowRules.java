@@ -42,7 +42,7 @@ public final class AuxPowRules {
 
     private AuxPowRules(byte[] bytes, int offset) {
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(offset);
-        RawTransaction coinbase = RawTransaction.parse(bytes, in.position());
+        RawTransaction coinbase = coinbase(bytes, offset);
         byte[] stripped = coinbase.withoutWitness();
         ByteBuffer body = coinbase.body();
         if (stripped.length != coinbase.length() || CompactSize.read(body) == 0) {
@@ -95,6 +95,15 @@ public final class AuxPowRules {
             return new AuxPowRules(bytes, offset);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("the AuxPoW ends too early", e);
+        }
+    }
+
+    private static RawTransaction coinbase(byte[] bytes, int offset) {
+        try {
+            return RawTransaction.parse(bytes, offset);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "the parent's coinbase in the AuxPoW is no transaction: " + e.getMessage(), e);
         }
     }
 

@@ -85,7 +85,19 @@ class AuxPowRulesTest {
         byte[] good = v.bytes("good");
         for (int length = 0; length < good.length; length += 7) {
             byte[] cut = Arrays.copyOf(good, length);
-            assertThatThrownBy(() -> fault(cut, v.bytes("hash"), 98)).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> fault(cut, v.bytes("hash"), 98))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("AuxPoW");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 8, 77})
+    void aCoinbaseWithoutInputsIsNamedAsWhatIsWrong(int flag) {
+        byte[] proof = new byte[200];
+        proof[5] = (byte) flag;
+        assertThatThrownBy(() -> AuxPowRules.length(proof, 0))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("the parent's coinbase");
     }
 }
