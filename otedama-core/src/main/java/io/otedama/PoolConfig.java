@@ -104,7 +104,7 @@ public record PoolConfig(
                 draft.pipeline);
     }
 
-    /** These values, while some of them are changed. */
+    /** These values, while {@link PoolBuilder} changes one. A new component has a field here: else {@link #with} does not compile. */
     final class Draft {
         String name = name();
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockTemplate {
     /** A copy that nobody else has, and nobody changes. */
-    private final Builder values;
+    private final Values values;
 
     private final Hash256 previousBlock;
     private final Target target;
@@ -27,19 +27,19 @@ public final class BlockTemplate {
     @SuppressWarnings("ArrayRecordComponent") // written into coinbases, never compared
     public record Payment(long value, byte[] script) {}
 
-    private BlockTemplate(Builder b) {
-        this.values = b.copy();
-        this.previousBlock = Objects.requireNonNull(b.previousBlock, "previousBlock");
-        this.target = Target.ofCompact(b.bits);
-        if (b.height < 1 || b.coinbaseValue < 0 || b.minTime < 0 || b.curTime < b.minTime) {
-            throw new IllegalArgumentException("template of height " + b.height + ": value " + b.coinbaseValue
-                    + ", mintime " + b.minTime + ", curtime " + b.curTime + " cannot be");
+    private BlockTemplate(Values values) {
+        this.values = values;
+        this.previousBlock = Objects.requireNonNull(values.previousBlock, "previousBlock");
+        this.target = Target.ofCompact(values.bits);
+        if (values.height < 1 || values.coinbaseValue < 0 || values.minTime < 0 || values.curTime < values.minTime) {
+            throw new IllegalArgumentException("template of height " + values.height + ": value " + values.coinbaseValue
+                    + ", mintime " + values.minTime + ", curtime " + values.curTime + " cannot be");
         }
     }
 
     /** A builder with an empty block's defaults: no transactions, no commitment, 4,000,000 weight units. */
     public static Builder builder() {
-        return new Builder();
+        return new Builder(new Values());
     }
 
     /** The node's suggestion for the header's version. */
@@ -149,12 +149,14 @@ public final class BlockTemplate {
         List<TemplateTransaction> shared = transactions().stream()
                 .map(tx -> known.getOrDefault(tx.wtxid(), tx))
                 .toList();
-        return values.copy().transactions(shared).build();
+        return new Builder(values.copy()).transactions(shared).build();
     }
 
-    /** The same template with another earliest time, of its own time at most. */
+    /** The same template with another earliest time, which is put between 0 and its own time. */
     public BlockTemplate withMinTime(long seconds) {
-        return values.copy().minTime(Math.max(0, Math.min(seconds, curTime()))).build();
+        return new Builder(values.copy())
+                .minTime(Math.max(0, Math.min(seconds, curTime())))
+                .build();
     }
 
     /** What all transactions pay, base units; 0 when the template does not tell. */
@@ -175,8 +177,7 @@ public final class BlockTemplate {
                 + transactions().size() + " transactions";
     }
 
-    /** Collects the fields; {@link #build()} checks them. */
-    public static final class Builder implements Cloneable {
+    private static final class Values implements Cloneable {
         private int version = 0x20000000;
         private @Nullable Hash256 previousBlock;
         private int height;
@@ -194,86 +195,94 @@ public final class BlockTemplate {
         private int coinbaseVersion = 2;
         private byte[] coinbasePayload = new byte[0];
 
-        private Builder() {}
-
-        private Builder copy() {
+        private Values copy() {
             try {
-                return ((Builder) clone())
-                        .transactions(List.copyOf(transactions))
-                        .requiredOutputs(List.copyOf(requiredOutputs))
-                        .requiredPayments(List.copyOf(requiredPayments));
+                Values copy = (Values) clone();
+                copy.transactions = List.copyOf(transactions);
+                copy.requiredOutputs = List.copyOf(requiredOutputs);
+                copy.requiredPayments = List.copyOf(requiredPayments);
+                return copy;
             } catch (CloneNotSupportedException e) {
                 throw new AssertionError(e);
             }
         }
+    }
+
+    /** Collects the fields; {@link #build()} checks them. */
+    public static final class Builder {
+        private final Values values;
+
+        private Builder(Values values) {
+            this.values = values;
+        }
 
         public Builder version(int v) {
-            version = v;
+            values.version = v;
             return this;
         }
 
         public Builder previousBlock(Hash256 hash) {
-            previousBlock = hash;
+            values.previousBlock = hash;
             return this;
         }
 
         public Builder height(int h) {
-            height = h;
+            values.height = h;
             return this;
         }
 
         public Builder bits(int compact) {
-            bits = compact;
+            values.bits = compact;
             return this;
         }
 
         public Builder minTime(long seconds) {
-            minTime = seconds;
+            values.minTime = seconds;
             return this;
         }
 
         public Builder curTime(long seconds) {
-            curTime = seconds;
+            values.curTime = seconds;
             return this;
         }
 
         public Builder coinbaseValue(long baseUnits) {
-            coinbaseValue = baseUnits;
+            values.coinbaseValue = baseUnits;
             return this;
         }
 
         public Builder weightLimit(long weightUnits) {
-            weightLimit = weightUnits;
+            values.weightLimit = weightUnits;
             return this;
         }
 
         public Builder transactions(List<TemplateTransaction> inOrder) {
-            transactions = inOrder;
+            values.transactions = inOrder;
             return this;
         }
 
         public Builder coinbaseAux(byte[] bytes) {
-            coinbaseAux = bytes;
+            values.coinbaseAux = bytes;
             return this;
         }
 
         public Builder witnessCommitment(byte @Nullable [] script) {
-            witnessCommitment = script;
+            values.witnessCommitment = script;
             return this;
         }
 
         public Builder requiredOutputs(List<byte[]> scripts) {
-            requiredOutputs = scripts;
+            values.requiredOutputs = scripts;
             return this;
         }
 
         public Builder mweb(byte @Nullable [] bytes) {
-            mweb = bytes;
+            values.mweb = bytes;
             return this;
         }
 
         public Builder requiredPayments(List<Payment> payments) {
-            requiredPayments = payments;
+            values.requiredPayments = payments;
             return this;
         }
 
@@ -281,8 +290,8 @@ public final class BlockTemplate {
          * @param version of a coinbase that has such bytes
          */
         public Builder coinbasePayload(int version, byte[] bytes) {
-            coinbaseVersion = version;
-            coinbasePayload = bytes;
+            values.coinbaseVersion = version;
+            values.coinbasePayload = bytes;
             return this;
         }
 
@@ -292,7 +301,7 @@ public final class BlockTemplate {
          * @throws IllegalArgumentException when a field is missing or cannot be
          */
         public BlockTemplate build() {
-            return new BlockTemplate(this);
+            return new BlockTemplate(values.copy());
         }
     }
 }

@@ -87,6 +87,7 @@ public final class ShareRecord extends RecordView {
         buffer.get(offset + HASH_OFFSET, target, 0, Hash256.BYTES);
     }
 
+    /** As {@link #headerHash(byte[])}; allocates. Of an old share it may not be {@linkplain #hasWholeHash whole}. */
     public Hash256 headerHash() {
         return hash(HASH_OFFSET);
     }

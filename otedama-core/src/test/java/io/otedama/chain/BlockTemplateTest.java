@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BlockTemplateTest {
     @Test
@@ -35,6 +38,28 @@ class BlockTemplateTest {
         assertThatThrownBy(() -> valid().curTime(99).build()).hasMessageContaining("curtime 99");
         assertThatThrownBy(() -> valid().bits(0).build()).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> BlockTemplate.builder().build()).isInstanceOf(NullPointerException.class);
+    }
+
+    @Test
+    void aBuilderThatGoesOnChangesNoTemplate() {
+        BlockTemplate.Builder builder = valid();
+        BlockTemplate first = builder.build();
+        assertThat(builder.height(2).minTime(50).build().height()).isEqualTo(2);
+        assertThat(first.height()).isOne();
+        assertThat(first.minTime()).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 0", "40, 40", "101, 100"})
+    void anotherEarliestTimeLiesBetween1970AndItsOwn(long wanted, long taken) {
+        TemplateTransaction only = new TemplateTransaction(new byte[1], Hash256.ZERO, Hash256.ZERO, 0, 4);
+        BlockTemplate template = valid().transactions(Arrays.asList(only)).build();
+        BlockTemplate other = template.withMinTime(wanted);
+        assertThat(other.minTime()).isEqualTo(taken);
+        assertThat(template.minTime()).isEqualTo(100);
+        assertThat(other.transactions())
+                .as("a block that was prepared is known by this list")
+                .isSameAs(template.transactions());
     }
 
     @Test
