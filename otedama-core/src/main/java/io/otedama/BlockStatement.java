@@ -83,7 +83,7 @@ public record BlockStatement(
         try (JournalCursor cursor = journal.readFrom(first)) {
             while (cursor.next() && cursor.record().sequence() <= why.lastShare()) {
                 if (cursor.record().type() == RecordType.SHARE
-                        && books.outlook().isCounted(cursor.record().sequence())) {
+                        && books.schemes().isCounted(cursor.record().sequence())) {
                     share.wrap(cursor.record());
                     int account = books.workers().account(share.workerId());
                     boolean isWeighed =

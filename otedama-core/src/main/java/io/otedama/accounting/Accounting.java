@@ -9,6 +9,7 @@ import io.otedama.ledger.PaymentBook;
 import io.otedama.ledger.PostingListener;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
+import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.PayoutBook;
 import io.otedama.payout.PayoutTerms;
@@ -58,7 +59,7 @@ public final class Accounting implements AutoCloseable {
     private final Ledger ledger;
     private final PaymentBook payments;
     private final ActiveSchemes inForce;
-    private final PayoutOutlook outlook;
+
     private final CarriedDebts carries;
     private final BlockWeigher weigher;
     private final BlockLife life;
@@ -91,7 +92,6 @@ public final class Accounting implements AutoCloseable {
         decisions = new Decisions(rules, accounts, ledger, inForce, payments, carries);
         weigher = new BlockWeigher(rules, inForce, accounts, ledger, journal.isPoolPaid());
         life = new BlockLife(rules, accounts, ledger, splits, carries, weigher);
-        outlook = new PayoutOutlook(inForce, weigher);
     }
 
     /**
@@ -238,8 +238,13 @@ public final class Accounting implements AutoCloseable {
     }
 
     /** How payouts go on. */
-    public PayoutOutlook outlook() {
-        return outlook;
+    public ActiveSchemes schemes() {
+        return inForce;
+    }
+
+    /** How a block would be shared now. */
+    BlockWeights forecast() {
+        return weigher.forecast();
     }
 
     /** Whom a coinbase pays; empty when that is forgotten. */

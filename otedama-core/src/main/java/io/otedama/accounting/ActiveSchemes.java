@@ -10,6 +10,7 @@ import io.otedama.payout.BlockWeights;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.JobTerms;
 import io.otedama.payout.PayoutBook;
+import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.payout.ReserveAccount;
 import io.otedama.spi.ConfigRecord;
@@ -32,7 +33,10 @@ import org.jspecify.annotations.Nullable;
  *             no scheme                 the pool keeps its blocks; every book waits, {@link PayoutPauses}
  * </pre>
  */
-final class ActiveSchemes implements ReserveAccount {
+public final class ActiveSchemes implements ReserveAccount {
+    /** So often the scheme can change within the shares that are not paid for yet; with one more change the oldest are lost. */
+    public static final int MAX_REPLACED = ReplacedSchemes.MAX_KEPT;
+
     private final AccountTable accounts;
     private final Ledger ledger;
     private final SchemeInstance.Opener opener;
@@ -77,8 +81,8 @@ final class ActiveSchemes implements ReserveAccount {
         return current == null || pauses.isNow() ? null : current.book();
     }
 
-    /** Whether the terms are those of a record that keeps unpaid work. */
-    boolean isModern() {
+    /** Whether the last terms were recorded in a way that keeps unpaid work; those of older versions were not. */
+    public boolean hasModernTerms() {
         return modern;
     }
 
@@ -87,8 +91,23 @@ final class ActiveSchemes implements ReserveAccount {
         return replaced;
     }
 
-    /** Whether a share counts for anybody. */
-    boolean isCounted(long sequence) {
+    /** How many those are, 0 to {@link #MAX_REPLACED}. */
+    public int replacedCount() {
+        return replaced.size();
+    }
+
+    /**
+     * Whom coinbases can pay themselves. While a replaced scheme has shares to pay for, a finder cannot have the whole block: he is owed his
+     * part.
+     */
+    public DirectPayment direct() {
+        PayoutBook book = book();
+        DirectPayment direct = book == null ? DirectPayment.NONE : book.direct();
+        return direct == DirectPayment.OWNER && replacedCount() > 0 ? DirectPayment.BY_WEIGHT : direct;
+    }
+
+    /** Whether a share counts for a scheme; not while the pool keeps everything. */
+    public boolean isCounted(long sequence) {
         return pauses.after(sequence) == 0;
     }
 
@@ -133,8 +152,8 @@ final class ActiveSchemes implements ReserveAccount {
                 record.donationAccount());
     }
 
-    /** What such a record would do to the shares that are not paid for yet. */
-    UnpaidWork unpaidWork(PayoutTerms next) {
+    /** What becomes of shares that are not paid for yet when these terms are recorded now. */
+    public UnpaidWork unpaidWork(PayoutTerms next) {
         SchemeInstance now = current;
         if (now == null || now.book().bearsRisk()) {
             return UnpaidWork.NONE;

@@ -49,8 +49,7 @@ record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable account
 
     /** Whether coinbases pay accounts themselves now. */
     boolean paysDirectly() {
-        PayoutBook now = inForce.book();
-        return now != null && now.direct() != DirectPayment.NONE;
+        return inForce.direct() != DirectPayment.NONE;
     }
 
     /** A block's weights without the begin of its rounds. */
@@ -73,7 +72,7 @@ record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable account
         PayoutBook now = inForce.book();
         PayoutTerms by = inForce.terms();
         if (now == null || by == null) {
-            BlockTerms all = new BlockTerms(0, 0, AccountTable.ROUNDING, false, false, inForce.isModern());
+            BlockTerms all = new BlockTerms(0, 0, AccountTable.ROUNDING, false, false, inForce.hasModernTerms());
             BlockWeighing pool = BlockWeighing.older(BlockWeights.single(AccountTable.POOL), false, false);
             return new UnsettledBlock(hash, finder, all, pool, 0, 0);
         }
@@ -85,7 +84,7 @@ record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable account
     }
 
     private BlockTerms terms(PayoutBook now, PayoutTerms by) {
-        boolean modern = inForce.isModern();
+        boolean modern = inForce.hasModernTerms();
         int donation = by.donationAccount().isEmpty() ? AccountTable.ROUNDING : accounts.acquire(by.donationAccount());
         boolean isAllKept = now.bearsRisk() && !modern;
         int fee = now.bearsRisk() && modern ? 0 : by.feeBasisPoints(); // the price of a share leaves it in the reserve
@@ -190,7 +189,7 @@ record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable account
                 book -> book.isRoundBased()
                         ? BlockWeights.reserve()
                         : book.weigh(book == now ? AccountTable.POOL : ReplacedScheme.LATER));
-        return together(next, next.weights(), by.donationBasisPoints());
+        return together(next, next.schemes().stream().map(SchemePart::weights).toList(), by.donationBasisPoints());
     }
 
     /** Accounts that were joined count for the one that has their money. */

@@ -22,11 +22,6 @@ record BlockWeighing(List<SchemePart> schemes, boolean isOlder, boolean isScaled
                 List.of(new SchemePart(SchemePart.IN_FORCE, isRound, false, weights)), true, isScaled, 0, false);
     }
 
-    /** By scheme. */
-    List<BlockWeights> weights() {
-        return schemes.stream().map(SchemePart::weights).toList();
-    }
-
     /**
      * Whether one of them is the scheme that a block before knew.
      *

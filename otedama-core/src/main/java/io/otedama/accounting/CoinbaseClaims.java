@@ -51,7 +51,7 @@ public final class CoinbaseClaims {
      * @param debts whether debts are claimed as well
      */
     public static CoinbaseClaims byWeight(Accounting books, long rest, boolean debts) {
-        BlockWeights weights = books.outlook().forecast();
+        BlockWeights weights = books.forecast();
         return of(books, AccountAmounts.divide(rest, weights, AccountAmounts.NONE, books.accounts()), debts);
     }
 

@@ -70,7 +70,7 @@ public final class MergedBooks implements AutoCloseable {
      */
     public List<RecordView> introductions(Accounting pool, long nowMillis) {
         List<RecordView> missing = new ArrayList<>();
-        if (!books.outlook().hasModernTerms()) {
+        if (!books.schemes().hasModernTerms()) {
             pool.workers().names().forEach((id, name) -> {
                 String account = MergedName.account(name, ticker());
                 if (!account.isEmpty() && books.workers().name(id).isEmpty()) {

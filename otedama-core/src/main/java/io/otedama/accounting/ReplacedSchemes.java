@@ -32,10 +32,6 @@ final class ReplacedSchemes {
         }
     }
 
-    boolean isEmpty() {
-        return all.isEmpty();
-    }
-
     int size() {
         return all.size();
     }

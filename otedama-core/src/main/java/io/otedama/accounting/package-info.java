@@ -14,7 +14,6 @@
  *                                        -> Decisions       terms, corrections, payments and joined accounts; refuses what takes more than is owed
  *                                        -> PaymentBook, Ledger
  *   MergedBooks     a second Accounting for a merged coin, which reads the same journal through MergedJournal
- *   PayoutOutlook   how the next block would be shared, and what other terms would do
  *   CoinbaseClaims  read from the books for the next coinbase: shares and debts, and which of them it pays
  * </pre>
  *

@@ -258,7 +258,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     public Optional<CoinbaseSplitSource> splits(CoinNode node, byte[] poolScript) {
         DirectPayment direct = coin.terms() == null
                 ? DirectPayment.NONE
-                : gate.ask(now -> now.outlook().direct());
+                : gate.ask(now -> now.schemes().direct());
         if (direct == DirectPayment.NONE) {
             return Optional.empty();
         }

@@ -222,7 +222,7 @@ final class LateBlocks implements AutoCloseable {
             Optional<SplitRecord> split =
                     gate.ask(this::named).or(() -> then == null ? gate.ask(this::kept) : kept(then));
             split.ifPresent(gate::write);
-            boolean isTheHosts = then != null && then.outlook().direct() == DirectPayment.NONE;
+            boolean isTheHosts = then != null && then.schemes().direct() == DirectPayment.NONE;
             return split.isPresent() ? newId() : isTheHosts ? CoinbaseSplitSource.POOL_SPLIT : Accounting.UNKNOWN_SPLIT;
         }
 

@@ -51,7 +51,7 @@ public record OfflineBooks(SharePipeline pipeline, BooksGate gate, Network chain
         Accounting books = new OfflineReplay(journal, snapshots, progress, LOG::warn).latest();
         Network own = chain(books);
         SharePipeline pipeline = pipeline(journal, books, own, errors);
-        return new OfflineBooks(pipeline, pipeline, own, books.outlook().direct() != DirectPayment.NONE);
+        return new OfflineBooks(pipeline, pipeline, own, books.schemes().direct() != DirectPayment.NONE);
     }
 
     /**

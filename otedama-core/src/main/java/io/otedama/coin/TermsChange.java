@@ -1,7 +1,7 @@
 package io.otedama.coin;
 
 import io.otedama.accounting.Accounting;
-import io.otedama.accounting.PayoutOutlook;
+import io.otedama.accounting.ActiveSchemes;
 import io.otedama.accounting.UnpaidWork;
 import io.otedama.chain.Address;
 import io.otedama.chain.Network;
@@ -35,7 +35,7 @@ public final class TermsChange {
         if (books.terms().equals(Optional.of(wanted))) {
             return Optional.empty();
         }
-        return switch (books.outlook().unpaidWork(wanted)) {
+        return switch (books.schemes().unpaidWork(wanted)) {
             case GOES_ON ->
                 Optional.of(
                         now.isEmpty()
@@ -60,7 +60,7 @@ public final class TermsChange {
             return books.terms().isEmpty() ? null : record(new PayoutTerms("", Map.of(), 0, 0, ""), "", nowMillis);
         }
         PayoutTerms wanted = checked(books, terms, chain);
-        if (books.outlook().hasModernTerms() && books.terms().equals(Optional.of(wanted))) {
+        if (books.schemes().hasModernTerms() && books.terms().equals(Optional.of(wanted))) {
             return null;
         }
         return record(wanted, wanted.parameterText(), nowMillis);
@@ -73,11 +73,11 @@ public final class TermsChange {
      */
     private static PayoutTerms checked(Accounting books, PayoutTerms terms, Network chain) {
         PayoutTerms wanted = canonical(terms, chain);
-        if (books.outlook().earlierSchemes() == PayoutOutlook.MAX_EARLIER_SCHEMES
-                && books.outlook().unpaidWork(wanted) == UnpaidWork.PAID_BESIDE) {
+        if (books.schemes().replacedCount() == ActiveSchemes.MAX_REPLACED
+                && books.schemes().unpaidWork(wanted) == UnpaidWork.PAID_BESIDE) {
             throw new ConfigurationException(
                     "payout",
-                    "would be another scheme while " + PayoutOutlook.MAX_EARLIER_SCHEMES
+                    "would be another scheme while " + ActiveSchemes.MAX_REPLACED
                             + " earlier ones have work that is not paid for",
                     "Keep the last terms until more blocks are mature");
         }

@@ -129,15 +129,15 @@ class TermsChangeTest {
     void anEarlierSchemeLeavesWhenItsSharesArePaidFor(String terms) {
         rig.change(terms);
         rig.share("A", 300);
-        assertThat(rig.books.outlook().unpaidWork(PayoutTerms.of("solo"))).isEqualTo(UnpaidWork.PAID_BESIDE);
+        assertThat(rig.books.schemes().unpaidWork(PayoutTerms.of("solo"))).isEqualTo(UnpaidWork.PAID_BESIDE);
         rig.change("solo:direct=no");
-        assertThat(rig.books.outlook().earlierSchemes()).isEqualTo(1);
+        assertThat(rig.books.schemes().replacedCount()).isEqualTo(1);
         block("B", 200);
         assertThat(owed()).isEqualTo(Map.of("A", 600_000L, "B", 400_000L));
         rig.share("B", 500);
         block("B", 1);
         rig.job(NetworkBits.ofWork(NETWORK_WORK), VALUE);
-        assertThat(rig.books.outlook().earlierSchemes()).isZero();
+        assertThat(rig.books.schemes().replacedCount()).isZero();
         assertThat(owed()).isEqualTo(Map.of("A", 600_000L, "B", 1_400_000L));
     }
 
@@ -173,20 +173,20 @@ class TermsChangeTest {
         rig.change("tides:direct=no");
         block("B", 100);
         assertThat(owed()).isEqualTo(Map.of("pool:fee", VALUE, "A", 800_000L, "B", 200_000L));
-        assertThat(rig.books.outlook().earlierSchemes()).isZero();
+        assertThat(rig.books.schemes().replacedCount()).isZero();
     }
 
     @Test
     void aSchemeWithoutUnpaidSharesEndsAtOnce() {
         rig.change("prop");
         block("A", 100);
-        assertThat(rig.books.outlook().unpaidWork(PayoutTerms.of("solo"))).isEqualTo(UnpaidWork.NONE);
+        assertThat(rig.books.schemes().unpaidWork(PayoutTerms.of("solo"))).isEqualTo(UnpaidWork.NONE);
         rig.change("solo");
-        assertThat(rig.books.outlook().direct()).isEqualTo(DirectPayment.OWNER);
+        assertThat(rig.books.schemes().direct()).isEqualTo(DirectPayment.OWNER);
         rig.change("prop");
         rig.share("A", 100);
         rig.change("solo");
-        assertThat(rig.books.outlook().direct()).isEqualTo(DirectPayment.BY_WEIGHT);
+        assertThat(rig.books.schemes().direct()).isEqualTo(DirectPayment.BY_WEIGHT);
     }
 
     /** The price of a share leaves fee and donation in the reserve; of a block the donation is paid at once. */
@@ -244,7 +244,7 @@ class TermsChangeTest {
         rig.block(Status.MATURE, open, "BC1A", VALUE);
         block("BC1A", 1);
         assertThat(owed()).isEqualTo(Map.of("bc1a", 2 * VALUE));
-        assertThat(rig.books.outlook().forecast().byAccount()).containsOnlyKeys(rig.account("bc1a"));
+        assertThat(rig.books.forecast().byAccount()).containsOnlyKeys(rig.account("bc1a"));
         assertThat(rig.replayed().state()).isEqualTo(rig.books.state());
         assertThat(OfflineLedger.explain(rig.journal, null, AccountingRig.hash(blocks))
                         .orElseThrow()
