@@ -11,6 +11,7 @@ import io.otedama.spi.ShareRecord;
 import io.otedama.spi.StoredRound;
 import io.otedama.spi.TargetRecord;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,6 @@ public final class RoundRows {
     private long startMillis;
     private boolean begun;
     private boolean cutsWhenFound;
-    private int dead;
 
     private final Set<Hash256> matured = RecentMap.set(MAX_DEAD);
 
@@ -69,11 +69,10 @@ public final class RoundRows {
     void write(StateWriter out) {
         out.putLong(firstSequence).putLong(startMillis).putBoolean(begun).putBoolean(cutsWhenFound);
         open.write(out);
-        out.putInt(cuts.size());
-        for (Cut cut : cuts.values()) {
+        out.putAll(cuts.values(), cut -> {
             out.putHash(cut.hash).putBoolean(cut.inChain).putBoolean(cut.isFinal);
             cut.part.write(out);
-        }
+        });
         out.putAll(matured, out::putHash);
     }
 
@@ -90,7 +89,6 @@ public final class RoundRows {
             cut.isFinal = in.getBoolean();
             cut.part.read(in);
             cuts.put(cut.hash, cut);
-            dead += cut.inChain ? 0 : 1;
         }
         matured.addAll(in.getList(in::getHash));
     }
@@ -145,7 +143,6 @@ public final class RoundRows {
         Cut cut = cuts.get(found);
         if (cut != null && cut.inChain) {
             cut.inChain = false;
-            dead++;
             forgetDead();
             finish();
         }
@@ -169,17 +166,14 @@ public final class RoundRows {
         if (cut == null) {
             cut = cut(found, record);
         }
-        if (!cut.inChain) {
-            cut.inChain = true;
-            dead--;
-        }
+        cut.inChain = true;
         return cut;
     }
 
     private Cut cut(Hash256 found, RecordView record) {
         Cut cut = new Cut(found, open.take(record));
         cuts.put(found, cut);
-        dead++;
+
         forgetDead();
         return cut;
     }
@@ -200,27 +194,18 @@ public final class RoundRows {
         for (Cut cut : before) {
             last.part.addAll(cut.part);
             cuts.remove(cut.hash);
-            dead--;
         }
     }
 
     private void forgetDead() {
-        while (dead > MAX_DEAD) {
-            Cut oldest = null;
-            RoundPart next = open;
-            for (Cut cut : cuts.values()) {
-                if (oldest != null) {
-                    next = cut.part;
-                    break;
-                }
-                oldest = cut.inChain ? null : cut;
+        while (cuts.values().stream().filter(cut -> !cut.inChain).count() > MAX_DEAD) {
+            Iterator<Cut> all = cuts.values().iterator();
+            Cut oldest = all.next();
+            while (oldest.inChain) {
+                oldest = all.next();
             }
-            if (oldest == null) {
-                return;
-            }
-            next.addAll(oldest.part);
-            cuts.remove(oldest.hash);
-            dead--;
+            all.remove();
+            (all.hasNext() ? all.next().part : open).addAll(oldest.part);
         }
     }
 

@@ -56,7 +56,6 @@ public final class StoreProjection {
     private int accountsKnown;
 
     private ByteBuffer last = LittleEndian.bytes(INITIAL_RECORD_BYTES);
-    private int lastLength;
 
     public StoreProjection(JournalSource journal) {
         books = new Accounting(journal, this::onPosting);
@@ -99,9 +98,8 @@ public final class StoreProjection {
     }
 
     private void remember(RecordView record) {
-        lastLength = record.length();
-        if (lastLength > last.capacity()) {
-            last = LittleEndian.bytes(lastLength);
+        if (record.length() > last.capacity()) {
+            last = LittleEndian.bytes(record.length());
         }
         record.copyTo(last, 0, record.sequence());
     }
@@ -151,31 +149,28 @@ public final class StoreProjection {
 
     /** Position behind the last record taken. */
     public StorePosition position() {
-        return books.lastSequence() == after.sequence() ? after : position(true);
+        return books.lastSequence() == after.sequence() ? after : position(lastRecord(), true);
+    }
+
+    /** Of no length before the first. */
+    private RecordView lastRecord() {
+        return new RecordView().wrap(last, 0);
     }
 
     /** A journal may cut the hash of a share while a store stands there: it is not part of the position, but was in older versions. */
-    private StorePosition position(boolean cutsHash) {
-        byte[] bytes = new byte[lastLength];
-        last.get(0, bytes);
-        return position(books.lastSequence(), bytes, cutsHash);
-    }
-
-    private static StorePosition position(long sequence, byte[] record, boolean cutsHash) {
-        ShareRecord share = new ShareRecord();
-        share.wrap(ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN), 0);
-        if (cutsHash && share.type() == RecordType.SHARE) {
-            share.cutHash();
+    private static StorePosition position(RecordView record, boolean cutsHash) {
+        byte[] bytes = new byte[record.length()];
+        ByteBuffer copy = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        record.copyTo(copy, 0, record.sequence());
+        if (cutsHash && record.type() == RecordType.SHARE) {
+            ((ShareRecord) new ShareRecord().wrap(copy, 0)).cutHash();
         }
-        return new StorePosition(sequence, LedgerSnapshot.digest(record));
+        return new StorePosition(record.sequence(), LedgerSnapshot.digest(bytes));
     }
 
     /** Whether a store stands behind this very record, and not behind one of another journal. */
     public static boolean isBehind(RecordView record, StorePosition stored) {
-        byte[] bytes = new byte[record.length()];
-        record.copyTo(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN), 0, record.sequence());
-        return stored.equals(position(record.sequence(), bytes, false))
-                || stored.equals(position(record.sequence(), bytes, true));
+        return stored.equals(position(record, true)) || stored.equals(position(record, false));
     }
 
     /** All of it as of {@link #position}, behind a batch; for {@link #restore}. */
@@ -219,9 +214,7 @@ public final class StoreProjection {
 
     /** Whether a store at that position has taken the same records. */
     public boolean isAt(StorePosition stored) {
-        return lastLength == 0
-                ? stored.equals(StorePosition.NONE)
-                : stored.equals(position(true)) || stored.equals(position(false));
+        return lastRecord().length() == 0 ? stored.equals(StorePosition.NONE) : isBehind(lastRecord(), stored);
     }
 
     /**
