@@ -173,7 +173,6 @@ public final class RoundRows {
     private Cut cut(Hash256 found, RecordView record) {
         Cut cut = new Cut(found, open.take(record));
         cuts.put(found, cut);
-
         forgetDead();
         return cut;
     }

@@ -43,6 +43,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -55,7 +56,7 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
     private static final Logger LOG = LoggerFactory.getLogger(PaymentLedger.class);
 
     /** How long the pipeline may take. */
-    static final long WAIT_MS = 10_000;
+    static final long WAIT_MS = Answers.WAIT_MS;
 
     /** By how much the clocks of wallet and pool may differ, where the wallet does not tell in which blocks its transactions are. */
     private static final Duration CLOCK_SLACK = Duration.ofHours(1);
@@ -241,28 +242,26 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         if (isShortened()) {
             return journal().firstTipHeight();
         }
-        return ask(books -> books.blocks().list().stream()
-                .mapToInt(BlockBook.Entry::height)
-                .min()
-                .orElse(0));
+        return blocks().mapToInt(BlockBook.Entry::height).min().orElse(0);
     }
 
     /** The newest block of the chain that the books or their journal know; one that was orphaned is not waited for. */
     KnownBlock newestBlock() {
-        KnownBlock found = ask(books -> books.blocks().list().stream()
-                .filter(block ->
+        KnownBlock found = blocks().filter(block ->
                         block.status() == BlockRecord.Status.IN_CHAIN || block.status() == BlockRecord.Status.MATURE)
                 .map(block -> new KnownBlock(block.hash(), block.height()))
-                .reduce(KnownBlock.NONE, KnownBlock::higher));
+                .reduce(KnownBlock.NONE, KnownBlock::higher);
         return hasJobs() ? found.higher(journal().newestTip(ask(Accounting::lastSequence))) : found;
     }
 
     /** Height of the highest block that the books know, whatever became of it; 0 when there is none. */
     int highestFound() {
-        return ask(books -> books.blocks().list().stream()
-                .mapToInt(BlockBook.Entry::height)
-                .max()
-                .orElse(0));
+        return blocks().mapToInt(BlockBook.Entry::height).max().orElse(0);
+    }
+
+    /** Of a copy: shares do not wait while it is looked through. */
+    private Stream<BlockBook.Entry> blocks() {
+        return ask(books -> books.blocks().list()).stream();
     }
 
     /** Else nothing but its blocks says how high the chain is. */
@@ -349,16 +348,14 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
 
     /** The latest that the books call mature, the lowest first: older ones no reorganisation reaches. */
     List<BlockBook.Entry> matureBlocks() {
-        List<BlockBook.Entry> mature = ask(books -> books.blocks().list().stream()
-                .filter(block -> block.status() == BlockRecord.Status.MATURE)
+        List<BlockBook.Entry> mature = blocks().filter(block -> block.status() == BlockRecord.Status.MATURE)
                 .sorted(Comparator.comparingInt(BlockBook.Entry::height))
-                .toList());
+                .toList();
         return mature.subList(Math.max(0, mature.size() - MATURE_WATCHED), mature.size());
     }
 
     boolean hasMatureBlockAbove(int height) {
-        return ask(books -> books.blocks().list().stream()
-                .anyMatch(block -> block.status() == BlockRecord.Status.MATURE && block.height() > height));
+        return blocks().anyMatch(block -> block.status() == BlockRecord.Status.MATURE && block.height() > height);
     }
 
     /** Reads the journal: may take a while. */
