@@ -16,12 +16,7 @@ public final class MerkleTree {
         if (leaves.isEmpty()) {
             throw new IllegalArgumentException("a merkle tree needs at least one leaf");
         }
-        Sha256d sha = new Sha256d();
-        List<Hash256> level = leaves;
-        while (level.size() > 1) {
-            level = pairUp(level, sha);
-        }
-        return level.get(0);
+        return fold(leaves.get(0), coinbaseBranch(leaves.subList(1, leaves.size())));
     }
 
     /**

@@ -9,7 +9,9 @@ import io.otedama.chain.MerkleTree;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
+import io.otedama.job.Solution;
 import io.otedama.pow.PowHasher;
+import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -18,7 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What a daemon asks of an AuxPoW, in its order and its words. A daemon itself only says no; its own log has the reason. Pure.
+ * Makes an AuxPoW, and asks of it what a daemon asks, in its order and its words. A daemon itself only says no; its own log has the reason. Pure.
  *
  * <pre>
  *   coinbase ‖ hash 32, never read ‖ n, branch, index ‖ m, branch in the merged tree, slot ‖ parent header 80
@@ -41,18 +43,18 @@ public final class AuxPowRules {
     private final int length;
 
     private AuxPowRules(byte[] bytes, int offset) {
-        ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(offset);
+
         RawTransaction coinbase = coinbase(bytes, offset);
         byte[] stripped = coinbase.withoutWitness();
         ByteBuffer body = coinbase.body();
         if (stripped.length != coinbase.length() || CompactSize.read(body) == 0) {
             throw new IllegalArgumentException("the parent's coinbase has no input, or a witness");
         }
-        skip(body, Hash256.BYTES + Integer.BYTES);
-        this.script = take(body, CompactSize.read(body));
+        take(body, Hash256.BYTES + Integer.BYTES);
+        this.script = take(body, (int) CompactSize.read(body));
         this.coinbaseId = Sha256d.of(stripped);
-        skip(in, coinbase.length());
-        skip(in, Hash256.BYTES);
+        ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(offset + coinbase.length());
+        take(in, Hash256.BYTES);
         this.coinbaseBranch = branch(in);
         this.coinbaseIndex = in.getInt();
         this.treeBranch = branch(in);
@@ -88,6 +90,25 @@ public final class AuxPowRules {
      */
     public static int length(byte[] bytes, int offset) {
         return read(bytes, offset).length;
+    }
+
+    /** The proof that a header of the pool's chain solves a block of another one. */
+    static byte[] proof(Solution solution, MergedJob.Child child) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream(1024);
+        out.writeBytes(solution.coinbase());
+        out.writeBytes(Hash256.ZERO.toBytes()); // was the header's hash once; no daemon reads it
+        writeBranch(out, solution.job().merkleBranch(), 0);
+        writeBranch(out, child.branch(), child.slot());
+        out.writeBytes(solution.header());
+        return out.toByteArray();
+    }
+
+    private static void writeBranch(ByteArrayOutputStream out, List<Hash256> branch, int index) {
+        CompactSize.write(out, branch.size());
+        branch.forEach(node -> out.writeBytes(node.toBytes()));
+        for (int shift = 0; shift < Integer.SIZE; shift += 8) {
+            out.write(index >>> shift);
+        }
     }
 
     private static AuxPowRules read(byte[] bytes, int offset) {
@@ -178,18 +199,9 @@ public final class AuxPowRules {
         return nodes;
     }
 
-    private static byte[] take(ByteBuffer in, long count) {
-        int from = in.position();
-        skip(in, count);
-        byte[] taken = new byte[in.position() - from];
-        in.get(from, taken);
+    private static byte[] take(ByteBuffer in, int count) {
+        byte[] taken = new byte[count];
+        in.get(taken);
         return taken;
-    }
-
-    private static void skip(ByteBuffer in, long count) {
-        if (count < 0 || count > in.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        in.position(in.position() + (int) count);
     }
 }

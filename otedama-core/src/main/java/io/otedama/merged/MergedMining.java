@@ -137,7 +137,7 @@ public final class MergedMining implements AutoCloseable {
         if (!child.target().isMetBy(pow, 0)) {
             return;
         }
-        byte[] proof = AuxPow.of(solution, child);
+        byte[] proof = AuxPowRules.proof(solution, child);
         String fault = AuxPowRules.fault(proof, work.hash(), work.chainId(), child.target(), hasher);
         if (!fault.isEmpty()) {
             blocks.get(child.chain()).spoilt(work, fault);
