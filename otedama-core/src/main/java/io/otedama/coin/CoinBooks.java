@@ -30,6 +30,7 @@ import io.otedama.spi.TargetRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,13 +137,14 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
             opening.add(terms);
         }
         books.refusals().forEach(this::warn);
-        unpayable.warning().ifPresent(this::warn);
-        unfollowed.warning().ifPresent(this::warn);
+        Stream.of(unpayable.health(), unfollowed.health(now))
+                .filter(Objects::nonNull)
+                .forEach(found -> warn(found.detail()));
         TermsChange.describe(books, coin.terms(), coin.chain())
                 .ifPresent(change -> LOG.info("{}", coin.sentence("payout terms: " + change)));
         List<BlockBook.Entry> known = books.blocks().list();
         known.forEach(entry -> blocks.put(entry.hash(), entry.status()));
-        follow(tracker, known);
+        watch(known);
     }
 
     private void warn(String text) {
@@ -246,7 +249,18 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
 
     private CompletableFuture<Long> publish(long epochMillis, TrackedBlock block, Status status, int confirmations) {
         blocks.put(block.hash(), status);
-        return gate.publish(record(epochMillis, block, status, confirmations));
+        return gate.publish(new BlockRecord()
+                .encode(
+                        LittleEndian.bytes(BlockRecord.BYTES),
+                        epochMillis,
+                        status,
+                        block.height(),
+                        block.hash(),
+                        block.jobNumber(),
+                        block.workerId(),
+                        confirmations,
+                        block.coinbaseValue(),
+                        block.splitId()));
     }
 
     /** Blocks that are or were in one of these states; a pass over all of them. */
@@ -310,23 +324,8 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         SafeClose.close(payouts);
     }
 
-    private static BlockRecord record(long epochMillis, TrackedBlock block, Status status, int confirmations) {
-        return new BlockRecord()
-                .encode(
-                        LittleEndian.bytes(BlockRecord.BYTES),
-                        epochMillis,
-                        status,
-                        block.height(),
-                        block.hash(),
-                        block.jobNumber(),
-                        block.workerId(),
-                        confirmations,
-                        block.coinbaseValue(),
-                        block.splitId());
-    }
-
     /** Goes on with those that the chain may still judge otherwise than it did: an orphan may have come back while the pool was away. */
-    private static void follow(BlockTracker tracker, List<BlockBook.Entry> known) {
+    private void watch(List<BlockBook.Entry> known) {
         int newest = known.stream().mapToInt(BlockBook.Entry::height).max().orElse(0);
         for (BlockBook.Entry entry : known) {
             if (entry.status() != Status.MATURE || entry.height() > newest - BlockTracker.FORGET_DEPTH) {

@@ -24,8 +24,6 @@ public final class JournalStarts {
 
     private final Deque<Start> newestFirst = new ArrayDeque<>();
 
-    public JournalStarts() {}
-
     static JournalStarts of(JournalSource journal) {
         JournalStarts starts = new JournalStarts();
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
@@ -41,7 +39,7 @@ public final class JournalStarts {
         if (newestFirst.isEmpty()) { // its BOOT may have been deleted
             newestFirst.push(new Start(0, record.epochMillis()));
         }
-        Start now = newest();
+        Start now = newestFirst.getFirst();
         if (record.type() == RecordType.BOOT) {
             now.end(record.sequence() - 1);
             newestFirst.push(
@@ -50,11 +48,6 @@ public final class JournalStarts {
             JobRecord job = (JobRecord) new JobRecord().wrap(record);
             now.jobs.put(job.jobNumber(), new Job(job.height(), job.sequence()));
         }
-    }
-
-    /** Once there was a record. */
-    public Start newest() {
-        return newestFirst.getFirst();
     }
 
     /** The newest of these. */

@@ -4,7 +4,6 @@ import io.otedama.accounting.Accounting;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.spi.ComponentHealth;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -28,28 +27,20 @@ record UnfollowedPayments(int count, long sinceMillis) {
         return new UnfollowedPayments(open.size(), since);
     }
 
-    Optional<String> warning() {
-        return count == 0 ? Optional.empty() : Optional.of(toString());
-    }
-
     /** Degraded when one has waited for longer than a payment should take; null when there are none. */
     @Nullable
     ComponentHealth health(long nowMillis) {
         if (count == 0) {
             return null;
         }
+        String detail = "payments under way that no wallet follows: " + count
+                + ". If a node forgets one, nobody sends it again. Name the"
+                + " wallet that made them until they are final, or stop the pool and use payout run";
         return nowMillis - sinceMillis > USUAL_MILLIS
-                ? ComponentHealth.degraded("payments", toString())
+                ? ComponentHealth.degraded("payments", detail)
                         .because(
                                 "no wallet follows payments that are under way",
                                 "Name the wallet that made them until they are final, or stop the pool and use payout run.")
-                : ComponentHealth.up("payments", toString());
-    }
-
-    @Override
-    public String toString() {
-        return "payments under way that no wallet follows: " + count
-                + ". If a node forgets one, nobody sends it again. Name the"
-                + " wallet that made them until they are final, or stop the pool and use payout run";
+                : ComponentHealth.up("payments", detail);
     }
 }

@@ -9,7 +9,6 @@ import io.otedama.ledger.Bucket;
 import io.otedama.spi.ComponentHealth;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,19 +38,11 @@ record UnpayableAccounts(List<String> shown, int count) {
         return new UnpayableAccounts(List.copyOf(shown), count);
     }
 
-    Optional<String> warning() {
-        return count == 0 ? Optional.empty() : Optional.of(toString());
-    }
-
     /** Null when everybody can be paid. No alarm: the pool does what it should, and only the operator can do more. */
     @Nullable
     ComponentHealth health() {
-        return count == 0 ? null : ComponentHealth.up("accounts", toString()).with("unpayable", count);
-    }
-
-    @Override
-    public String toString() {
-        return count + " accounts are owed money and are no addresses that can be paid; it is kept for them: "
+        String detail = count + " accounts are owed money and are no addresses that can be paid; it is kept for them: "
                 + String.join(", ", shown) + (count > shown.size() ? ", …" : "");
+        return count == 0 ? null : ComponentHealth.up("accounts", detail).with("unpayable", count);
     }
 }
