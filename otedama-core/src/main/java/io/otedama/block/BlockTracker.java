@@ -92,8 +92,8 @@ public final class BlockTracker implements AutoCloseable {
         if (reorg) {
             recheckAll.set(true);
         }
-        if (first && !thread.isShutdown()) { // a pool that restarts often must not forget to look
-            thread.execute(this::guardedRound);
+        if (first) { // a pool that restarts often must not forget to look
+            Threads.offer(thread, this::guardedRound);
         }
     }
 

@@ -285,17 +285,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
     }
 
     private int addressByte(String key, String text) {
-        return text.startsWith("0x") && text.length() <= 4
-                ? parse(key, hexToDecimal(text), 0, 255)
-                : parse(key, text, 0, 255);
-    }
-
-    private static String hexToDecimal(String text) {
-        try {
-            return Integer.toString(Integer.parseInt(text.substring(2), 16));
-        } catch (NumberFormatException e) {
-            return text;
-        }
+        return text.matches("0x\\p{XDigit}{1,2}") ? Integer.decode(text) : parse(key, text, 0, 255);
     }
 
     private int number(String key, int min, int max, int usual) {
