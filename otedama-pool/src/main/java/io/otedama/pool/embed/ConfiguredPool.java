@@ -132,7 +132,7 @@ public final class ConfiguredPool implements AutoCloseable {
         /**
          * Reads the settings, and opens the data directory and the plug-ins. A machine of a group opens them later.
          *
-         * @throws ConfigurationException with every mistake, each under its key
+         * @throws io.otedama.error.ConfigurationException with every mistake, each under its key
          * @throws PoolException when the data directory is in use or damaged, or a plug-in cannot be opened
          */
         public ConfiguredPool build() {
@@ -145,7 +145,7 @@ public final class ConfiguredPool implements AutoCloseable {
      * Returns when miners can connect, or when this machine follows its group. From then on the pool keeps the process alive, until it is closed
      * or fails. A start that fails leaves nothing open.
      *
-     * @throws ConfigurationException when a setting does not fit the daemon's chain
+     * @throws io.otedama.error.ConfigurationException when a setting does not fit the daemon's chain
      * @throws PoolException when no daemon gave work in time, a port is taken, or the start was interrupted or closed
      * @throws IllegalStateException when it was started or closed before
      */
