@@ -8,8 +8,8 @@
  * <pre>
  *   Sha256dProofOfWork, ScryptProofOfWork; DigiByte's SkeinProofOfWork and OdoProofOfWork, which has an OdoCipher for each key
  *   ChainedProofOfWork  X11 and qubit: one Hash512 after the other, most of which are a PaddedHash
- *   ScryptHasher      one header at a time   ScryptFrame -> ScryptMix -> ScryptFrame
- *   WideScryptHasher  several at once        a ScryptFrame each, around one VectorScryptMix (in src/vector), if there is one
+ *   ScryptHasher        one header at a time: ScryptFrame -> ScryptMix -> ScryptFrame
+ *                       several at once: a ScryptFrame each, around one VectorScryptMix (in src/vector), if there is one
  * </pre>
  */
 @NullMarked
