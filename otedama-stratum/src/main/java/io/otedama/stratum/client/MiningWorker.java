@@ -29,8 +29,8 @@ final class MiningWorker implements Runnable {
     private final int index;
     private final int threads;
     private final long nonceSpan;
-    private byte[][] headers = new byte[0][];
-    private byte[][] hashes = new byte[0][];
+    private final byte[][] headers;
+    private final byte[][] hashes;
 
     private long nextExtranonce2;
     private int nextVersionBits;
@@ -43,6 +43,8 @@ final class MiningWorker implements Runnable {
         this.threads = settings.threads;
         this.nonceSpan = settings.nonceSpan;
         this.hasher = settings.proofOfWork.newHasher();
+        this.headers = new byte[hasher.lanes()][BlockHeader.BYTES];
+        this.hashes = new byte[hasher.lanes()][Hash256.BYTES];
         this.throttle = throttle;
         this.index = index;
     }
@@ -123,11 +125,7 @@ final class MiningWorker implements Runnable {
 
     /** Headers with the next nonces of this thread, as many as are hashed at once. */
     private int lay(WorkUnit unit, long first) {
-        int lanes = hasher.lanes();
-        if (headers.length != lanes) {
-            headers = new byte[lanes][BlockHeader.BYTES];
-            hashes = new byte[lanes][Hash256.BYTES];
-        }
+        int lanes = headers.length;
         for (int i = 0; i < lanes; i++) {
             unit.nonce((int) (first + (long) i * threads));
             System.arraycopy(unit.header(), 0, headers[i], 0, BlockHeader.BYTES);

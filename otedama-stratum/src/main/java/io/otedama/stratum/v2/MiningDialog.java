@@ -3,6 +3,7 @@ package io.otedama.stratum.v2;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.job.WideCoinbase;
+import io.otedama.security.AddressVerdict;
 import io.otedama.security.GuardedWorker;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.MinerSession;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages of a miner or a proxy: opens, changes and closes its channels, and passes the others on. Event loop only. */
 final class MiningDialog implements Dialog {
+    private static final String POOL_FULL = "pool-takes-no-more-channels";
     private static final String WORKER_BANNED = "worker-banned";
     private static final String COINBASE_TOO_LARGE = "coinbase-too-large-for-firmware";
 
@@ -167,14 +169,17 @@ final class MiningDialog implements Dialog {
         }
 
         MiningChannel channel = new MiningChannel(channels.nextId(), extended, ownWork, connection);
-        String refusal = loop.gate.enter(connection.address());
-        if (refusal != null) {
-            return refuse(requestId, refusal);
+        AddressVerdict verdict = loop.gate.enter(connection.address());
+        if (verdict != AddressVerdict.ADMITTED) {
+            return refuse(
+                    requestId,
+                    verdict == AddressVerdict.ADDRESS_FULL ? "too-many-channels-from-this-address" : POOL_FULL);
         }
-        MinerSession session = loop.lane().connect(channel, connection.port());
+        boolean inTime = loop.terms().guard().admitChannel(connection.address());
+        MinerSession session = inTime ? loop.lane().connect(channel, connection.port()) : null;
         if (session == null) {
             loop.gate.leave(connection.address());
-            return refuse(requestId, ChannelGate.POOL_FULL);
+            return refuse(requestId, inTime ? POOL_FULL : "channels-opened-too-fast");
         }
         PeerGuard.Login login = connection.guard().login(session, user, "");
         if (!(login instanceof PeerGuard.Admitted admitted)) {

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.otedama.session.ShareSubmission;
 import io.otedama.stratum.loop.MinerLoop;
 import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.v2.frame.FrameBuffers;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import java.util.function.Function;
@@ -13,7 +14,13 @@ final class V2Loop extends MinerLoop<V2Job> {
     final Sv2Settings settings;
     final JobTokens tokens;
     final DeclarationWorkers declarations;
-    final ChannelGate gate;
+
+    /**
+     * Places for channels, by address and in all. To the engine a channel is a session with an extranonce of its own, and a connection may
+     * carry many: the limits on connections would bound neither the memory that one address takes nor the extranonces that it uses up.
+     */
+    final ConnectionGate gate;
+
     final FrameBuffers buffers = new FrameBuffers();
     final FrameWriter writer = new FrameWriter();
     final ShareSubmission submission = new ShareSubmission();
@@ -25,7 +32,7 @@ final class V2Loop extends MinerLoop<V2Job> {
             Sv2Settings settings,
             JobTokens tokens,
             DeclarationWorkers declarations,
-            ChannelGate gate) {
+            ConnectionGate gate) {
         super(eventLoop, terms);
         this.tokens = tokens;
         this.declarations = declarations;
@@ -37,7 +44,7 @@ final class V2Loop extends MinerLoop<V2Job> {
     static Function<EventLoop, V2Loop> factory(ServerTerms terms, Sv2Settings settings) {
         JobTokens tokens = new JobTokens(terms.clock());
         DeclarationWorkers declarations = new DeclarationWorkers();
-        ChannelGate gate = new ChannelGate(terms, settings);
+        ConnectionGate gate = terms.gate().inside(settings.maxChannelsPerAddress(), settings.maxChannelsInAll());
         return eventLoop -> new V2Loop(eventLoop, terms, settings, tokens, declarations, gate);
     }
 }

@@ -80,12 +80,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         }
         ChannelRequest wanted = new ChannelRequest(nominalHashRate, maxTarget);
         demand = wanted;
-        life().onLoop(() -> {
-            ChannelDialog channel = opened();
-            if (channel != null) {
-                channel.update(wanted);
-            }
-        });
+        ifOpen(channel -> channel.update(wanted));
     }
 
     /**
@@ -128,10 +123,14 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         if (!Device.isSendable(reasonCode)) {
             throw new IllegalArgumentException("a reason has at most 255 bytes and no control characters");
         }
+        ifOpen(channel -> channel.leave(reasonCode));
+    }
+
+    private void ifOpen(Consumer<ChannelDialog> task) {
         life().onLoop(() -> {
             ChannelDialog channel = opened();
             if (channel != null) {
-                channel.leave(reasonCode);
+                task.accept(channel);
             }
         });
     }
