@@ -102,8 +102,7 @@ class TidyTest {
                     "SetCustomMiningJob",
                     "SetupConnection",
                     "add",
-                    "encode",
-                    "submit"));
+                    "encode"));
 
     private static final SourceTree TREE = SourceTree.ofRepository();
     private static final List<JavaSource> MAIN = TREE.main();
