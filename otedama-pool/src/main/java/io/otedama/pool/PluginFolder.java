@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.jar.JarFile;
 
 /**
@@ -31,9 +32,16 @@ public final class PluginFolder {
                 .getCodeSource()
                 .getLocation()
                 .toURI());
-        for (Path plugin : jarsIn(jar.resolveSibling(FOLDER))) {
+        addJars(jar.resolveSibling(FOLDER), machine::appendToSystemClassLoaderSearch);
+    }
+
+    /** Java leaves the property as it was, and the processes of {@code demo --members} are started with it. */
+    static void addJars(Path folder, Consumer<JarFile> classLoader) {
+        for (Path plugin : jarsIn(folder)) {
             try {
-                machine.appendToSystemClassLoaderSearch(new JarFile(plugin.toFile()));
+                classLoader.accept(new JarFile(plugin.toFile()));
+                System.setProperty(
+                        "java.class.path", System.getProperty("java.class.path") + File.pathSeparator + plugin);
             } catch (IOException e) {
                 say(unreadable(plugin, e));
             }
