@@ -44,49 +44,58 @@ final class RemoteJournal implements JournalDisk {
     @Override
     public JournalFile open(String name, boolean writable) throws IOException {
         long size = ask(Kind.SIZE, 0, name).getLong();
-        return new JournalFile() {
+        return new RemoteFile(name, size);
+    }
 
-            @Override
-            public int read(ByteBuffer target, long position) throws IOException {
-                int before = target.remaining();
-                long at = position;
-                while (target.hasRemaining()) {
-                    ByteBuffer bytes = ask(Kind.BYTES, at, name);
-                    if (!bytes.hasRemaining()) {
-                        break;
-                    }
-                    bytes.limit(Math.min(bytes.limit(), bytes.position() + target.remaining()));
-                    at += bytes.remaining();
-                    target.put(bytes);
+    private final class RemoteFile implements JournalFile {
+        private final String name;
+        private final long size;
+
+        private RemoteFile(String name, long size) {
+            this.name = name;
+            this.size = size;
+        }
+
+        @Override
+        public int read(ByteBuffer target, long position) throws IOException {
+            int before = target.remaining();
+            long at = position;
+            while (target.hasRemaining()) {
+                ByteBuffer bytes = ask(Kind.BYTES, at, name);
+                if (!bytes.hasRemaining()) {
+                    break;
                 }
-                return before - target.remaining();
+                bytes.limit(Math.min(bytes.limit(), bytes.position() + target.remaining()));
+                at += bytes.remaining();
+                target.put(bytes);
             }
+            return before - target.remaining();
+        }
 
-            @Override
-            public long size() {
-                return size;
-            }
+        @Override
+        public long size() {
+            return size;
+        }
 
-            @Override
-            public void write(ByteBuffer bytes, long position) {
-                throw readOnly();
-            }
+        @Override
+        public void write(ByteBuffer bytes, long position) {
+            throw readOnly();
+        }
 
-            @Override
-            public void force() {
-                throw readOnly();
-            }
+        @Override
+        public void force() {
+            throw readOnly();
+        }
 
-            @Override
-            public void truncate(long length) {
-                throw readOnly();
-            }
+        @Override
+        public void truncate(long length) {
+            throw readOnly();
+        }
 
-            @Override
-            public void close() {
-                // the other member has closed it
-            }
-        };
+        @Override
+        public void close() {
+            // the other member has closed it
+        }
     }
 
     /** Its pool or its member writes there. */
