@@ -3,7 +3,6 @@ package io.otedama.gateway.notify;
 import io.otedama.PoolHealth;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +26,7 @@ public final class FollowerNotifier implements AutoCloseable {
     private final Supplier<PoolHealth> health;
     private final BooleanSupplier follows;
     private final ShareJournal journal;
-    private final List<NotifyTarget> targets;
+
     private final Outbox outbox;
     private final TroubleNews troubles;
     private final List<TargetQueue> queues;
@@ -47,12 +46,10 @@ public final class FollowerNotifier implements AutoCloseable {
         this.health = health;
         this.follows = follows;
         this.journal = journal;
-        this.targets = targets.stream().distinct().toList();
-        this.outbox = new Outbox(file, this.targets, journal.durableSequence());
+
+        this.outbox = new Outbox(file, targets, journal.durableSequence());
         this.troubles = new TroubleNews(outbox, System.currentTimeMillis());
-        this.queues = this.targets.stream()
-                .map(target -> new TargetQueue(target, outbox, Notifier.PAUSE, PoolClock.system()))
-                .toList();
+        this.queues = outbox.newQueues();
     }
 
     /** Also delivers what this machine has left over from the time when it led. */
@@ -73,9 +70,9 @@ public final class FollowerNotifier implements AutoCloseable {
         long last = journal.durableSequence();
         PoolHealth own = health.get();
         if (follows.getAsBoolean()) {
-            outbox.add(targets, troubles.look(own, List.of(), nowMillis), last, Set.of());
+            outbox.add(troubles.look(own, List.of(), nowMillis), last, Set.of());
         } else {
-            outbox.add(targets, troubles.look(own, nowMillis));
+            outbox.add(troubles.look(own, nowMillis));
             outbox.saveChanges();
         }
     }

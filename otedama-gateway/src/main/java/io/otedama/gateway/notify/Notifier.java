@@ -59,7 +59,7 @@ public final class Notifier implements AutoCloseable {
     public Notifier(Pool pool, ShareJournal journal, List<NotifyTarget> targets, Path file) {
         this.pool = pool;
         this.journal = journal;
-        this.targets = targets.stream().distinct().toList();
+        this.targets = List.copyOf(targets);
         this.file = file;
     }
 
@@ -76,12 +76,9 @@ public final class Notifier implements AutoCloseable {
                 .toList();
         PoolNews said = new PoolNews(pool, box, silences, System.currentTimeMillis());
         conduct = said;
-        for (NotifyTarget target : targets) {
-            TargetQueue queue = new TargetQueue(target, box, PAUSE, PoolClock.system());
-            queues.add(queue);
-            queue.start();
-        }
-        repeat(watcher, () -> box.add(targets, said.look(System.currentTimeMillis())));
+        queues.addAll(box.newQueues());
+        queues.forEach(TargetQueue::start);
+        repeat(watcher, () -> box.add(said.look(System.currentTimeMillis())));
         repeat(thread, () -> {
             box.saveChanges(); // also while the journal cannot be read
             try {
@@ -141,7 +138,7 @@ public final class Notifier implements AutoCloseable {
         blocksAndPayments = null;
         boolean good = false;
         try {
-            box.add(targets, records.read(), records.sequence(), records.sentPayments());
+            box.add(records.read(), records.sequence(), records.sentPayments());
             blocksAndPayments = records;
             good = true;
         } finally {

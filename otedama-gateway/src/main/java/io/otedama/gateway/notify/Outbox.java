@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.gateway.notify.News.Kind;
 import io.otedama.gateway.notify.TroubleNews.Told;
 import io.otedama.internal.WholeFile;
+import io.otedama.spi.PoolClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ final class Outbox {
     private static final long MAX_UNSAVED = 1_000_000;
 
     private final Path file;
+    private final List<NotifyTarget> targets;
     private final Map<String, Map<Kind, Digest>> waiting = new HashMap<>();
     private Set<String> sentPayments = Set.of();
     private List<Told> toldTroubles = List.of();
@@ -59,6 +61,7 @@ final class Outbox {
      */
     Outbox(Path file, Collection<NotifyTarget> targets, long sequence) {
         this.file = file;
+        this.targets = targets.stream().distinct().toList();
         this.sequence = sequence;
         Content content = read(file);
         if (content != null) {
@@ -95,6 +98,13 @@ final class Outbox {
         return target.form() + "-" + Integer.toHexString(all.hashCode());
     }
 
+    /** One for each target, not started yet. */
+    List<TargetQueue> newQueues() {
+        return targets.stream()
+                .map(target -> new TargetQueue(target, this, Notifier.PAUSE, PoolClock.system()))
+                .toList();
+    }
+
     /** The last record of the journal that was read. */
     synchronized long sequence() {
         return sequence;
@@ -116,18 +126,18 @@ final class Outbox {
     }
 
     /** Takes news of the journal and how far it was read for them, both or none. */
-    void add(Collection<NotifyTarget> targets, List<News> news, long readUpTo, Set<String> sent) {
+    void add(List<News> news, long readUpTo, Set<String> sent) {
         synchronized (this) {
             sequence = readUpTo;
             sentPayments = Set.copyOf(sent);
-            add(targets, news);
+            add(news);
             changed |= readUpTo - savedSequence >= MAX_UNSAVED;
         }
         saveChanges();
     }
 
     /** Takes news that the journal does not have. */
-    synchronized void add(Collection<NotifyTarget> targets, List<News> news) {
+    synchronized void add(List<News> news) {
         for (NotifyTarget target : targets) {
             Map<Kind, Digest> digests = of(target);
             news.stream()

@@ -42,9 +42,9 @@ class OutboxTest {
             List<News> storm = IntStream.range(i, i + 100)
                     .mapToObj(n -> news(Kind.ALARM, n))
                     .toList();
-            first.add(TARGETS, storm, 11 + i, Set.of());
+            first.add(storm, 11 + i, Set.of());
         }
-        first.add(TARGETS, List.of(news(Kind.BLOCK_FOUND, 7)), 10_011, Set.of());
+        first.add(List.of(news(Kind.BLOCK_FOUND, 7)), 10_011, Set.of());
 
         Outbox second = open(20_000);
         assertThat(second.sequence()).isEqualTo(10_011);
@@ -58,9 +58,9 @@ class OutboxTest {
     @Test
     void whatComesWhileAMessageIsUnderWayIsTheNextOne() {
         Outbox outbox = open(0);
-        outbox.add(TARGETS, List.of(news(Kind.BLOCK_FOUND, 1)), 1, Set.of());
+        outbox.add(List.of(news(Kind.BLOCK_FOUND, 1)), 1, Set.of());
         Digest underWay = outbox.next(ALL, kind -> true).orElseThrow();
-        outbox.add(TARGETS, List.of(news(Kind.BLOCK_FOUND, 2), news(Kind.BLOCK_FOUND, 3)), 2, Set.of());
+        outbox.add(List.of(news(Kind.BLOCK_FOUND, 2), news(Kind.BLOCK_FOUND, 3)), 2, Set.of());
         outbox.delivered(ALL, underWay);
 
         Digest next = outbox.next(ALL, kind -> true).orElseThrow();
@@ -76,7 +76,7 @@ class OutboxTest {
         Outbox outbox = open(0);
         for (long seconds : new long[] {300, 600}) {
             News silent = new News(Kind.WORKER_SILENT, seconds, "silent " + seconds, Map.of(PoolNews.SECONDS, seconds));
-            outbox.add(TARGETS, List.of(silent), 0, Set.of());
+            outbox.add(List.of(silent), 0, Set.of());
         }
 
         assertThat(outbox.next(ALL, kind -> true).orElseThrow().text()).isEqualTo("silent 600");
@@ -85,7 +85,7 @@ class OutboxTest {
 
     @Test
     void afterAnOlderJournalWasRestoredItsEndIsTheBegin() {
-        open(0).add(TARGETS, List.of(news(Kind.ALARM, 1)), 500, Set.of());
+        open(0).add(List.of(news(Kind.ALARM, 1)), 500, Set.of());
 
         assertThat(open(400).sequence()).isEqualTo(400);
     }
@@ -118,7 +118,7 @@ class OutboxTest {
         NotifyTarget payments = target("https://b.example", List.of("payments"), 0);
         List<NotifyTarget> targets = List.of(BLOCKS, payments);
         Outbox outbox = new Outbox(directory.resolve("notify.json"), targets, 0);
-        outbox.add(targets, List.of(news(Kind.BLOCK_FOUND, 1)), 1, Set.of());
+        outbox.add(List.of(news(Kind.BLOCK_FOUND, 1)), 1, Set.of());
 
         assertThat(outbox.next(BLOCKS, kind -> true)).isPresent();
         assertThat(outbox.next(payments, kind -> true)).isEmpty();

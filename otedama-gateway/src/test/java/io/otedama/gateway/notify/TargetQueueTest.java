@@ -49,7 +49,6 @@ class TargetQueueTest {
                 form, to, form == Form.TELEGRAM ? "1:a" : "", server, "pool@pool.example", List.of(), Duration.ZERO);
         outbox = new Outbox(directory.resolve("notify.json"), List.of(target), 0);
         outbox.add(
-                List.of(target),
                 List.of(new News(Kind.BLOCK_FOUND, 1, "poison", Map.of()), new News(Kind.ALARM, 2, "fire", Map.of())));
         queue = new TargetQueue(target, outbox, Notifier.PAUSE, clock);
     }
@@ -93,7 +92,7 @@ class TargetQueueTest {
         assertThat(queue.health().detail()).contains("put aside");
 
         receiver.answer(200);
-        outbox.add(List.of(target), List.of(new News(Kind.PAYMENT_SENT, 3, "paid", Map.of())));
+        outbox.add(List.of(new News(Kind.PAYMENT_SENT, 3, "paid", Map.of())));
         pass(1);
 
         assertThat(queue.health().status()).isEqualTo(Status.UP);
