@@ -12,7 +12,6 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ApiRouter;
 import io.otedama.gateway.http.ApiTerms;
 import io.otedama.gateway.http.ConnectionWatch;
-import io.otedama.gateway.http.CredentialCheck;
 import io.otedama.gateway.http.OriginRule;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
@@ -20,13 +19,11 @@ import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.http.RequestPools;
 import io.otedama.gateway.http.StaticPages;
-import io.otedama.gateway.route.BalanceRoutes;
 import io.otedama.gateway.route.ControlRoutes;
 import io.otedama.gateway.route.HealthProbe;
 import io.otedama.gateway.route.KeyRoutes;
 import io.otedama.gateway.route.LedgerRoutes;
 import io.otedama.gateway.route.MetaRoutes;
-import io.otedama.gateway.route.MinerCoinRoutes;
 import io.otedama.gateway.route.MinerRoutes;
 import io.otedama.gateway.route.OtherPoolsRoutes;
 import io.otedama.gateway.route.PayoutRoutes;
@@ -117,9 +114,7 @@ final class GatewayAssembly implements AutoCloseable {
         return new ApiTerms(
                 new AccessRule(config.access(), coins::known),
                 authenticator,
-                new CredentialCheck(
-                        authenticator,
-                        new FailureThrottle(clock, config.limits().refusedCredentials())),
+                new FailureThrottle(clock, config.limits().refusedCredentials()),
                 new GuardedRequests(pool).with(limit),
                 new OriginRule(config.origins()),
                 config.addresses(),
@@ -130,12 +125,10 @@ final class GatewayAssembly implements AutoCloseable {
         Stream<ApiRoute> routes = Stream.of(
                         new PoolRoutes(pool, views, coins).routes(),
                         new MinerRoutes(coins, views, new HistoryViews(pool, clock, samples)).routes(),
-                        new MinerCoinRoutes(coins).routes(),
                         new OtherPoolsRoutes(views, clock).routes(),
                         new ControlRoutes(pool).routes(),
                         new PayoutRoutes(coins).routes(),
-                        new BalanceRoutes(pool).routes(),
-                        new LedgerRoutes(coins).routes(),
+                        new LedgerRoutes(pool, coins).routes(),
                         new KeyRoutes(authenticator, coins, clock).routes(),
                         new MetaRoutes(coins, events, new HealthProbe(pool, clock), parts.metrics(), config.access())
                                 .routes())

@@ -26,10 +26,6 @@ final class RevokedTokens {
     /** When each would have expired, milliseconds since 1970, by id. */
     private final Map<String, Long> untilById;
 
-    RevokedTokens(@Nullable Path path, PoolClock clock) {
-        this(path, clock, MAX_TOKENS);
-    }
-
     RevokedTokens(@Nullable Path path, PoolClock clock, int maxTokens) {
         this.maxTokens = maxTokens;
         this.clock = clock;
@@ -73,9 +69,8 @@ final class RevokedTokens {
         long now = clock.epochMillis();
         untilById.values().removeIf(until -> until < now);
         if (untilById.size() >= maxTokens && !untilById.containsKey(id)) {
-            throw new PoolException(
-                    MAX_TOKENS + " tokens are revoked already: delete the token key and restart, then no"
-                            + " old token is good any more");
+            throw new PoolException(maxTokens + " tokens are revoked already: delete the token key and restart, then no"
+                    + " old token is good any more");
         }
         Long before = untilById.put(id, untilMillis);
         try {

@@ -79,7 +79,8 @@ public final class Tokens {
         this.issuer = issuer;
         this.audience = audience;
         this.key = loadOrMake(directory == null ? null : directory.resolve(KEY_FILE));
-        this.revoked = new RevokedTokens(directory == null ? null : directory.resolve(REVOKED_FILE), clock);
+        this.revoked = new RevokedTokens(
+                directory == null ? null : directory.resolve(REVOKED_FILE), clock, RevokedTokens.MAX_TOKENS);
         try {
             signer = new ECDSASigner(key);
             verifier = new ECDSAVerifier(key.toPublicJWK());
@@ -106,7 +107,7 @@ public final class Tokens {
         this.clock = clock;
         this.issuer = published.issuer;
         this.audience = published.audience;
-        this.revoked = new RevokedTokens(null, clock);
+        this.revoked = new RevokedTokens(null, clock, RevokedTokens.MAX_TOKENS);
         revoked.learn(published.revoked);
         signer = null;
         try {

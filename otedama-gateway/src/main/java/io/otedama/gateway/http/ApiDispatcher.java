@@ -54,7 +54,8 @@ final class ApiDispatcher {
                     route.need() == Permission.OPEN; // never told to come back later, nor kept waiting by others
             String credential = probe ? credentialOrNone(request) : credential(request);
             ProblemException tooOften = probe ? null : tooOften(address);
-            if (tooOften != null && (credential == null || !terms.credentials().isListed(credential))) {
+            if (tooOften != null
+                    && (credential == null || !terms.authenticator().isListed(credential))) {
                 throw tooOften;
             }
             if (!route.isRead()) {
@@ -177,11 +178,11 @@ final class ApiDispatcher {
 
     private Caller caller(Asked asked, ApiRoute route) {
         boolean probe = route.need() == Permission.OPEN;
-        if (asked.credential == null || (probe && !terms.credentials().isListed(asked.credential))) {
+        if (asked.credential == null || (probe && !terms.authenticator().isListed(asked.credential))) {
             return Caller.ANYBODY; // signatures of strangers would cost those who ask for the pool's health their time
         }
         try {
-            return terms.credentials().check(asked.credential, asked.address);
+            return terms.caller(asked.credential, asked.address);
         } catch (ProblemException e) {
             if (probe) {
                 return Caller.ANYBODY;

@@ -1,6 +1,10 @@
 package io.otedama.gateway.http;
 
 import io.otedama.gateway.auth.Authenticator;
+import io.otedama.gateway.auth.Caller;
+import io.otedama.gateway.auth.FailureThrottle;
+import io.otedama.gateway.auth.RefusedException;
+import java.net.InetAddress;
 
 /**
  * What every request goes by.
@@ -10,8 +14,37 @@ import io.otedama.gateway.auth.Authenticator;
 public record ApiTerms(
         AccessRule access,
         Authenticator authenticator,
-        CredentialCheck credentials,
+        FailureThrottle throttle,
         RequestLimit limit,
         OriginRule origins,
         Addresses addresses,
-        RequestPools pools) {}
+        RequestPools pools) {
+    /**
+     * Tells who shows a credential, over REST and WebSocket. Whoever guesses has to wait; whoever has a good one never does, whatever others
+     * do at the same address. Any thread.
+     *
+     * @throws ProblemException when it is not good; when its address has shown too many of those, after which time another one is
+     *     looked at
+     */
+    public Caller caller(String credential, InetAddress address) {
+        long waitSeconds = throttle.waitSeconds(address);
+        if (waitSeconds > 0 && !authenticator.isListed(credential)) {
+            throw tooMany(waitSeconds);
+        }
+        try {
+            return authenticator.check(credential);
+        } catch (RefusedException e) {
+            if (e.isGuess()) {
+                throttle.onRefused(address);
+            }
+            throw waitSeconds > 0
+                    ? tooMany(waitSeconds)
+                    : new ProblemException(ProblemType.UNAUTHORIZED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ProblemException tooMany(long waitSeconds) {
+        return new ProblemException(
+                ProblemType.TOO_MANY_REQUESTS, "Too many credentials from this address were not good", waitSeconds);
+    }
+}

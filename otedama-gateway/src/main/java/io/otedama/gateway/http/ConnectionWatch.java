@@ -5,6 +5,7 @@ import io.otedama.security.AddressVerdict;
 import io.otedama.spi.PoolClock;
 import io.vertx.core.http.HttpConnection;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,13 +73,11 @@ public final class ConnectionWatch {
             if (oldest == null) {
                 return false;
             }
-            leave(oldest);
+            onClosed(oldest);
             ended.add(oldest);
             verdict = counterOf(address).acquire(address);
         }
-        open.put(
-                connection,
-                new Watched(address, false, deadline(limits.headerTimeout().toNanos())));
+        open.put(connection, new Watched(address, false, deadline(limits.headerTimeout())));
         return true;
     }
 
@@ -100,32 +99,23 @@ public final class ConnectionWatch {
         return null;
     }
 
-    private long deadline(long nanos) {
-        return clock.nanoTime() + nanos;
+    private long deadline(Duration time) {
+        return clock.nanoTime() + time.toNanos();
     }
 
-    private void leave(HttpConnection connection) {
+    /** It is gone. Harmless when told again. */
+    public synchronized void onClosed(HttpConnection connection) {
         Watched watched = open.remove(connection);
         if (watched != null) {
             counterOf(watched.address).release(watched.address);
         }
     }
 
-    /** It is gone. Harmless when told again. */
-    public synchronized void onClosed(HttpConnection connection) {
-        leave(connection);
-    }
-
     /** Its headers are there: time for the rest, and for the next one's. */
     public synchronized void onRequest(HttpConnection connection) {
         Watched watched = open.remove(connection);
         if (watched != null) {
-            open.put(
-                    connection,
-                    new Watched(
-                            watched.address,
-                            false,
-                            deadline(limits.requestTimeout().toNanos())));
+            open.put(connection, new Watched(watched.address, false, deadline(limits.requestTimeout())));
         }
     }
 

@@ -11,7 +11,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
@@ -69,24 +68,22 @@ public final class StaticPages {
     }
 
     private void serve(RoutingContext context, String name, String resource) {
-        find(name, resource)
-                .ifPresentOrElse(
-                        file -> send(context, file),
-                        () -> ReplyWriter.refuse(context, ApiRequest.notFound("There is no such file")));
+        StaticFile file = files.computeIfAbsent(resource, first -> load(name, resource));
+        if (file == null) {
+            ReplyWriter.refuse(context, ApiRequest.notFound("There is no such file"));
+        } else {
+            send(context, file);
+        }
     }
 
-    private Optional<StaticFile> find(String name, String resource) {
-        StaticFile known = files.get(resource);
-        if (known != null) {
-            return Optional.of(known);
-        }
+    private @Nullable StaticFile load(String name, String resource) {
+
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         if (!NAME.matcher(name).matches() || type == null || files.size() >= MAX_FILES) {
-            return Optional.empty();
+            return null;
         }
         byte[] bytes = name.equals("app.js") ? script() : read(resource);
-        return Optional.ofNullable(bytes)
-                .map(plain -> files.computeIfAbsent(resource, first -> StaticFile.of(plain, type)));
+        return bytes == null ? null : StaticFile.of(bytes, type);
     }
 
     /** All scripts of the page as one. */

@@ -102,14 +102,7 @@ public final class MicrometerMetrics implements MetricsSink {
             ShownGauge shown = gauges.computeIfAbsent(name, n -> new ShownGauge(named, description));
             Gauge part = shown.sum.add(value);
             shown.show();
-            return () -> end(shown, part);
-        }
-    }
-
-    private void end(ShownGauge shown, Gauge part) {
-        synchronized (gauges) {
-            part.close();
-            shown.hideIfEmpty();
+            return () -> shown.end(part);
         }
     }
 
@@ -148,11 +141,13 @@ public final class MicrometerMetrics implements MetricsSink {
             }
         }
 
-        private void hideIfEmpty() {
-            Meter shown = meter;
-            if (shown != null && sum.isEmpty()) {
-                registry.remove(shown);
-                meter = null;
+        private void end(Gauge part) {
+            synchronized (gauges) {
+                part.close();
+                if (meter != null && sum.isEmpty()) {
+                    registry.remove(meter);
+                    meter = null;
+                }
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.otedama.gateway.route;
 
+import io.otedama.OfflineCoin;
 import io.otedama.WorkerSnapshot;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
@@ -9,6 +10,7 @@ import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
 import io.otedama.gateway.view.HistoryViews;
+import io.otedama.gateway.view.MinerCoinView;
 import io.otedama.gateway.view.MinerDetailView;
 import io.otedama.gateway.view.MinerPages;
 import io.otedama.gateway.view.MinerTotals;
@@ -17,16 +19,21 @@ import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PaymentViews;
 import io.otedama.gateway.view.PoolPicture;
 import io.otedama.gateway.view.PoolViews;
+import io.otedama.gateway.view.Prospects;
 import io.otedama.gateway.view.SeriesView;
 import io.otedama.gateway.view.WorkerDetailView;
 import io.otedama.gateway.view.WorkerOrder;
 import io.otedama.gateway.view.WorkerPages;
 import io.otedama.gateway.view.WorkerView;
+import io.otedama.spi.MergedName;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredPayment;
 import io.otedama.spi.StoredPaymentTotal;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +43,9 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
     private static final List<String> SORTS =
             Arrays.stream(WorkerOrder.values()).map(WorkerOrder::word).toList();
     private static final List<String> DIRECTIONS = List.of("asc", "desc");
+
+    /** Addresses of one merged coin that are told. */
+    private static final int MAX_ADDRESSES = 100;
 
     public List<ApiRoute> routes() {
         List<ApiRoute> ofCoins = List.of(
@@ -63,10 +73,10 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
                         .inPages(),
                 ApiRoute.get("/api/v1/hashrate", Permission.POOL, this::hashrate)
                         .taking("account", "from", "to"));
-        return Stream.concat(
-                        ofCoins.stream().map(ApiRoute::withCoins),
-                        Stream.of(ApiRoute.get(
-                                "/api/v1/workers/{name}", Permission.ACCOUNT_OF_WHAT_IS_FOUND, this::worker)))
+        List<ApiRoute> ofOwnCoin = List.of(
+                ApiRoute.get("/api/v1/workers/{name}", Permission.ACCOUNT_OF_WHAT_IS_FOUND, this::worker),
+                ApiRoute.list("/api/v1/miners/{account}/merged", Permission.ACCOUNT, this::merged));
+        return Stream.concat(ofCoins.stream().map(ApiRoute::withCoins), ofOwnCoin.stream())
                 .toList();
     }
 
@@ -172,5 +182,50 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
         }
         coin(request); // each is mined with all of the pool's work, but there has to be such a coin
         return history.ofPool(from, to);
+    }
+
+    /** What an account of the pool's own coin has of those that are mined along. */
+    private List<MinerCoinView> merged(ApiRequest request) {
+        String account = request.param("account");
+        CoinViews own = coins.own();
+        MinerTotals miner = own.picture().miners().get(account);
+        if (miner == null && own.miner(account).isEmpty()) {
+            throw unknown();
+        }
+        List<WorkerSnapshot> workers = miner == null ? List.of() : miner.workers();
+        return coins.merged().stream()
+                .flatMap(coin -> balances(request, coin, workers))
+                .toList();
+    }
+
+    /** One for each address. */
+    private Stream<MinerCoinView> balances(ApiRequest request, CoinViews its, List<WorkerSnapshot> workers) {
+        OfflineCoin coin = its.name();
+        Map<String, List<WorkerSnapshot>> byAddress = new LinkedHashMap<>();
+        for (WorkerSnapshot worker : workers) {
+            byAddress
+                    .computeIfAbsent(MergedName.account(worker.name(), coin.ticker()), first -> new ArrayList<>())
+                    .add(worker);
+        }
+        byAddress.remove("");
+        if (byAddress.isEmpty()) {
+            Prospects none = its.prospects(MinerTotals.of("", List.of()), null);
+            return Stream.of(new MinerCoinView(coin.chain(), coin.ticker(), null, null, none));
+        }
+        return byAddress.entrySet().stream().limit(MAX_ADDRESSES).map(one -> {
+            MinerView.Balance balance = balance(request, its, one.getKey());
+            Prospects prospects = its.prospects(MinerTotals.of(one.getKey(), one.getValue()), balance);
+            return new MinerCoinView(coin.chain(), coin.ticker(), one.getKey(), balance, prospects);
+        });
+    }
+
+    /** Anybody can name anybody's address, so naming one opens nothing. */
+    private MinerView.@Nullable Balance balance(ApiRequest request, CoinViews coin, String address) {
+        return request.access().allows(Permission.ACCOUNT, request.caller(), address)
+                ? coin.query()
+                        .map(store ->
+                                MinerView.Balance.of(store.account(address).orElse(null)))
+                        .orElse(null)
+                : null;
     }
 }

@@ -36,7 +36,7 @@ final class FrameGuard extends ChannelInboundHandlerAdapter {
             ReferenceCountUtil.release(message);
             if (!cut) {
                 cut = true;
-                ConnectionReset.now(context.channel());
+                VertxSocket.reset(context.channel());
             }
         } else if (message instanceof PingWebSocketFrame && !context.channel().isWritable()) {
             ReferenceCountUtil.release(message);

@@ -45,6 +45,7 @@ public final class LiveHub {
     static final int TRY_LATER = 1013;
     static final int GOING_AWAY = 1001;
 
+    private static final String NO_SCOPE = "this topic needs a token with the scope for it";
     private static final Logger LOG = LoggerFactory.getLogger(LiveHub.class);
 
     private final ApiTerms terms;
@@ -52,7 +53,6 @@ public final class LiveHub {
     private final EventRing events;
     private final PoolClock clock;
 
-    private final LiveCommands commands;
     private final RepeatLog log = new RepeatLog(LOG);
     private final Semaphore places;
 
@@ -72,7 +72,7 @@ public final class LiveHub {
         this.events = events;
         this.clock = clock;
         this.places = new Semaphore(maxClients);
-        this.commands = new LiveCommands(terms, events);
+
         this.heartbeatMillis = clock.epochMillis();
         events.attach(this::onEvent);
     }
@@ -102,12 +102,6 @@ public final class LiveHub {
     /** Clients connected now. */
     public int clients() {
         return clients.size();
-    }
-
-    /** Worker thread. */
-    void onMessage(LiveClient client, InetAddress address, String text) {
-        commands.handle(client, address, text);
-        tellFresh(client);
     }
 
     private void onEvent(EventView event) {
@@ -210,81 +204,73 @@ public final class LiveHub {
         each(client -> client.close(GOING_AWAY, "the gateway closes"));
     }
 
-    /** What clients say. Worker threads, one message of a client at a time. */
-    private record LiveCommands(ApiTerms terms, EventRing events) {
-        private static final String NO_SCOPE = "this topic needs a token with the scope for it";
+    /** Does what a message says, or tells the client why not. Worker threads, one message of a client at a time. */
+    void onMessage(LiveClient client, InetAddress address, String text) {
+        try {
+            JsonNode message = Json.object(text.getBytes(StandardCharsets.UTF_8));
+            if (message.hasNonNull("token")) {
+                authenticate(client, address, message.get("token"));
+            }
+            for (String topic : topics(message, "unsubscribe")) {
+                client.unsubscribe(topic);
+            }
+            subscribe(client, message);
+        } catch (ProblemException e) {
+            client.say(LiveMessage.error(String.valueOf(e.getMessage())));
+        }
+        tellFresh(client);
+    }
 
-        /** Does what a message says, or tells the client why not. */
-        void handle(LiveClient client, InetAddress address, String text) {
-            try {
-                JsonNode message = Json.object(text.getBytes(StandardCharsets.UTF_8));
-                if (message.hasNonNull("token")) {
-                    authenticate(client, address, message.get("token"));
-                }
-                for (String topic : topics(message, "unsubscribe")) {
-                    client.unsubscribe(topic);
-                }
-                subscribe(client, message);
-            } catch (ProblemException e) {
-                client.say(LiveMessage.error(String.valueOf(e.getMessage())));
+    private void authenticate(LiveClient client, InetAddress address, JsonNode token) {
+        try {
+            Caller caller = terms.caller(token.asText(), address);
+            List<String> dropped = client.become(caller, topic -> mayHear(caller, topic), mayHearNames(caller));
+            dropped.forEach(topic -> client.say(LiveMessage.error(NO_SCOPE)));
+        } catch (ProblemException e) {
+            client.say(LiveMessage.error(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private boolean mayHear(Caller caller, String topic) {
+        String account = LiveTopic.accountOf(topic);
+        return terms.access().allows(account == null ? Permission.POOL : Permission.ACCOUNT, caller, account);
+    }
+
+    private boolean mayHearNames(Caller caller) {
+        return terms.access().allows(Permission.MINERS, caller, null);
+    }
+
+    private void subscribe(LiveClient client, JsonNode message) {
+        List<String> wanted = topics(message, "subscribe");
+        Caller caller = client.caller();
+        boolean blocks = false;
+        for (String topic : wanted) {
+            if (!LiveTopic.exists(topic)) {
+                client.say(LiveMessage.error("there is no such topic"));
+            } else if (!mayHear(caller, topic)) {
+                client.say(LiveMessage.error(NO_SCOPE));
+            } else if (!client.subscribe(topic)) {
+                client.say(LiveMessage.error("a client has at most " + LiveClient.MAX_TOPICS + " topics"));
+            } else {
+                blocks |= topic.equals(LiveTopic.BLOCKS);
             }
         }
-
-        private void authenticate(LiveClient client, InetAddress address, JsonNode token) {
-            try {
-                Caller caller = terms.credentials().check(token.asText(), address);
-                List<String> dropped = client.become(caller, topic -> mayHear(caller, topic), mayHearNames(caller));
-                dropped.forEach(topic -> client.say(LiveMessage.error(NO_SCOPE)));
-            } catch (ProblemException e) {
-                client.say(LiveMessage.error(String.valueOf(e.getMessage())));
-            }
+        JsonNode after = message.get("after");
+        boolean names = mayHearNames(caller);
+        if (blocks && after != null && after.canConvertToLong() && after.isIntegralNumber()) {
+            client.resume(events, after.longValue(), names);
+        } else if (blocks) {
+            client.follow(events, names);
         }
+    }
 
-        private boolean mayHear(Caller caller, String topic) {
-            String account = LiveTopic.accountOf(topic);
-            return terms.access().allows(account == null ? Permission.POOL : Permission.ACCOUNT, caller, account);
+    private static List<String> topics(JsonNode message, String name) {
+        JsonNode node = message.path(name);
+        if (!node.isMissingNode() && !node.isArray()) {
+            throw ApiRequest.bad("'" + name + "' is a list of topics");
         }
-
-        private boolean mayHearNames(Caller caller) {
-            return terms.access().allows(Permission.MINERS, caller, null);
-        }
-
-        private void subscribe(LiveClient client, JsonNode message) {
-            List<String> wanted = topics(message, "subscribe");
-            Caller caller = client.caller();
-            boolean blocks = false;
-            for (String topic : wanted) {
-                if (!LiveTopic.exists(topic)) {
-                    client.say(LiveMessage.error("there is no such topic"));
-                } else if (!mayHear(caller, topic)) {
-                    client.say(LiveMessage.error(NO_SCOPE));
-                } else if (!client.subscribe(topic)) {
-                    client.say(LiveMessage.error("a client has at most " + LiveClient.MAX_TOPICS + " topics"));
-                } else {
-                    blocks |= topic.equals(LiveTopic.BLOCKS);
-                }
-            }
-            JsonNode after = message.get("after");
-            boolean names = mayHearNames(caller);
-            if (blocks && after != null && after.canConvertToLong() && after.isIntegralNumber()) {
-                client.resume(events, after.longValue(), names);
-            } else if (blocks) {
-                client.follow(events, names);
-            }
-        }
-
-        private static List<String> topics(JsonNode message, String name) {
-            JsonNode node = message.get(name);
-            List<String> topics = new ArrayList<>();
-            if (node != null && !node.isArray()) {
-                throw ApiRequest.bad("'" + name + "' is a list of topics");
-            }
-            if (node != null) {
-                for (JsonNode item : node) {
-                    topics.add(item.asText());
-                }
-            }
-            return topics;
-        }
+        List<String> topics = new ArrayList<>();
+        node.forEach(item -> topics.add(item.asText()));
+        return topics;
     }
 }

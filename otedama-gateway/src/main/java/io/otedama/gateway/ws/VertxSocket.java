@@ -2,15 +2,21 @@ package io.otedama.gateway.ws;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.otedama.spi.PoolClock;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.core.net.impl.VertxHandler;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Vert.x's socket, and the TCP connection below it. Any thread. */
 final class VertxSocket implements LiveSocket {
+    /** How long a connection may take to end once it was closed, in seconds. */
+    private static final long GOODBYE_SECONDS = 5;
+
     private final ServerWebSocket socket;
     private final Channel channel;
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -58,13 +64,27 @@ final class VertxSocket implements LiveSocket {
     public void close(int code, String reason) {
         if (closing.compareAndSet(false, true)) {
             socket.close((short) code, reason);
-            ConnectionReset.soon(channel);
+            ScheduledFuture<?> end =
+                    channel.eventLoop().schedule(() -> reset(channel), GOODBYE_SECONDS, TimeUnit.SECONDS);
+            var unused = channel.closeFuture().addListener(closed -> end.cancel(false));
         }
     }
 
     /** Ends it at once. */
     void cut() {
         closing.set(true);
-        ConnectionReset.now(channel);
+        reset(channel);
+    }
+
+    /**
+     * Ends a connection without a word: a close that says goodbye waits behind everything that was written before, which is forever when
+     * the other side does not read. What was not sent yet is thrown away, by the operating system too.
+     */
+    static void reset(Channel channel) {
+        channel.config().setOption(ChannelOption.SO_LINGER, 0);
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        if (first != null) { // from the first on it goes outwards: past Vert.x and TLS, which would say goodbye
+            var unused = first.close();
+        }
     }
 }

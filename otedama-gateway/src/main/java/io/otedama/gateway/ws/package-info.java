@@ -4,7 +4,7 @@
  * <pre>
  *   LiveHub.tick, once a second on a worker --pool, miner:ACCOUNT--> newest only, one waiting per topic \
  *   EventRing --block-found, block-status, …--> in order, at most 64 waiting                            -> LiveClient -> socket
- *   client --subscribe, unsubscribe, token--> LiveCommands (a few a second)
+ *   client --subscribe, unsubscribe, token--> LiveHub.onMessage (a few a second)
  * </pre>
  */
 @NullMarked

@@ -13,7 +13,6 @@ import io.otedama.gateway.http.AccessRule;
 import io.otedama.gateway.http.AddressRequestLimit;
 import io.otedama.gateway.http.Addresses;
 import io.otedama.gateway.http.ApiTerms;
-import io.otedama.gateway.http.CredentialCheck;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.OriginRule;
 import io.otedama.gateway.http.PublicAccess;
@@ -47,7 +46,7 @@ class LiveHubTest {
         ApiTerms terms = new ApiTerms(
                 new AccessRule(access, name -> name),
                 authenticator,
-                new CredentialCheck(authenticator, throttle),
+                throttle,
                 new AddressRequestLimit(HttpLimits.DEFAULT, clock),
                 new OriginRule(List.of()),
                 new Addresses(List.of()),
