@@ -119,7 +119,7 @@ public final class PoolMain extends CommandGroup {
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         // else Java sets its whole flight recorder up while miners wait for a pool that starts
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
-        StopSignal stop = StopSignal.ofProcess(UnpackedLibraries.ofProcess()::delete);
+        StopSignal stop = StopSignal.ofProcess(UnpackedLibraries.makeDirectory());
         int code = ExitCode.FAILURE;
         try {
             code = new PoolMain(CommandOutput.ofProcess(), stop).execute(args);

@@ -79,7 +79,7 @@ record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
                     DaemonAge.doubt(new CoinRpc(client), coin.chain()), coin.key(), endpoint.name(), problems, hints);
             List<String> forbidden = new RpcRights(client).forbiddenMergedMethods();
             if (!forbidden.isEmpty()) {
-                NodeReport.Failure failure = NodeReport.Failure.ofRights(forbidden, RpcRights.neededMergedMethods());
+                NodeException failure = NodeReport.lacking(forbidden, RpcRights.neededMergedMethods());
                 problems.add(coin.key(), endpoint.name() + ": " + failure.problem(), failure.remedy());
             }
         }

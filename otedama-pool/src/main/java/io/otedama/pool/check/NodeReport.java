@@ -43,7 +43,7 @@ record NodeReport(
         boolean synced,
         int peers,
         Work work,
-        @Nullable Failure failure,
+        @Nullable NodeException failure,
         DaemonAge.@Nullable Doubt age) {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeReport.class);
@@ -51,16 +51,15 @@ record NodeReport(
             ". If it never is, it has no good peers, enforces a rule that others do not, or its"
                     + " whole chain stands still (docs/chains.md)";
 
-    /** Why a daemon cannot be used, and what to do about it. */
-    record Failure(String problem, String remedy) {
-        /** Of a user that may not call some of the methods that the pool needs. */
-        static Failure ofRights(List<String> forbidden, Collection<String> needed) {
-            return forbidden.size() == needed.size()
-                    ? new Failure("the node refuses every call (HTTP 403)", "Allow this machine with rpcallowip")
-                    : new Failure(
-                            "its user may not call " + String.join(", ", forbidden),
-                            "Add to its rpcwhitelist what is missing of " + String.join(",", needed));
-        }
+    /** Of a user that may not call some of the methods that the pool needs. */
+    static NodeException lacking(List<String> forbidden, Collection<String> needed) {
+        return forbidden.size() == needed.size()
+                ? new NodeException(
+                        "the node refuses every call (HTTP 403)", "Allow this machine with rpcallowip", null)
+                : new NodeException(
+                        "its user may not call " + String.join(", ", forbidden),
+                        "Add to its rpcwhitelist what is missing of " + String.join(",", needed),
+                        null);
     }
 
     /**
@@ -82,22 +81,16 @@ record NodeReport(
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
 
             List<String> forbidden = new RpcRights(client).forbiddenMethods();
-            return forbidden.isEmpty()
-                    ? ask(endpoint.name(), client, algorithm)
-                    : unusable(endpoint.name(), Failure.ofRights(forbidden, RpcRights.neededMethods()));
-        } catch (UnauthorizedException e) {
-            return unusable(endpoint.name(), "the node refuses the user and password or cookie", e.remedy());
+            if (!forbidden.isEmpty()) {
+                throw lacking(forbidden, RpcRights.neededMethods());
+            }
+            return ask(endpoint.name(), client, algorithm);
         } catch (NodeException e) {
-            return unusable(endpoint.name(), e.problem(), e.remedy());
+            NodeException failure = e instanceof UnauthorizedException
+                    ? new NodeException("the node refuses the user and password or cookie", e.remedy(), e)
+                    : e;
+            return new NodeReport(endpoint.name(), null, 0, false, 0, Work.UNKNOWN, failure, null);
         }
-    }
-
-    private static NodeReport unusable(String name, String problem, String remedy) {
-        return unusable(name, new Failure(problem, remedy));
-    }
-
-    private static NodeReport unusable(String name, Failure failure) {
-        return new NodeReport(name, null, 0, false, 0, Work.UNKNOWN, failure, null);
     }
 
     private static NodeReport ask(String name, JsonRpcClient client, @Nullable String algorithm) {
@@ -109,22 +102,24 @@ record NodeReport(
                 .orElse(null);
         if (network == null) {
             String blockZero = "block 0 is " + genesis + UnknownChain.difference(genesis);
-            return unusable(name, "its chain is not known here (" + blockZero + ")", UnknownChain.remedy(rpc, genesis));
+            throw new NodeException(
+                    "its chain is not known here (" + blockZero + ")", UnknownChain.remedy(rpc, genesis), null);
         }
         ChainState state = rpc.chainState();
         Work work = Work.UNKNOWN;
-        Failure failure = null;
+        NodeException failure = null;
         try {
             work = askForWork(rpc, network);
             if (work.block() == BlockTrial.Outcome.REFUSED) {
-                failure = new Failure(work.note(), "Name another daemon: none of the pool's blocks would count");
+                failure = new NodeException(
+                        work.note(), "Name another daemon: none of the pool's blocks would count", null);
             }
         } catch (NodeException e) {
             if (e.isTransient()) {
                 String none = e.getMessage() + ". " + e.remedy() + (isCutOff(e, state) ? CUT_OFF : "");
                 work = new Work(List.of(), none, null, "");
             } else {
-                failure = new Failure(e.problem(), e.remedy());
+                failure = e;
             }
         }
         return new NodeReport(
@@ -176,7 +171,7 @@ record NodeReport(
     static void addFailures(List<NodeReport> reports, Problems problems, Problems hints) {
         for (int i = 0; i < reports.size(); i++) {
             NodeReport report = reports.get(i);
-            Failure failure = report.failure();
+            NodeException failure = report.failure();
             if (failure != null) {
                 String problem = failure.problem();
                 problems.add(

@@ -15,14 +15,8 @@ import picocli.CommandLine.Option;
 final class PayoutOptions {
     /** Who bears the fee, as the command line says it. */
     enum Fee {
-        POOL(FeePayer.WALLET),
-        MINERS(FeePayer.OUTPUTS);
-
-        private final FeePayer payer;
-
-        Fee(FeePayer payer) {
-            this.payer = payer;
-        }
+        POOL,
+        MINERS
     }
 
     @Option(
@@ -64,8 +58,9 @@ final class PayoutOptions {
     }
 
     private PaymentPolicy over(PaymentPolicy base) {
+        FeePayer payer = fee == Fee.POOL ? FeePayer.WALLET : FeePayer.OUTPUTS;
         PaymentPolicy policy =
-                base.withFee(base.feeRate(), fee.payer, base.maxFee()).withThresholds(thresholds);
+                base.withFee(base.feeRate(), payer, base.maxFee()).withThresholds(thresholds);
         policy = threshold == null ? policy : policy.withThreshold(threshold);
         throwIfAny(policy.problems());
         return policy;
