@@ -22,9 +22,9 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
 
     @Override
     protected final int read(JournalReader journal) {
-        try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
+        try {
             coin = option.find(journal, snapshots());
-            return ask(journal, recompute(journal, progress));
+            return ask(journal);
         } catch (IllegalStateException | ArithmeticException e) {
             return differs(String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
@@ -37,12 +37,15 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
     }
 
     /** The books as they are now. */
-    protected OfflineLedger recompute(JournalReader journal, ReplayProgress progress) {
-        return OfflineLedger.latest(coin.journal(journal), coin.snapshots(snapshots()), progress::show, output()::note);
+    protected final OfflineLedger books(JournalReader journal) {
+        try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
+            return OfflineLedger.latest(
+                    coin.journal(journal), coin.snapshots(snapshots()), progress::show, output()::note);
+        }
     }
 
-    /** Answers from the books of the whole journal; returns the exit code. */
-    protected abstract int ask(JournalReader journal, OfflineLedger ledger);
+    /** Answers about {@link #coin}; returns the exit code. */
+    protected abstract int ask(JournalReader journal);
 
     /**
      * The journal contradicts itself; returns the exit code.

@@ -35,7 +35,8 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
     private @Nullable String address;
 
     @Override
-    protected int ask(JournalReader journal, OfflineLedger ledger) {
+    protected int ask(JournalReader journal) {
+        OfflineLedger ledger = books(journal);
         List<BlockBook.Entry> asked =
                 ledger.blocks().stream().filter(this::isAskedFor).toList();
         if (asked.isEmpty()) {

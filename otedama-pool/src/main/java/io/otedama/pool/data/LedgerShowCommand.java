@@ -27,7 +27,8 @@ public final class LedgerShowCommand extends LedgerDataCommand {
     private @Nullable String address;
 
     @Override
-    protected int ask(JournalReader journal, OfflineLedger ledger) {
+    protected int ask(JournalReader journal) {
+        OfflineLedger ledger = books(journal);
         if (address == null) {
             show(ledger, ledger.balances());
         } else {

@@ -2,7 +2,6 @@ package io.otedama.pool.data;
 
 import io.otedama.LedgerAudit;
 import io.otedama.OfflineCoin;
-import io.otedama.OfflineLedger;
 import io.otedama.StoreAudit;
 import io.otedama.error.StoreException;
 import io.otedama.pool.console.ExitCode;
@@ -15,7 +14,6 @@ import io.otedama.storage.journal.JournalReader;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +43,6 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
 
     private final Set<String> notes = new HashSet<>();
     private boolean isIncomplete;
-    private @Nullable Audited asked;
 
     /** Books of several coins have the same to say of their snapshots. */
     private void note(String text) {
@@ -54,21 +51,12 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         }
     }
 
-    @Override
-    protected OfflineLedger recompute(JournalReader journal, ReplayProgress progress) {
-        asked = audit(coin(), journal, progress);
-        return asked.ledger();
-    }
-
     /**
      * @param trouble why the coin's store cannot be read
      */
-    private record Audited(
-            OfflineLedger ledger,
-            CoinVerdict verdict,
-            @Nullable String trouble) {}
+    private record Audited(CoinVerdict verdict, @Nullable String trouble) {}
 
-    private Audited audit(OfflineCoin coin, JournalReader journal, ReplayProgress progress) {
+    private Audited audit(OfflineCoin coin, JournalReader journal) {
         StoreAudit store = null;
         String trouble = null;
         try {
@@ -76,9 +64,11 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         } catch (StoreException e) {
             trouble = "otedama-pool: " + e.getMessage();
         }
-        LedgerAudit done =
-                LedgerAudit.run(coin.journal(journal), coin.snapshots(snapshots()), store, progress::show, this::note);
-        return new Audited(done.ledger(), CoinVerdict.of(done, store), trouble);
+        try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
+            LedgerAudit done = LedgerAudit.run(
+                    coin.journal(journal), coin.snapshots(snapshots()), store, progress::show, this::note);
+            return new Audited(CoinVerdict.of(done, store), trouble);
+        }
     }
 
     /** Null without a store, or when it cannot be compared. */
@@ -95,8 +85,8 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
     }
 
     @Override
-    protected int ask(JournalReader journal, OfflineLedger ledger) {
-        Audited first = Objects.requireNonNull(asked);
+    protected int ask(JournalReader journal) {
+        Audited first = audit(coin(), journal);
         if (first.trouble() != null) {
             note(first.trouble());
             return ExitCode.UNREADABLE;
@@ -144,8 +134,8 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
             note("the books of " + chain + " cannot be recomputed: the definition of that chain is missing");
         });
         for (OfflineCoin coin : coins) {
-            try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
-                Audited its = audit(coin, journal, progress);
+            try {
+                Audited its = audit(coin, journal);
                 if (its.trouble() != null) {
                     isIncomplete = true;
                     note(its.trouble());

@@ -28,7 +28,8 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
     private final PayoutOptions options = new PayoutOptions();
 
     @Override
-    protected int ask(JournalReader journal, OfflineLedger ledger) {
+    protected int ask(JournalReader journal) {
+        OfflineLedger ledger = books(journal);
         PaymentPolicy policy = coin().network(ledger)
                 .map(chain -> options.policy(coin(), chain))
                 .orElseGet(options::policy);

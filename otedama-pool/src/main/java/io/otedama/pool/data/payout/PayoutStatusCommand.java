@@ -25,7 +25,8 @@ import picocli.CommandLine.Command;
         })
 public final class PayoutStatusCommand extends LedgerDataCommand {
     @Override
-    protected int ask(JournalReader journal, OfflineLedger ledger) {
+    protected int ask(JournalReader journal) {
+        OfflineLedger ledger = books(journal);
         List<Open> open = ledger.payments().stream().map(Open::of).toList();
         if (isJson()) {
             output().json(new Report(unit(ledger), ledger.sequence(), ledger.confirmedPayments(), open));

@@ -6,7 +6,8 @@ import io.otedama.pool.testkit.CommandRun;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-class RecordPartsTest extends ReleasedDirectories {
+/** How commands print what is in a data directory. */
+class PrintoutsTest extends ReleasedDirectories {
     private String tail(String name) throws IOException {
         return String.join(
                 "\n",

@@ -1,0 +1,31 @@
+package io.otedama.pool.growth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.otedama.pool.PoolMain;
+import io.otedama.pool.console.CommandOutput;
+import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.settings.DataDirectory;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalConfig;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LongReadingTest {
+    @Test
+    void atATerminalTheAnswerBeginsBelowTheBarOfProgress(@TempDir Path data) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+            new LargeJournal(journal, 10_000).write(6);
+        }
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        PrintStream both = new PrintStream(screen, true, StandardCharsets.UTF_8);
+        new PoolMain(new CommandOutput(both, both, true), new StopSignal())
+                .execute("payout", "status", "--data", data.toString());
+
+        assertThat(screen.toString(StandardCharsets.UTF_8)).contains("%, record 65536 of ", "\npayment ");
+    }
+}
