@@ -42,9 +42,7 @@ public final class SafeClose {
         Thread closing = THREADS.newThread(() -> close(store));
         closing.start();
         if (!Threads.join(closing, WAIT_MS)) {
-            LOG.warn(
-                    "{} does not close; the pool ends without it",
-                    store.getClass().getName());
+            LOG.warn("{} does not close; the pool ends without it", store);
         }
     }
 }

@@ -105,7 +105,8 @@ public final class PluginParameters {
     /** Every mistake, once all known keys have been read. */
     public List<ConfigProblem> problems() {
         List<ConfigProblem> all = new ArrayList<>(problems);
-        String remedy = "Leave it out: it takes " + (known.isEmpty() ? "none" : String.join(", ", known));
+        String remedy = "It takes " + (known.isEmpty() ? "none" : String.join(", ", known))
+                + ": leave it out, or write a value with a comma in quotes";
         given.keySet().stream()
                 .filter(key -> !known.contains(key))
                 .forEach(key ->

@@ -27,7 +27,6 @@ public final class PoolLife {
 
     private final PoolSettings settings;
     private final PoolOptions options;
-
     private final CommandOutput output;
     private final StopSignal stop;
     private volatile @Nullable PoolRun current;
@@ -39,10 +38,8 @@ public final class PoolLife {
      * @param options from which the settings came
      */
     public PoolLife(PoolSettings settings, PoolOptions options, CommandOutput output, StopSignal stop) {
-
         this.settings = settings;
         this.options = options;
-
         this.output = output;
         this.stop = stop;
         LOG.info("nodes {}, rewards to {}", settings.nodes(), settings.address());

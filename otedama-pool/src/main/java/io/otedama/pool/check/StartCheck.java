@@ -77,7 +77,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
                                 .map(NodeReport::age)
                                 .filter(Objects::nonNull)
                                 .toList());
-        OpenPlugins.check(settings.plugins(), network, problems, hints);
+        OpenPlugins.check(settings, network, problems, hints);
         return network;
     }
 

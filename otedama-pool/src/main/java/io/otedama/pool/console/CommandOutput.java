@@ -10,6 +10,10 @@ import java.util.regex.Pattern;
 
 /** Where a command writes: lines for scripts to one stream, everything for people to the other. Any thread. */
 public final class CommandOutput {
+    /** Of a pool in an application, which prints nothing. */
+    public static final CommandOutput NONE = new CommandOutput(
+            new PrintStream(OutputStream.nullOutputStream()), new PrintStream(OutputStream.nullOutputStream()), false);
+
     /** What ends a line or moves a terminal's cursor; JSON has none of them outside its texts. */
     private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f\\u2028\\u2029]");
 

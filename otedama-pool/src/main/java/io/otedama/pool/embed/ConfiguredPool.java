@@ -3,6 +3,7 @@ package io.otedama.pool.embed;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolListener;
 import io.otedama.pool.PoolLife;
@@ -15,15 +16,16 @@ import io.otedama.pool.settings.PluginSettings;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MinerAuthenticator;
-import java.io.OutputStream;
-import java.io.PrintStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,20 +61,29 @@ public final class ConfiguredPool implements AutoCloseable {
     private final PoolLife life;
 
     private ConfiguredPool(PoolOptions options) {
-        PrintStream notes = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8) {
-            @Override
-            public void println(@Nullable String note) {
-                LOG.warn("{}", note);
-            }
-        };
-        CommandOutput output = new CommandOutput(new PrintStream(OutputStream.nullOutputStream()), notes, false);
-        life = new PoolLife(options.load(), options, output, stop);
+        life = new PoolLife(options.load(), options, CommandOutput.NONE, stop);
         thread.setDaemon(false);
     }
 
-    /** Settings in a {@code pool.yaml}. */
+    /**
+     * Settings in a {@code pool.yaml}, or in a file that ends in {@code .properties}.
+     *
+     * @throws ConfigurationException when the latter cannot be read
+     */
     public static Builder from(Path file) {
-        return new Builder(Objects.requireNonNull(file, "file"), Map.of());
+        if (!file.toString().toLowerCase(Locale.ROOT).endsWith(".properties")) {
+            return new Builder(file, Map.of());
+        }
+        Properties settings = new Properties();
+        try {
+            settings.load(new ByteArrayInputStream(Files.readAllBytes(file)));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new ConfigurationException(
+                    file.toString(),
+                    "cannot be read: " + e,
+                    "Name a file of key=value lines, with each \\ written twice");
+        }
+        return from(settings);
     }
 
     /** Settings such as {@code payments.maxFee=100000}, as {@link #from(Map)} takes them. An empty one counts as left out. */

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings in the environment, as containers get them: {@code OTEDAMA_PAYMENTS_MAXFEE} is {@code payments.maxFee}, and
+ * Settings in the environment, as containers get them: {@code OTEDAMA_PAYMENTS_MAXFEE} or {@code OTEDAMA_PAYMENTS_MAX_FEE} is {@code payments.maxFee}, and
  * {@code OTEDAMA_PAYMENTS_MAXFEE_FILE} names a file with the value. One thread.
  */
 @SuppressWarnings("removal")
@@ -31,6 +31,7 @@ public final class EnvironmentSettings {
     private final Map<String, String> variables = new TreeMap<>();
     private final Map<String, Optional<Text>> values = new HashMap<>();
     private final Set<String> keys = new TreeSet<>();
+    private final Set<String> replaced;
 
     /**
      * A value of one line, in which commas may make a list.
@@ -58,8 +59,7 @@ public final class EnvironmentSettings {
                 variables.put(name, value);
             }
         });
-        replaced.forEach(key ->
-                variables.keySet().removeIf(name -> name.equals(name(key)) || name.startsWith(name(key) + "_")));
+        this.replaced = Set.copyOf(replaced);
     }
 
     /** The variable for a key. Of a list of sections the first one has variables, for lists mostly have one. */
@@ -67,19 +67,35 @@ public final class EnvironmentSettings {
         return PREFIX + key.toUpperCase(Locale.ROOT).replace("[0].", "_").replace('.', '_');
     }
 
+    /** The same, or with an underscore between the words of the key when only that one is set. */
+    private String spelled(String key) {
+        String apart = name(key.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_"));
+        return isSet(apart) && !isSet(name(key)) ? apart : name(key);
+    }
+
+    private boolean isSet(String name) {
+        return variables.containsKey(name) || variables.containsKey(name + FILE);
+    }
+
+    private boolean isReplaced(String key) {
+        return replaced.contains(key.replaceFirst("[.\\[].*", ""));
+    }
+
     /** Whether the key, or one below it, is there. */
     boolean has(String key) {
-        String name = name(key);
-        return variables.containsKey(name) || variables.keySet().stream().anyMatch(one -> one.startsWith(name + "_"));
+        String name = spelled(key);
+        return !isReplaced(key) && variables.keySet().stream().anyMatch(one -> (one + "_").startsWith(name + "_"));
     }
 
     /** Null when the variable is not set, or cannot be read, which is noted. */
     @Nullable
     Text value(String key, Problems problems) {
-        String name = name(key);
+        String name = spelled(key);
         keys.add(name);
-        return values.computeIfAbsent(name, unread -> Optional.ofNullable(read(name, problems)))
-                .orElse(null);
+        return isReplaced(key)
+                ? null
+                : values.computeIfAbsent(name, unread -> Optional.ofNullable(read(name, problems)))
+                        .orElse(null);
     }
 
     private @Nullable Text read(String name, Problems problems) {
@@ -117,8 +133,8 @@ public final class EnvironmentSettings {
         for (int end = key.length();
                 end > 0;
                 end = Math.max(key.lastIndexOf('.', end - 1), key.lastIndexOf('[', end - 1))) {
-            String name = name(key.substring(0, end));
-            if (variables.containsKey(name) || variables.containsKey(name + FILE)) {
+            String name = spelled(key.substring(0, end));
+            if (isSet(name) && !isReplaced(key)) {
                 return Optional.of((variables.containsKey(name) ? name : name + FILE) + key.substring(end));
             }
         }
@@ -132,7 +148,9 @@ public final class EnvironmentSettings {
                 keys.stream().map(key -> key.substring(PREFIX.length())).toList();
         for (String name : variables.keySet()) {
             String key = name.endsWith(FILE) ? name.substring(0, name.length() - FILE.length()) : name;
-            boolean isKnown = keys.contains(key) || keys.contains(name);
+            boolean isKnown = keys.contains(key)
+                    || keys.contains(name)
+                    || replaced.stream().anyMatch(root -> name.startsWith(name(root) + "_"));
             if (!isKnown && !variables.getOrDefault(name, "").startsWith(KUBERNETES)) {
                 NearestKey.of(key.substring(PREFIX.length()), endings)
                         .ifPresent(near -> doubts.add(name + ", which may be meant as " + PREFIX + near));

@@ -2,6 +2,7 @@ package io.otedama.pool.input;
 
 import io.otedama.pool.input.EnvironmentSettings.Text;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,9 +36,22 @@ public final class FlatSettings {
     /** @param settings whose keys may be paths, and whose values maps, collections, or what has a text */
     public static Map<String, Object> document(Map<?, ?> settings, Problems problems) {
         Map<String, Object> root = new TreeMap<>(RELAXED);
-        settings.forEach((key, value) -> add(root, String.valueOf(key), value, problems));
+        settings.forEach((key, value) -> {
+            String name = asSaved(String.valueOf(key));
+            if (!name.startsWith("#")
+                    && !name.startsWith("!")) { // behind a byte order mark, Properties takes a comment for a key
+                add(root, name, value, problems);
+            }
+        });
         root.replaceAll((key, value) -> withLists(key, value, problems));
         return root;
+    }
+
+    /** Java and Spring read a properties file as Latin-1, and editors save it as UTF-8, some with a byte order mark. */
+    public static String asSaved(String text) {
+        String utf8 = new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        boolean isMisread = new String(utf8.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1).equals(text);
+        return (isMisread ? utf8 : text).replaceFirst("^\ufeff", "");
     }
 
     /** Whether a section was made here. */
@@ -61,7 +75,9 @@ public final class FlatSettings {
 
     private static String text(Object value) {
         boolean isNumber = value instanceof Number number && Double.isFinite(number.doubleValue());
-        return isNumber ? new BigDecimal(value.toString()).stripTrailingZeros().toPlainString() : value.toString();
+        return isNumber
+                ? new BigDecimal(value.toString()).stripTrailingZeros().toPlainString()
+                : asSaved(value.toString());
     }
 
     @SuppressWarnings("unchecked") // every map in the tree is made here

@@ -346,6 +346,11 @@ public final class Section {
         problems.add(key(name), problem, remedy);
     }
 
+    /** These are settings, though nobody reads them now. */
+    public void skip(String... names) {
+        known.addAll(List.of(names));
+    }
+
     /** Notes it when nothing is written there. */
     public void require(String name, String remedy) {
         if (!has(name)) {

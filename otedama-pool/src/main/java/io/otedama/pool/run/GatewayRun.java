@@ -1,11 +1,13 @@
 package io.otedama.pool.run;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
 import io.otedama.gateway.Gateway;
 import io.otedama.gateway.GatewayBuilder;
 import io.otedama.gateway.metrics.PrometheusExposition;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.internal.WholeFile;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.input.ListenAddress;
@@ -15,7 +17,9 @@ import io.otedama.pool.settings.PoolSettings;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink;
 import io.otedama.stratum.StratumServer;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.Iterator;
@@ -115,7 +119,7 @@ public final class GatewayRun implements AutoCloseable {
                 .proxies(wanted.proxies())
                 .metrics(exposition::scrape)
                 .access(wanted.access())
-                .oneTimeKey(key -> output.note("http: admin key, shown this once: " + key));
+                .oneTimeKey(key -> handOver(key, output));
         if (data != null) {
             builder.dataDirectory(data);
         }
@@ -125,6 +129,24 @@ public final class GatewayRun implements AutoCloseable {
         Gateway made = builder.build();
         made.start();
         return made;
+    }
+
+    /** An application has no terminal, and its log is read by many. */
+    private void handOver(String key, CommandOutput output) {
+        if (!output.equals(CommandOutput.NONE)) {
+            output.note("http: admin key, shown this once: " + key);
+        } else if (data == null) {
+            LOG.info("nobody gets the admin key: set data to have it in a file");
+        } else {
+            Path file = data.resolve("first-admin-key.txt");
+            try {
+                WholeFile.writeSecret(file, (key + "\n").getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                throw new PoolException(
+                        file + " cannot be written. Mend that, and delete gateway-keys.json beside it", e);
+            }
+            LOG.warn("the first admin key is in {}: take it, and delete the file", file);
+        }
     }
 
     private PoolCard card() {

@@ -10,11 +10,13 @@ import io.otedama.host.HostMetrics;
 import io.otedama.host.LoggedErrors;
 import io.otedama.internal.Providers;
 import io.otedama.internal.SafeClose;
+import io.otedama.internal.Threads;
 import io.otedama.metrics.TeeMetrics;
 import io.otedama.plugin.LoginPlugin;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.PluginChoice;
 import io.otedama.pool.settings.PluginSettings;
+import io.otedama.pool.settings.PoolSettings;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MinerAuthenticator;
@@ -22,11 +24,15 @@ import io.otedama.spi.PoolComponent;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.BindException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,13 +44,15 @@ public final class OpenPlugins implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OpenPlugins.class);
 
     private final PluginSettings settings;
+    private final Duration patience;
     private final ErrorHandler errors = new LoggedErrors();
     private final List<AutoCloseable> closing = new ArrayList<>();
     private final List<Supplier<@Nullable ComponentHealth>> health = new ArrayList<>();
     private @Nullable Pool pool;
 
-    OpenPlugins(PluginSettings settings) {
-        this.settings = settings;
+    OpenPlugins(PoolSettings all) {
+        settings = all.plugins();
+        patience = all.engine().startTimeout();
     }
 
     /**
@@ -53,8 +61,9 @@ public final class OpenPlugins implements AutoCloseable {
      * @param chain null when no daemon has told it: then the login stays closed
      * @param hints for a port that is taken, perhaps by the pool that this one is to follow
      */
-    public static void check(PluginSettings settings, @Nullable Network chain, Problems problems, Problems hints) {
-        try (OpenPlugins plugins = new OpenPlugins(settings)) {
+    public static void check(PoolSettings all, @Nullable Network chain, Problems problems, Problems hints) {
+        PluginSettings settings = all.plugins();
+        try (OpenPlugins plugins = new OpenPlugins(all)) {
             PluginChoice<LoginPlugin.Opener> login = settings.login();
             if (login != null && chain != null) {
                 plugins.check(login, () -> login.opener().open(chain), problems, hints);
@@ -67,7 +76,8 @@ public final class OpenPlugins implements AutoCloseable {
     private void check(PluginChoice<?> choice, Callable<?> opener, Problems problems, Problems hints) {
         try {
             keep(choice, opener);
-        } catch (Exception | LinkageError e) {
+        } catch (CompletionException failed) {
+            Throwable e = Objects.requireNonNull(failed.getCause());
             boolean taken = e instanceof BindException || e.getCause() instanceof BindException;
             (taken ? hints : problems).add(choice.key(), choice.failure("cannot be opened", e), remedy(e));
         }
@@ -118,18 +128,32 @@ public final class OpenPlugins implements AutoCloseable {
             T part = keep(choice, opener);
             LOG.info("{} is {}", choice.key(), choice.origin());
             return named(choice, kind, part);
-        } catch (Exception | LinkageError e) {
+        } catch (CompletionException failed) {
+            Throwable e = Objects.requireNonNull(failed.getCause());
             throw new PoolException(choice.key() + ": " + choice.failure("cannot be opened", e) + ". " + remedy(e));
         }
     }
 
-    private synchronized <T> T keep(PluginChoice<?> choice, Callable<T> opener) throws Exception {
-        T part = Objects.requireNonNull(opener.call(), "it has answered null");
+    /**
+     * Opens it on another thread, which is given up after {@code startTimeout} or when this one is interrupted: a driver that waits for its
+     * database notices neither.
+     *
+     * @throws CompletionException with the reason
+     */
+    private synchronized <T> T keep(PluginChoice<?> choice, Callable<T> opener) {
+        CompletableFuture<T> opened = new CompletableFuture<>();
+        Thread thread = Threads.of("otedama-open-" + choice.key(), () -> start(choice, opener, opened));
+        thread.start();
+        if (!Threads.join(thread, patience.toMillis())
+                && opened.completeExceptionally(
+                        new TimeoutException("it is not open within startTimeout, " + patience.toSeconds() + " s"))) {
+            thread.interrupt();
+        }
+        T part = opened.join();
         if (part instanceof AutoCloseable closeable) {
             closing.add(0, named(choice, AutoCloseable.class, closeable));
         }
         if (part instanceof PoolComponent component) {
-            component.start();
             Supplier<@Nullable ComponentHealth> shown = () -> health(choice, component);
             if (pool == null) {
                 health.add(shown);
@@ -140,11 +164,32 @@ public final class OpenPlugins implements AutoCloseable {
         return part;
     }
 
+    /** Closes a part that does not start, or that nobody waits for any more. */
+    private static <T> void start(PluginChoice<?> choice, Callable<T> opener, CompletableFuture<T> opened) {
+        Object part = null;
+        try {
+            T made = Objects.requireNonNull(opener.call(), "it has answered null");
+            part = made;
+            if (made instanceof PoolComponent component) {
+                component.start();
+            }
+            if (opened.complete(made)) {
+                return;
+            }
+        } catch (Exception | Error e) {
+            opened.completeExceptionally(new CompletionException(e));
+        }
+        if (part instanceof AutoCloseable closeable) {
+            var unused = Thread.interrupted();
+            SafeClose.close(named(choice, AutoCloseable.class, closeable));
+        }
+    }
+
     private static ComponentHealth health(PluginChoice<?> choice, PoolComponent component) {
         try {
             ComponentHealth told = component.health();
             return told.saying(told.status(), choice.parameters().hide(told.detail()));
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | Error e) {
             return ComponentHealth.degraded(choice.key(), choice.failure("does not tell its health", e));
         }
     }
@@ -154,7 +199,9 @@ public final class OpenPlugins implements AutoCloseable {
         return kind.cast(Proxy.newProxyInstance(
                 OpenPlugins.class.getClassLoader(), new Class<?>[] {kind}, (proxy, method, arguments) -> {
                     try {
-                        return method.getName().equals("toString") ? choice.key() : method.invoke(part, arguments);
+                        return method.getName().equals("toString")
+                                ? choice.key() + " (" + choice.origin() + ")"
+                                : method.invoke(part, arguments);
                     } catch (InvocationTargetException e) {
                         throw thrown(choice, e.getTargetException());
                     }

@@ -108,7 +108,7 @@ public record PoolAssembly(
     }
 
     private static PoolAssembly of(PoolSettings settings, @Nullable Feed feed, @Nullable ShareJournal journal) {
-        OpenPlugins plugins = new OpenPlugins(settings.plugins());
+        OpenPlugins plugins = new OpenPlugins(settings);
         try {
             return assemble(settings, feed == null ? Feed.of(settings) : feed, journal, plugins);
         } catch (RuntimeException e) {

@@ -38,6 +38,9 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
     private static final Pattern FORM = Pattern.compile(
             "(?:(?<name>[\\w-]+)\\s*(?::\\s*|$))?(?:(?<key>[\\w.-]+)\\s*=\\s*(?<value>.*))?", Pattern.DOTALL);
 
+    /** A variable in the place of a name: it may have parameters too. */
+    private static final Pattern WHOLE = Pattern.compile("(?<=^|,)\\s*\\$\\{\\w+}");
+
     private static final String WRITE =
             "Write NAME:key=value,key=value, and a value with a comma in quotes or as ${NAME}";
 
@@ -65,7 +68,10 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
     /** YAML parts a list in brackets at the commas between parameters too, so all elements are read as one text. */
     private static List<Written> written(Section root, String setting) {
         List<Written> all = new ArrayList<>();
-        Matcher pieces = PIECE.matcher(root.joined(setting, "texts such as NAME:key=value"));
+        String text = root.isOff(setting) ? "" : root.joined(setting, "texts such as NAME:key=value");
+        Matcher pieces = PIECE.matcher(WHOLE.matcher(text)
+                .replaceAll(whole -> Matcher.quoteReplacement(
+                        Objects.requireNonNullElse(root.piece(setting, setting, whole.group()), ""))));
         while (pieces.find()) {
             Matcher piece = FORM.matcher(pieces.group().strip());
             if (!piece.matches() || (all.isEmpty() && piece.group("name") == null)) {
@@ -110,7 +116,7 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
         O opener;
         try {
             opener = Objects.requireNonNull(plugin.configure(parameters), "configure has answered null");
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | Error e) {
             throw new ConfigurationException(
                     key, failure(origin + " cannot be configured", e, parameters), Providers.remedy(e));
         }

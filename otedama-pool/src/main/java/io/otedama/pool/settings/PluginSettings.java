@@ -29,11 +29,16 @@ public record PluginSettings(
         static final OfHost NONE = new OfHost(null, List.of(), List.of());
     }
 
-    static PluginSettings read(Section root, Problems problems, OfHost host) {
+    /** @param host null for a command that runs no pool: it needs neither their jars nor their variables */
+    static PluginSettings read(Section root, Problems problems, @Nullable OfHost host) {
+        if (host == null) {
+            root.skip("login", "listeners", "metrics");
+            return NONE;
+        }
         List<PluginChoice<LoginPlugin.Opener>> logins = PluginChoice.read(root, "login", LoginPlugin.class, problems);
         if (logins.size() > 1) {
             root.wrong("login", "names " + logins.size() + " plug-ins", "Name one");
-        } else if (root.has("login") && host.login() != null) {
+        } else if (!logins.isEmpty() && host.login() != null) {
             root.wrong("login", "stands beside the application's own MinerAuthenticator", "Use one of the two");
         }
         return new PluginSettings(

@@ -124,7 +124,7 @@ public final class PoolOptions extends SharedOptions {
     /** Of an application; null for a command. */
     private @Nullable Map<?, ?> hosted;
 
-    private PluginSettings.OfHost host = PluginSettings.OfHost.NONE;
+    private PluginSettings.@Nullable OfHost host = PluginSettings.OfHost.NONE;
     private Map<String, String> processVariables = System.getenv();
 
     /**
@@ -142,10 +142,11 @@ public final class PoolOptions extends SharedOptions {
         return options;
     }
 
-    /** A file alone. */
+    /** A file alone, without its logins, listeners and metrics. */
     public static PoolOptions ofFile(Path file) {
         PoolOptions options = new PoolOptions();
         options.config = file;
+        options.host = null;
         return options;
     }
 

@@ -61,7 +61,7 @@ public record SettingsReader(
         return read(PluginSettings.OfHost.NONE);
     }
 
-    PoolSettings read(PluginSettings.OfHost host) {
+    PoolSettings read(PluginSettings.@Nullable OfHost host) {
         chains(); // first: addresses may be of one
         Map<String, @Nullable Object> read = new HashMap<>();
         List<NodeEndpoint> nodes = NodeReader.nodes(root);

@@ -9,6 +9,7 @@ import io.otedama.PoolState;
 import io.otedama.WorkerSnapshot;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.node.regtest.RegtestChain;
@@ -16,6 +17,7 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.FreePort;
+import io.otedama.pool.testkit.LoggedLines;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pool.testkit.TestPlugins;
@@ -24,9 +26,14 @@ import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
 import io.otedama.spi.Owner;
 import io.otedama.storage.journal.FileJournal;
+import java.io.ByteArrayInputStream;
 import java.io.File;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +44,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfiguredPoolIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
@@ -185,6 +196,84 @@ class ConfiguredPoolIT {
         }
         assertThat(TestPlugins.CALLS)
                 .containsSubsequence("block-table hears BlockFound", "customers closes", "block-table closes");
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aPluginThatHangsWhileItOpensIsGivenUpAndClosedLater() {
+        TestPlugins.CALLS.clear();
+        assertThatThrownBy(ConfiguredPool.from(
+                        settings(Map.of("listeners", "block-table:fail=hang-open", "startTimeout", 1)))::build)
+                .hasMessageContainingAll(
+                        "listeners.block-table: " + TestPlugins.Listener.class.getName(), "startTimeout");
+        TestPlugins.RELEASE.release();
+        await().until(() -> TestPlugins.CALLS.contains("block-table closes"));
+
+        ConfiguredPool pool = ConfiguredPool.from(
+                        settings(Map.of("login", "customers:url=u,fail=hang-open", "startTimeout", 3600)))
+                .build();
+        CompletableFuture<Void> start = CompletableFuture.runAsync(pool::start);
+        await().until(() -> TestPlugins.CALLS.contains("customers hangs"));
+        pool.close();
+        assertThatThrownBy(start::join).hasMessageContaining("closed while it started");
+        TestPlugins.RELEASE.release();
+        await().until(() -> TestPlugins.CALLS.contains("customers closes"));
+    }
+
+    /** Waits ten seconds. */
+    @Test
+    @EnabledIfSystemProperty(named = "otedama.long-runs", matches = "true")
+    void aPluginThatHangsWhileItClosesIsNamed() {
+        ConfiguredPool pool = ConfiguredPool.from(settings(Map.of("listeners", "block-table:fail=hang-close")))
+                .build();
+        assertThat(LoggedLines.of(pool::close)).containsPattern("listeners.block-table .*TestPlugins.* does not close");
+        TestPlugins.RELEASE.release();
+    }
+
+    @Test
+    void anErrorOfAPluginShowsNoSecretAndLeavesTheDirectoryFree() {
+        assertThatThrownBy(
+                        ConfiguredPool.from(settings(Map.of("listeners", "block-table:password=hunter2,fail=error")))
+                                ::build)
+                .isInstanceOf(PoolException.class)
+                .hasMessageContaining("wrong password <password>");
+        assertThat(FileJournal.isInUse(DataDirectory.journal(directory.resolve("data"))))
+                .isFalse();
+    }
+
+    @Test
+    void theFirstAdminKeyGoesIntoAFileOfItsOwner() throws Exception {
+        try (ConfiguredPool pool =
+                ConfiguredPool.from(settings(Map.of("http", "127.0.0.1:0"))).build()) {
+            pool.start();
+            Path file = directory.resolve("data/first-admin-key.txt");
+            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            HttpURLConnection keys =
+                    (HttpURLConnection) URI.create(pool.httpUrl().orElseThrow() + "api/v1/admin/keys")
+                            .toURL()
+                            .openConnection();
+            keys.setRequestProperty(
+                    "Authorization", "Bearer " + Files.readString(file).strip());
+            assertThat(keys.getResponseCode()).isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8,''", "UTF-8,'\uFEFF'", "UTF-8,'\uFEFF# my pool\r\n'", "ISO-8859-1,''"})
+    void propertiesMeanTheSameHoweverTheyAreSavedAndLoaded(Charset charset, String head) throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("pool.properties"),
+                head
+                        + "Nodes = %s\r\naddress=%s \r\nlogin=customers:url=u,password=pässwört\r\n"
+                                .formatted(node.url(), ADDRESS),
+                charset);
+        Properties loaded = new Properties();
+        loaded.load(new ByteArrayInputStream(Files.readAllBytes(file)));
+        for (ConfiguredPool.Builder builder : List.of(ConfiguredPool.from(loaded), ConfiguredPool.from(file))) {
+            TestPlugins.CALLS.clear();
+            builder.build().close();
+            assertThat(TestPlugins.CALLS).containsExactly("customers has u pässwört 10");
+        }
     }
 
     /** Without the libraries that the module calls optional. */

@@ -11,6 +11,7 @@ import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,6 +174,26 @@ class EnvironmentSettingsTest {
                         "OTEDAMA_LIMITS_IDLEMILLIS",
                         "OTEDAMA_PORTS[0].difficulty",
                         "startTimeout");
+    }
+
+    @Test
+    void theWordsOfAKeyMayStandApart() throws IOException {
+        variables.put("OTEDAMA_HTTP_ACCESS", "none");
+        variables.put(
+                "OTEDAMA_START_TIMEOUT_FILE",
+                Files.writeString(directory.resolve("seconds"), "7").toString());
+        variables.put("OTEDAMA_LIMITS_IDLE_MILLIS", "123456");
+        variables.put("OTEDAMA_WORK_TIMEOUT", "replaced");
+        Map<String, Object> options = Map.of("http", "127.0.0.1:0", "workTimeout", "0");
+        PoolSettings apart = read(options, "http", "workTimeout");
+        assertThat(apart.engine().startTimeout()).hasSeconds(7);
+        assertThat(apart.limits().idleMillis()).isEqualTo(123_456);
+        assertThat(apart.http().access())
+                .isNotEqualTo(read(Map.of("httpAccess", "miners"), "httpAccess", "workTimeout")
+                        .http()
+                        .access());
+        assertThat(catchThrowableOfType(ConfigurationException.class, () -> read(Map.of())))
+                .hasMessageContaining("OTEDAMA_WORK_TIMEOUT: ");
     }
 
     @Test

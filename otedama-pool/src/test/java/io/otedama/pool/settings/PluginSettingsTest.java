@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.TestPlugins;
+import io.otedama.spi.MinerAuthenticator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,10 +41,13 @@ class PluginSettingsTest {
                 "listeners: [block-table:url=a,every=5, block-table]",
                 "listeners: block-table:url=a,every=5,block-table",
                 "listeners:\n  - 'Block-Table: URL = a , Every=05,'\n  - \"block-table:\"\n",
-                "listeners: block-table:url=${URL},every=${FIVE}, block-table"
+                "listeners: block-table:url=${URL},every=${FIVE}, block-table",
+                "listeners: ['${FIRST}', block-table]"
             })
     void theWaysToWriteAListMeanTheSame(String yaml) throws IOException {
-        assertThat(read(yaml, Map.of("URL", "a", "FIVE", "5")).plugins().listeners())
+        assertThat(read(yaml, Map.of("URL", "a", "FIVE", "5", "FIRST", "block-table:url=a,every=5"))
+                        .plugins()
+                        .listeners())
                 .hasSize(2);
         assertThat(TestPlugins.CALLS).containsExactly("block-table has a x 5", "block-table has  x 10");
     }
@@ -120,5 +126,43 @@ class PluginSettingsTest {
                 .isTrue();
         assertThat(ReadableSecrets.areIn(file, Map.of("login", "customers:password=${PW}")))
                 .isFalse();
+    }
+
+    @Test
+    void offMeansNone() throws IOException {
+        assertThat(read("login: customers:url=u\nlisteners: none\nmetrics: false", Map.of("OTEDAMA_LOGIN", "off"))
+                        .plugins())
+                .isEqualTo(PluginSettings.NONE);
+    }
+
+    @Test
+    void aCommaThatCutsAValueGetsItsRemedy() {
+        assertThat(catchThrowableOfType(
+                        ConfigurationException.class,
+                        () -> read("login: customers:url=jdbc:mysql://(host=a,port=1)/db", Map.of())))
+                .hasMessageContaining("a value with a comma in quotes");
+    }
+
+    @Test
+    void aStrangersVariableIsNoLoginBesideThatOfTheHost() throws IOException {
+        PluginSettings.OfHost host = new PluginSettings.OfHost(MinerAuthenticator.everybody(), List.of(), List.of());
+        Path file = Files.writeString(directory.resolve("pool.yaml"), GOOD);
+        assertThat(PoolOptions.ofHost(file, Map.of(), Map.of("OTEDAMA_LOGIN_URL", "x"), host)
+                        .load()
+                        .plugins()
+                        .login())
+                .isNull();
+    }
+
+    @Test
+    void aCommandThatRunsNoPoolNeedsNeitherTheirJarsNorTheirVariables() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("pool.yaml"),
+                GOOD + "login: absent:url=${NOT_SET}\nlisteners: absent\nmetrics: absent");
+        assertThat(CommandRun.of("notify", "test", "--config", file.toString()).err())
+                .contains("nobody is named");
+        assertThat(CommandRun.of("replica", "status", "--config", file.toString())
+                        .err())
+                .contains("replica: is missing");
     }
 }

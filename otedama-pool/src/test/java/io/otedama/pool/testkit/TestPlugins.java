@@ -16,12 +16,16 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.function.DoubleSupplier;
 
 /** Plug-ins that write down what the pool does with them. A parameter {@code fail} says where one throws, with its URL in the message. */
 public final class TestPlugins {
     /** Of all that are open in this process. */
     public static final List<String> CALLS = new CopyOnWriteArrayList<>();
+
+    /** A plug-in that hangs goes on with a permit, and not when it is interrupted. */
+    public static final Semaphore RELEASE = new Semaphore(0);
 
     private TestPlugins() {}
 
@@ -72,12 +76,19 @@ public final class TestPlugins {
                     url,
                     parameters.text("password", "x"),
                     parameters.whole("every", 10, 1, 60),
-                    parameters.choice("fail", "never", "configure", "open", "use"));
+                    parameters.choice("fail", "never", "configure", "open", "use", "error", "hang-open", "hang-close"));
             CALLS.add(name + " has " + url + " " + password + " " + every);
             failAt("configure");
         }
 
         void failAt(String place) {
+            if (fail.equals("hang-" + place)) {
+                CALLS.add(name + " hangs");
+                RELEASE.acquireUninterruptibly();
+            }
+            if (fail.equals("error") && place.equals("open")) {
+                throw new AssertionError("wrong password " + password);
+            }
             if (fail.equals(place)) {
                 throw new IllegalStateException("no way to " + url, new IOException("wrong password " + password));
             }
@@ -143,6 +154,7 @@ public final class TestPlugins {
 
         @Override
         public void close() {
+            told.failAt("close");
             CALLS.add(name() + " closes");
         }
     }
