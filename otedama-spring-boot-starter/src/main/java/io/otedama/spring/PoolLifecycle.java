@@ -3,6 +3,7 @@ package io.otedama.spring;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.otedama.PoolState;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.metrics.MicrometerMetrics;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
@@ -29,6 +31,7 @@ final class PoolLifecycle implements SmartLifecycle, DisposableBean {
 
     private final ConfigurableApplicationContext context;
     private final ConfiguredPool pool;
+    private final boolean hasLogin;
     private volatile List<PoolListener> listeners = List.of();
     private volatile @Nullable MinerAuthenticator login;
     private volatile boolean running;
@@ -39,7 +42,10 @@ final class PoolLifecycle implements SmartLifecycle, DisposableBean {
         ConfiguredPool.Builder builder = ConfiguredPool.from(settings.values())
                 .environment(settings.variables())
                 .listener(this::tell);
-        if (context.getBeanNamesForType(MinerAuthenticator.class, true, false).length > 0) {
+        hasLogin = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, MinerAuthenticator.class, true, false)
+                        .length
+                > 0;
+        if (hasLogin) {
             builder.authenticator(new Login());
         }
         context.getBeanProvider(MeterRegistry.class)
@@ -81,6 +87,11 @@ final class PoolLifecycle implements SmartLifecycle, DisposableBean {
     public void start() {
         listeners = context.getBeanProvider(PoolListener.class).orderedStream().toList();
         login = context.getBeanProvider(MinerAuthenticator.class).getIfAvailable();
+        if (login != null && !hasLogin) {
+            throw new PoolException(
+                    login.getClass().getName()
+                            + " would not be asked who may mine, as its bean has another type. Declare it as MinerAuthenticator");
+        }
         try {
             pool.start();
         } catch (ConfigurationException e) {

@@ -2,6 +2,7 @@ package io.otedama.spring;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.pool.input.FlatSettings;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -12,10 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +47,19 @@ final class SpringSettings {
 
     private static final Pattern INDEX = Pattern.compile("\\[\\d{1,4}].*");
 
-    /** As Spring writes an element of a list. Kubernetes has variables such as {@code OTEDAMA_PORT_80_TCP}. */
+    /** As Spring writes an element of a list. Other variables have numbers too: Kubernetes makes {@code OTEDAMA_POOL_0_SERVICE_HOST}. */
     private static final Pattern NUMBERED =
-            Pattern.compile("OTEDAMA(_[A-Z][A-Z0-9]*)+_\\d+(?!_(TCP|UDP|SCTP))(_\\w*)?");
+            Pattern.compile("OTEDAMA_(NODES|ZMQ|PORTS|PROXIES|MERGED|NOTIFY|LISTENERS|METRICS|HTTP[A-Z]+"
+                    + "|GUARD_[A-Z]+|[A-Z]+_MEMBERS)_\\d+(_\\w+)?");
+
+    /** These keys are no sections: {@code OTEDAMA_HTTP_ACCESS} is {@code httpAccess}. */
+    private static final Pattern FIRST_WORD = Pattern.compile("^(OTEDAMA_(?:HTTP|WALLET|SV2))_(?!FILE$)");
+
+    /** Up to the first {@code =} outside a placeholder. */
+    private static final Pattern BEFORE_VALUE = Pattern.compile("(?:\\$\\{[^}]*}|[^=])*+=");
+
+    /** What Spring has left, and the pool would not take for a variable. */
+    private static final Pattern UNRESOLVED = Pattern.compile("\\$\\{[\\w.-]*[.-][\\w.-]*}");
 
     private static final PropertyPlaceholderHelper PLACEHOLDERS =
             new PropertyPlaceholderHelper("${", "}", ":", '\\', true);
@@ -59,7 +69,7 @@ final class SpringSettings {
     private final Map<String, String> variables = new HashMap<>();
 
     /** What sources of higher precedence have set, written as variables are. */
-    private final NavigableSet<String> taken = new TreeSet<>();
+    private final Set<String> taken = new HashSet<>();
 
     private final Map<Resource, Map<List<Integer>, ScalarEvent>> files = new HashMap<>();
 
@@ -86,15 +96,16 @@ final class SpringSettings {
     }
 
     private void add(PropertySource<?> source, String name, Set<String> own) {
-        String property = name;
+        String property = FlatSettings.asSaved(name);
         if (source instanceof SystemEnvironmentPropertySource && !name.contains(".")) {
-            if (!NUMBERED.matcher(name).matches()) {
-                if (!isTaken(name) && !name.equals("OTEDAMA_ENABLED")) {
+            String joined = FIRST_WORD.matcher(name).replaceFirst("$1");
+            if (!NUMBERED.matcher(joined).matches()) {
+                if (!isTaken(joined) && !name.equals("OTEDAMA_ENABLED")) {
                     variables.putIfAbsent(name, String.valueOf(source.getProperty(name)));
                 }
                 return;
             }
-            property = name.toLowerCase(Locale.ROOT)
+            property = joined.toLowerCase(Locale.ROOT)
                     .replaceAll("_(\\d+)(?=_|$)", "[$1]")
                     .replace('_', '.');
         }
@@ -111,23 +122,43 @@ final class SpringSettings {
             own.add(variable);
             Object value = written(source, name);
             if (value != null) {
-                values.put(
-                        property.substring(PREFIX.length()),
-                        value instanceof String text
-                                ? PLACEHOLDERS.replacePlaceholders(text, this::placeholder)
-                                : value);
+                values.put(property.substring(PREFIX.length()), value instanceof String text ? resolved(text) : value);
             }
         }
     }
 
+    /** Behind {@code key=} a placeholder stays one value whatever is in it, as in {@code pool.yaml}: the pool gets it as a variable. */
+    private String resolved(String text) {
+        Matcher name = BEFORE_VALUE.matcher(text);
+        int value = name.lookingAt() ? name.end() : text.length();
+        String all = PLACEHOLDERS.replacePlaceholders(text.substring(0, value), this::placeholder)
+                + PLACEHOLDERS.replacePlaceholders(text.substring(value), this::asVariable);
+        return UNRESOLVED
+                .matcher(all)
+                .replaceAll(left -> Matcher.quoteReplacement(
+                        left.group().replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT)));
+    }
+
     /** Itself, a key below it, or one above it. */
     private boolean isTaken(String variable) {
-        String below = taken.ceiling(variable + "_");
-        boolean isTaken = below != null && below.startsWith(variable + "_");
-        for (int end = variable.length(); end > 0; end = variable.lastIndexOf('_', end - 1)) {
-            isTaken |= taken.contains(variable.substring(0, end));
+        String words = variable.replaceFirst("_FILE$", "").replace("_", "");
+        return taken.stream()
+                .anyMatch(one -> one.startsWith(variable + "_")
+                        || variable.startsWith(one + "_")
+                        || one.replace("_", "").equals(words));
+    }
+
+    private @Nullable String asVariable(String name) {
+        String text = placeholder(name);
+        String value = text == null ? null : PLACEHOLDERS.replacePlaceholders(text, this::placeholder);
+        if (value == null
+                || value.isEmpty()
+                || value.contains("${")) { // the pool tells of a placeholder without a value
+            return value;
         }
-        return isTaken;
+        String variable = "_PLACEHOLDER" + variables.size();
+        variables.put(variable, FlatSettings.asSaved(value));
+        return "${" + variable + "}";
     }
 
     private @Nullable String placeholder(String name) {

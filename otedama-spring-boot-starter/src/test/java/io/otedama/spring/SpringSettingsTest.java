@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
@@ -119,5 +123,58 @@ class SpringSettingsTest {
                         entry("payments.max-fee", "1"),
                         entry("payments.threshold", "3"));
         assertThat(settings.variables()).containsOnlyKeys("OTEDAMA_LISTEN", "OTEDAMA_PORT_80_TCP", "RPC_PASSWORD");
+    }
+
+    private SpringSettings with(Map<String, Object> variables) {
+        environment.getPropertySources().addLast(new SystemEnvironmentPropertySource("variables", variables));
+        return new SpringSettings(environment);
+    }
+
+    @Test
+    void aNumberMakesAVariableAnElementOnlyOfAList() {
+        assertThat(with(Map.of(
+                                "OTEDAMA_POOL_0_SERVICE_HOST",
+                                "a",
+                                "OTEDAMA_NODE_1",
+                                "b",
+                                "OTEDAMA_HTTP_ORIGINS_0",
+                                "c",
+                                "OTEDAMA_GUARD_DENY_0",
+                                "d"))
+                        .values())
+                .containsOnly(entry("httporigins[0]", "c"), entry("guard.deny[0]", "d"));
+    }
+
+    @Test
+    void everyListOfTheSettingsHasVariablesWithNumbers() throws IOException {
+        String known = Files.readString(Path.of("../docs/settings.md"))
+                + Files.readString(Path.of("../otedama-pool/src/test/resources/promise/settings.txt"));
+        Map<String, Object> variables = new HashMap<>();
+        Pattern.compile("(?m)^(?:\\| `)?([\\w.]+)(?:\\[]| takes a list|`.*[,;] a list)")
+                .matcher(known)
+                .results()
+                .forEach(list -> variables.put(
+                        "OTEDAMA_" + list.group(1).replace('.', '_').toUpperCase(Locale.ROOT) + "_0", "x"));
+        assertThat(with(variables).values()).hasSameSizeAs(variables).hasSizeGreaterThan(10);
+    }
+
+    @Test
+    void aVariableWhoseWordsStandApartHasTheSamePrecedence() {
+        environment
+                .getPropertySources()
+                .addLast(new MapPropertySource(
+                        "arguments", Map.of("otedama.start-timeout", "5", "otedama.http", "off")));
+        assertThat(with(Map.of("OTEDAMA_START_TIMEOUT", "6", "OTEDAMA_HTTP_ACCESS", "none", "OTEDAMA_HTTP_FILE", "x"))
+                        .variables())
+                .containsOnlyKeys("OTEDAMA_HTTP_ACCESS");
+    }
+
+    @Test
+    void theFirstLineOfPropertiesCountsBehindAByteOrderMark() throws IOException {
+        Path file = Files.writeString(directory.resolve("application.properties"), "\uFEFFotedama.login=customers\r\n");
+        new PropertiesPropertySourceLoader()
+                .load("file", new FileSystemResource(file))
+                .forEach(environment.getPropertySources()::addLast);
+        assertThat(new SpringSettings(environment).values()).containsOnly(entry("login", "customers"));
     }
 }

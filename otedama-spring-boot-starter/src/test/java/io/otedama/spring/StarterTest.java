@@ -12,6 +12,8 @@ import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
+import io.otedama.plugin.LoginPlugin;
+import io.otedama.plugin.PluginParameters;
 import io.otedama.pool.embed.ConfiguredPool;
 import io.otedama.spi.Admission;
 import io.otedama.spi.MinerAuthenticator;
@@ -33,6 +35,7 @@ import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.annotation.Order;
 
 /** An application without a web server. The sample in examples/spring-boot has one, and Actuator. */
@@ -80,15 +83,18 @@ class StarterTest {
     }
 
     private ConfigurableApplicationContext start(String... arguments) {
-        return new SpringApplicationBuilder(Application.class)
+        return builder(Application.class).run(arguments);
+    }
+
+    private SpringApplicationBuilder builder(Class<?>... sources) {
+        return new SpringApplicationBuilder(sources)
                 .bannerMode(Banner.Mode.OFF)
                 .registerShutdownHook(false)
                 .properties(
                         "otedama.nodes=" + node.url(),
                         "otedama.address=bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080",
                         "otedama.listen=127.0.0.1:0",
-                        "otedama.http=off")
-                .run(arguments);
+                        "otedama.http=off");
     }
 
     private static List<String> health(ConfigurableApplicationContext context) {
@@ -171,5 +177,73 @@ class StarterTest {
                 .run("--otedama.enabled=false")) {
             assertThat(context.getBeansOfType(ConfiguredPool.class)).isEmpty();
         }
+    }
+
+    @Test
+    void aPlaceholderWithoutAValueIsNamed() {
+        assertThatThrownBy(() -> start("--otedama.nodes=${no-such.url}"))
+                .rootCause()
+                .hasMessageContaining("${NOSUCH_URL} is not set");
+    }
+
+    /** Refuses everybody with its parameter. */
+    public static final class Echo implements LoginPlugin {
+        @Override
+        public String name() {
+            return "echo";
+        }
+
+        @Override
+        public Opener configure(PluginParameters parameters) {
+            String url = parameters.text("url");
+            return chain -> (user, password) -> Admission.refused(url);
+        }
+    }
+
+    private void assertRefuses(ConfigurableApplicationContext context, String reason) {
+        assertThatThrownBy(() -> new TestMiner(
+                                chain, context.getBean(ConfiguredPool.class).stratumAddress(), "bob", "x")
+                        .close())
+                .hasMessageEndingWith(reason);
+    }
+
+    @Test
+    void aPlaceholderInAParameterKeepsItsCommas() {
+        try (ConfigurableApplicationContext context = builder(OtedamaAutoConfiguration.class)
+                .run(
+                        "--otedama.login=${kind}:url=db://${db.hosts}/${none:x}",
+                        "--kind=echo",
+                        "--db.hosts=a:1,${second}",
+                        "--second=b=2")) {
+            assertRefuses(context, "db://a:1,b=2/x");
+        }
+    }
+
+    @Test
+    void theLoginOfAParentContextCounts() {
+        try (GenericApplicationContext parent = new GenericApplicationContext()) {
+            parent.registerBean(MinerAuthenticator.class, () -> (user, password) -> Admission.refused("nobody"));
+            parent.refresh();
+            try (ConfigurableApplicationContext context =
+                    builder(OtedamaAutoConfiguration.class).parent(parent).run()) {
+                assertRefuses(context, "nobody");
+            }
+        }
+    }
+
+    static class HiddenLogin {
+        @Bean
+        Object customers(ConfiguredPool pool) {
+            return MinerAuthenticator.everybody();
+        }
+    }
+
+    @Test
+    void aLoginThatIsSeenTooLateStopsTheStart() {
+        assertThatThrownBy(() -> builder(OtedamaAutoConfiguration.class, HiddenLogin.class)
+                        .run()
+                        .close())
+                .rootCause()
+                .hasMessageContaining("Declare it as MinerAuthenticator");
     }
 }
