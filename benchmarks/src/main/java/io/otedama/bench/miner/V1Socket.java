@@ -90,14 +90,19 @@ final class V1Socket extends MinerSocket implements LineSink {
     @Override
     void submit(long id, ShareKind kind, byte[] extranonce2, int nonce) {
         Notify job = Objects.requireNonNull(notify);
-        String jobId = kind == ShareKind.STALE ? "\"ffffffffff\"" : job.notice.id();
-        String share = kind == ShareKind.MALFORMED
-                ? "7"
-                : jobId + ",\"" + HEX.formatHex(extranonce2) + "\",\"" + HEX.toHexDigits(job.tip.time()) + "\",\""
-                        + HEX.toHexDigits(nonce) + '"';
-        String line = "{\"id\":" + (HANDSHAKE_IDS + id) + ",\"method\":\"mining.submit\",\"params\":[" + user + ","
-                + share + "]}\n";
-        gathered().writeBytes(line.getBytes(StandardCharsets.UTF_8));
+        StringBuilder line = known.submit;
+        line.setLength(0);
+        line.append("{\"id\":").append(HANDSHAKE_IDS + id).append(",\"method\":\"mining.submit\",\"params\":[");
+        line.append(user).append(',');
+        if (kind == ShareKind.MALFORMED) {
+            line.append("7]}\n");
+        } else {
+            line.append(kind == ShareKind.STALE ? "\"ffffffffff\"" : job.notice.id())
+                    .append(",\"");
+            HEX.formatHex(line, extranonce2).append("\",\"").append(HEX.toHexDigits(job.tip.time()));
+            line.append("\",\"").append(HEX.toHexDigits(nonce)).append("\"]}\n");
+        }
+        gathered().writeBytes(line.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -251,6 +256,9 @@ final class V1Socket extends MinerSocket implements LineSink {
     private static final class KnownLines {
         /** Where the decoder of every connection puts a line. */
         private final byte[] line = new byte[MAX_LINE_BYTES];
+
+        /** Where every connection writes a submit. */
+        private final StringBuilder submit = new StringBuilder();
 
         private byte[] notifyLine = {};
         private @Nullable Notify notify;
