@@ -14,7 +14,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import java.net.InetSocketAddress;
 import java.util.Collections;
@@ -23,9 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
@@ -60,8 +59,14 @@ public final class Links implements AutoCloseable {
     private final Function<Member, InetSocketAddress> lookUp;
 
     /** Names are looked up here, one for each member at a time: the system may take half a minute, and all links share one loop. */
-    private final ExecutorService names =
-            Executors.newCachedThreadPool(new DefaultThreadFactory("otedama-federation-names", true));
+    private final ThreadPoolExecutor names = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            1,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            new DefaultThreadFactory("otedama-federation-names", true),
+            new ThreadPoolExecutor.DiscardPolicy()); // of what comes after the end
 
     private volatile @Nullable InetSocketAddress address;
     private volatile boolean closed;
@@ -177,7 +182,7 @@ public final class Links implements AutoCloseable {
             dial(member, LONGEST_PAUSE_MS / 10);
             return;
         }
-        var unused = Threads.offer(names, () -> {
+        names.execute(() -> {
             InetSocketAddress found = lookUp.apply(member);
             if (found.isUnresolved()) {
                 troubles.note(member.key(), "the name " + member.host() + " is not known");
