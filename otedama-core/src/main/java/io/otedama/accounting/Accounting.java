@@ -170,7 +170,7 @@ public final class Accounting implements AutoCloseable {
         life.onRecord(block, workers.account(block.workerId()));
         life.forgetOrphans(blocks, block.height());
         if (block.status() == Status.MATURE) {
-            inForce.replaced().onMature(life.lastMatured());
+            inForce.onMature(life.lastMatured());
         }
         inForce.tell();
     }

@@ -16,11 +16,15 @@ import io.otedama.payout.ReserveAccount;
 import io.otedama.spi.ConfigRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalSource;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ActiveSchemes implements ReserveAccount {
-    /** So often the scheme can change within the shares that are not paid for yet; with one more change the oldest are lost. */
-    public static final int MAX_REPLACED = ReplacedSchemes.MAX_KEPT;
+    /** So often the scheme can change within the shares that are not paid for yet; with one more the oldest leaves. A start allows no more. */
+    public static final int MAX_REPLACED = 8;
 
     private final AccountTable accounts;
     private final Ledger ledger;
@@ -43,7 +47,7 @@ public final class ActiveSchemes implements ReserveAccount {
     private final BooleanSupplier openRounds;
     private final PayoutPauses pauses = new PayoutPauses();
     private final JobSubsidies subsidies = new JobSubsidies();
-    private final ReplacedSchemes replaced = new ReplacedSchemes();
+    private final List<ReplacedScheme> replaced = new ArrayList<>();
     private @Nullable SchemeInstance current;
     private @Nullable JobTerms jobTerms;
     private Hash256 previousBlock = Hash256.ZERO;
@@ -86,8 +90,8 @@ public final class ActiveSchemes implements ReserveAccount {
         return modern;
     }
 
-    /** Schemes before this one that have shares to pay for. */
-    ReplacedSchemes replaced() {
+    /** Schemes before this one that have shares to pay for, oldest first; only to be read. */
+    List<ReplacedScheme> replaced() {
         return replaced;
     }
 
@@ -113,7 +117,9 @@ public final class ActiveSchemes implements ReserveAccount {
 
     void onShare(CreditedShare share) {
         if (!pauses.isNow()) {
-            replaced.onShare(share);
+            for (int i = 0; i < replaced.size(); i++) { // an iterator for each share would be garbage
+                replaced.get(i).onLaterShare(share);
+            }
             if (current != null) {
                 current.book().onShare(share);
             }
@@ -216,6 +222,9 @@ public final class ActiveSchemes implements ReserveAccount {
             open(next).read(new StateReader(state(before.book())));
         } else {
             replaced.add(new ReplacedScheme(before, ledger.sequence()));
+            if (replaced.size() > MAX_REPLACED) {
+                replaced.remove(0).close();
+            }
             open(next);
         }
     }
@@ -264,11 +273,28 @@ public final class ActiveSchemes implements ReserveAccount {
     /** Something happened that the scheme may go by. */
     void tell() {
         if (jobTerms != null && !pauses.isNow()) {
-            replaced.onTerms(jobTerms, this);
+            for (ReplacedScheme scheme : replaced) {
+                scheme.book().onTerms(jobTerms, this);
+            }
+            leave(ReplacedScheme::isPaid);
             if (current != null) {
                 current.book().onTerms(jobTerms, this);
             }
         }
+    }
+
+    /**
+     * A block is final.
+     *
+     * @param block null when it was final before
+     */
+    void onMature(@Nullable UnsettledBlock block) {
+        leave(scheme -> block != null && scheme.endsWith(block));
+    }
+
+    private void leave(Predicate<ReplacedScheme> isOver) {
+        replaced.stream().filter(isOver).forEach(ReplacedScheme::close);
+        replaced.removeIf(isOver);
     }
 
     @Override
@@ -286,18 +312,33 @@ public final class ActiveSchemes implements ReserveAccount {
 
     /** First journal sequence that is read again; {@link Long#MAX_VALUE} when none. */
     long retainFrom() {
-        return Math.min(
-                replaced.retainFrom(),
-                current == null ? Long.MAX_VALUE : current.book().retainFrom());
+        return books(current == null ? null : current.book())
+                .mapToLong(PayoutBook::retainFrom)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** First share that a replaced scheme or that book would count; 0 when there is none, or no scheme goes by shares. */
+    long firstShare(@Nullable PayoutBook newest) {
+        return books(newest)
+                .mapToLong(PayoutBook::firstShare)
+                .filter(first -> first != 0)
+                .min()
+                .orElse(0);
+    }
+
+    /** The books of the replaced schemes, then that one. */
+    Stream<PayoutBook> books(@Nullable PayoutBook newest) {
+        return Stream.concat(replaced.stream().map(ReplacedScheme::book), Stream.ofNullable(newest));
     }
 
     private long firstNeeded() {
-        long first = replaced.firstShare(current == null ? 0 : current.book().firstShare());
+        long first = firstShare(current == null ? null : current.book());
         return first == 0 ? retainFrom() : Math.min(first, retainFrom());
     }
 
     void close() {
-        replaced.close();
+        replaced.forEach(ReplacedScheme::close);
         if (current != null) {
             current.close();
         }
@@ -313,7 +354,7 @@ public final class ActiveSchemes implements ReserveAccount {
         if (newer) {
             out.putBoolean(modern);
             pauses.write(out);
-            replaced.write(out);
+            out.putAll(replaced, scheme -> scheme.write(out));
         }
         out.putBoolean(now != null);
         if (now != null) {
@@ -334,7 +375,7 @@ public final class ActiveSchemes implements ReserveAccount {
         if (newer) {
             modern = in.getBoolean();
             pauses.read(in);
-            replaced.read(in, opener);
+            replaced.addAll(in.getList(() -> ReplacedScheme.read(in, opener)));
         }
         if (in.getBoolean()) {
             String scheme = in.getText();

@@ -43,8 +43,7 @@ record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable account
 
     /** First share that a block would count now; 0 when there is none, or no scheme goes by shares. */
     long firstShare() {
-        PayoutBook now = inForce.book();
-        return inForce.replaced().firstShare(now == null ? 0 : now.firstShare());
+        return inForce.firstShare(inForce.book());
     }
 
     /** Whether coinbases pay accounts themselves now. */
@@ -88,7 +87,7 @@ record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable account
         int donation = by.donationAccount().isEmpty() ? AccountTable.ROUNDING : accounts.acquire(by.donationAccount());
         boolean isAllKept = now.bearsRisk() && !modern;
         int fee = now.bearsRisk() && modern ? 0 : by.feeBasisPoints(); // the price of a share leaves it in the reserve
-        boolean isRoundBased = now.isRoundBased() || inForce.replaced().haveRounds();
+        boolean isRoundBased = inForce.books(now).anyMatch(PayoutBook::isRoundBased);
         return new BlockTerms(fee, by.donationBasisPoints(), donation, isAllKept, isRoundBased, modern);
     }
 
@@ -98,7 +97,7 @@ record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable account
         schemes.add(part(SchemePart.IN_FORCE, now, ask));
         int shareFee = now.bearsRisk() && schemes.size() > 1 ? by.feeBasisPoints() : 0;
         boolean isAmongNamed =
-                PplnsScheme.isAmongNamed(by) || inForce.replaced().areAmongNamed();
+                PplnsScheme.isAmongNamed(by) || inForce.replaced().stream().anyMatch(ReplacedScheme::isAmongNamed);
         return new BlockWeighing(List.copyOf(schemes), false, false, shareFee, isAmongNamed);
     }
 
@@ -156,7 +155,28 @@ record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable account
                     BigInteger.valueOf(PayoutTerms.ALL_BASIS_POINTS - donation).max(BigInteger.ONE);
             all = ReplacedScheme.times(all, filled.multiply(rest), BigInteger.ONE);
         }
-        return byOwner(ReplacedSchemes.takeFee(all, block.shareFee(), donation), block.isAmongNamed());
+        return byOwner(takeFee(all, block.shareFee(), donation), block.isAmongNamed());
+    }
+
+    /**
+     * The pool's fee out of every account's part, where the engine does not take it from the block.
+     *
+     * @param shareFee basis points
+     * @param donation basis points that the engine does take
+     */
+    private static BlockWeights takeFee(BlockWeights weights, int shareFee, int donation) {
+        if (shareFee == 0) {
+            return weights;
+        }
+        BigInteger fee = BigInteger.valueOf(shareFee);
+        BigInteger rest = BigInteger.valueOf(Math.max(1, PayoutTerms.ALL_BASIS_POINTS - donation));
+        TreeMap<Integer, BigInteger> after = new TreeMap<>();
+        weights.byAccount().forEach((account, weight) -> {
+            BigInteger kept = weight.multiply(fee).divide(rest);
+            after.merge(account, weight.subtract(kept), BigInteger::add);
+            after.merge(AccountTable.POOL, kept, BigInteger::add);
+        });
+        return BlockWeights.of(after, weights.retained());
     }
 
     /** By older rules, rounded. */
@@ -168,8 +188,7 @@ record BlockWeigher(BookRules rules, ActiveSchemes inForce, AccountTable account
             SchemePart part = schemes.get(i);
             all = ReplacedScheme.share(part.weights(), all, i < newest - 1, part.isRound());
         }
-        all = byOwner(
-                ReplacedSchemes.takeFee(all, block.shareFee(), terms.donationBasisPoints()), block.isAmongNamed());
+        all = byOwner(takeFee(all, block.shareFee(), terms.donationBasisPoints()), block.isAmongNamed());
         return BlockWeighing.older(all, newest > 0, terms.roundBased());
     }
 

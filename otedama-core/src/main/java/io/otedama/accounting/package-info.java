@@ -6,7 +6,7 @@
  *                                        -> WorkerAccounts  whose account a worker's shares go to
  *                                        -> ActiveSchemes   the payout scheme in force; its windows read old shares by JournalTail,
  *                                           |                which TailReader fills ahead of time on a thread of its own
- *                                           | ReplacedSchemes: those before it that have shares to pay for; PayoutPauses: times without any
+ *                                           | ReplacedScheme: one before it that has shares to pay for; PayoutPauses: times without any
  *                                        -> BlockLife       weights (BlockWeigher), then postings, of every block that is not final
  *                                           | LateRounds: blocks that are told late, with the LateWeighing of their own time
  *                                        -> CoinbaseSplits  whom coinbases of recent jobs pay directly
