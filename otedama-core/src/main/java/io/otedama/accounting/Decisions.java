@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.internal.RecentMap;
 import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.Ledger;
@@ -9,8 +10,8 @@ import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JoinRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -28,7 +29,7 @@ final class Decisions {
     private final PaymentBook payments;
     private final CarriedDebts carries;
     private final BookRules rules;
-    private final List<String> refusals = new ArrayList<>();
+    private final Set<String> refusals = RecentMap.set(MAX_REFUSALS);
     private long lastRefused;
 
     Decisions(
@@ -92,9 +93,6 @@ final class Decisions {
             lastRefused = payment.sequence();
             refusals.add("payment " + payment.paymentId() + " of record " + lastRefused
                     + " was never sent and is passed over: " + e.getMessage());
-            if (refusals.size() > MAX_REFUSALS) {
-                refusals.remove(0);
-            }
         }
     }
 
