@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
 /** Where a command writes: lines for scripts to one stream, everything for people to the other. Any thread. */
@@ -19,6 +20,10 @@ public final class CommandOutput {
 
     private static final Path STDERR = Path.of("/proc/self/fd/2");
 
+    private static final String OVERWRITE = "\r";
+    private static final String CLEAR_REST = "\u001b[K";
+
+    private final AtomicBoolean live = new AtomicBoolean();
     private final PrintStream out;
     private final PrintStream err;
     private final boolean terminal;
@@ -77,6 +82,7 @@ public final class CommandOutput {
 
     /** A line that scripts rely on; written at once. Stays one, whatever people and miners have typed. */
     public void contract(String line) {
+        endLive();
         out.println(CONTROL.matcher(line)
                 .replaceAll(found -> String.format(
                         Locale.ROOT, "\\\\u%04x", (int) found.group().charAt(0))));
@@ -98,8 +104,25 @@ public final class CommandOutput {
         note("otedama-pool: " + message);
     }
 
+    /** A line that is written over and over, for a person at a terminal; writes nothing elsewhere. Every other line ends it. */
+    public void live(String text) {
+        if (terminal) {
+            err.print(OVERWRITE + text + CLEAR_REST);
+            err.flush();
+            live.set(true);
+        }
+    }
+
+    void endLive() {
+        if (live.getAndSet(false)) {
+            err.println();
+            err.flush();
+        }
+    }
+
     /** A line for a person. */
     public void note(String line) {
+        endLive();
         err.println(speaker + line);
         err.flush();
     }

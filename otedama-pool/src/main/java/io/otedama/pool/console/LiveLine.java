@@ -10,12 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One line that is written over and over, for a person at a terminal; writes nothing elsewhere. For one thread. */
 public final class LiveLine {
-    private static final String OVERWRITE = "\r";
-    private static final String CLEAR_REST = "\u001b[K";
 
     private final CommandOutput output;
     private final long multiplier;
-    private boolean shown;
 
     /**
      * @param multiplier the algorithm's share multiplier
@@ -30,19 +27,12 @@ public final class LiveLine {
     }
 
     public void show(String text) {
-        if (output.isTerminal()) {
-            output.err().print(OVERWRITE + text + CLEAR_REST);
-            output.err().flush();
-            shown = true;
-        }
+        output.live(text);
     }
 
     /** What is written next gets a line of its own. */
     public void end() {
-        if (shown) {
-            output.note("");
-            shown = false;
-        }
+        output.endLive();
     }
 
     static String text(PoolSnapshot pool, long multiplier, int blocks, long paid) {

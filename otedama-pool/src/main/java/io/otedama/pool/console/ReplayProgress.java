@@ -1,23 +1,19 @@
 package io.otedama.pool.console;
 
-/** How far a long reading is, for a person at a terminal; writes nothing elsewhere. One thread. */
-public final class ReplayProgress implements AutoCloseable {
+import java.util.function.LongConsumer;
+
+/**
+ * How far a long reading is, for a person at a terminal; told the sequence that was read last.
+ *
+ * @param last sequence at which it is done
+ */
+public record ReplayProgress(CommandOutput output, long last) implements LongConsumer {
     private static final int BAR_CHARS = 30;
     private static final int PERCENT = 100;
 
-    private final LiveLine line;
-    private final long last;
-
-    /**
-     * @param last sequence at which it is done
-     */
-    public ReplayProgress(CommandOutput output, long last) {
-        this.line = new LiveLine(output, 1);
-        this.last = last;
-    }
-
-    public void show(long sequence) {
-        line.show(text(sequence, last));
+    @Override
+    public void accept(long sequence) {
+        output.live(text(sequence, last));
     }
 
     public static String text(long sequence, long last) {
@@ -25,10 +21,5 @@ public final class ReplayProgress implements AutoCloseable {
         int full = (int) (part * BAR_CHARS);
         return "[" + "#".repeat(full) + " ".repeat(BAR_CHARS - full) + "] " + (int) (part * PERCENT) + " %, record "
                 + sequence + " of " + last;
-    }
-
-    @Override
-    public void close() {
-        line.end();
     }
 }

@@ -4,7 +4,6 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.ReadingCommand;
-import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.journal.JournalCopy;
 import io.otedama.storage.journal.JournalReader;
@@ -16,6 +15,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -90,15 +90,14 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
                 BackupFolder.journal(copy),
                 before == null ? null : BackupFolder.journal(before));
         FileTree files = new FileTree(pool, copy, before);
-        try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
-            records.copyClosed(progress::show); // takes long the first time
-            files.copy(name -> isBesideJournal(name) && !isDemoChain(name));
-            if (journal.firstSequence() > 1) {
-                files.copyStores(); // what they know of deleted records is nowhere else
-            }
-            records.copyAll(progress::show); // after the blocks: one whose file was gone is in the journal by now
-            files.copy(BackupCommand::isDemoChain);
+        LongConsumer progress = progress(journal);
+        records.copyClosed(progress); // takes long the first time
+        files.copy(name -> isBesideJournal(name) && !isDemoChain(name));
+        if (journal.firstSequence() > 1) {
+            files.copyStores(); // what they know of deleted records is nowhere else
         }
+        records.copyAll(progress); // after the blocks: one whose file was gone is in the journal by now
+        files.copy(BackupCommand::isDemoChain);
         try (JournalReader copied = JournalReader.open(BackupFolder.journal(copy))) {
             if (copied.lastSequence() != records.lastSequence()) {
                 throw new IOException(

@@ -4,11 +4,14 @@ import io.otedama.error.JournalException;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
 import io.otedama.pool.console.PoolCommand;
+import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.nio.file.Path;
+import java.util.function.LongConsumer;
 import picocli.CommandLine.Option;
 
 /** A command about the journal of a data directory. When that cannot be read or is in use, it says so and ends. */
@@ -62,6 +65,11 @@ public abstract class DirectoryCommand extends PoolCommand {
     /** The snapshots beside the journal; there may be none. */
     protected final LedgerStore snapshots() {
         return FileLedgerStore.open(DataDirectory.snapshots(data));
+    }
+
+    /** Shows how far a reading of this journal is. */
+    protected final LongConsumer progress(JournalReader journal) {
+        return new ReplayProgress(output(), journal.lastSequence());
     }
 
     /** One line {@code head: a=1 b=2} of a record or a map; for machines the object itself. */

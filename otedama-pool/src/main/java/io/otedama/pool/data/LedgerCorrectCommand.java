@@ -7,7 +7,6 @@ import io.otedama.chain.Amount;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.route.LedgerRoutes;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
@@ -67,9 +66,8 @@ public final class LedgerCorrectCommand extends StoppedPoolCommand {
 
     private int preview() {
         try (LedgerStore snapshots = snapshots();
-                JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()));
-                ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
-            show(corrections(snapshots, progress::show).preview(coin.chain(journal, snapshots), journal, wish()));
+                JournalReader journal = JournalReader.open(DataDirectory.existingJournal(data()))) {
+            show(corrections(snapshots, progress(journal)).preview(coin.chain(journal, snapshots), journal, wish()));
             return ExitCode.OK;
         }
     }

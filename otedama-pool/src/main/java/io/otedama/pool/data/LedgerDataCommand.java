@@ -5,7 +5,6 @@ import io.otedama.OfflineLedger;
 import io.otedama.chain.Network;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.ReadingCommand;
-import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.WorkerNames;
 import io.otedama.storage.journal.JournalReader;
@@ -38,10 +37,9 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
 
     /** The books as they are now. */
     protected final OfflineLedger books(JournalReader journal) {
-        try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
-            return OfflineLedger.latest(
-                    coin.journal(journal), coin.snapshots(snapshots()), progress::show, output()::note);
-        }
+
+        return OfflineLedger.latest(
+                coin.journal(journal), coin.snapshots(snapshots()), progress(journal), output()::note);
     }
 
     /** Answers about {@link #coin}; returns the exit code. */

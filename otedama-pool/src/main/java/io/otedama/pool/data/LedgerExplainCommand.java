@@ -6,7 +6,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigurationException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.data.text.StatementText;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.storage.journal.JournalReader;
@@ -46,7 +45,8 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
                     "Give the hash or the height of one; 'journal tail --from 1' has BLOCK records");
         }
         for (BlockBook.Entry entry : asked) {
-            Optional<BlockStatement> why = explain(journal, entry.hash());
+            Optional<BlockStatement> why = OfflineLedger.explain(
+                    coin().journal(journal), coin().snapshots(snapshots()), entry.hash(), progress(journal));
             if (why.isEmpty()) {
                 output().note("block " + entry.hash() + " at height " + entry.height() + " " + whyNothing(entry));
                 continue;
@@ -60,12 +60,6 @@ public final class LedgerExplainCommand extends LedgerDataCommand {
             }
         }
         return ExitCode.OK;
-    }
-
-    private Optional<BlockStatement> explain(JournalReader journal, Hash256 hash) {
-        try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
-            return OfflineLedger.explain(coin().journal(journal), coin().snapshots(snapshots()), hash, progress::show);
-        }
     }
 
     private static String whyNothing(BlockBook.Entry entry) {

@@ -6,7 +6,6 @@ import io.otedama.StoreAudit;
 import io.otedama.error.StoreException;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
-import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.data.text.CoinVerdict;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.pool.store.StoreOption;
@@ -64,11 +63,10 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         } catch (StoreException e) {
             trouble = "otedama-pool: " + e.getMessage();
         }
-        try (ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
-            LedgerAudit done = LedgerAudit.run(
-                    coin.journal(journal), coin.snapshots(snapshots()), store, progress::show, this::note);
-            return new Audited(CoinVerdict.of(done, store), trouble);
-        }
+
+        LedgerAudit done = LedgerAudit.run(
+                coin.journal(journal), coin.snapshots(snapshots()), store, progress(journal), this::note);
+        return new Audited(CoinVerdict.of(done, store), trouble);
     }
 
     /** Null without a store, or when it cannot be compared. */

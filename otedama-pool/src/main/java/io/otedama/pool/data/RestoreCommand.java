@@ -73,9 +73,8 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
         NioDisk place = new NioDisk(data);
         JournalCopy records = new JournalCopy(BackupFolder.journal(from), place.below(UNFINISHED), null);
         FileTree files = new FileTree(from, place, null);
-        try (JournalReader journal = JournalReader.open(BackupFolder.journal(from));
-                ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
-            records.copyAll(progress::show);
+        try (JournalReader journal = JournalReader.open(BackupFolder.journal(from))) {
+            records.copyAll(new ReplayProgress(output(), journal.lastSequence()));
         }
         files.copy(name -> !name.startsWith(DataDirectory.journal(Path.of(""))));
         Files.move(data.resolve(UNFINISHED), DataDirectory.journal(data), StandardCopyOption.ATOMIC_MOVE);

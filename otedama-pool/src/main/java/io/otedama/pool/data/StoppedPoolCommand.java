@@ -21,9 +21,8 @@ public abstract class StoppedPoolCommand extends DirectoryCommand {
         requireStopped(instead());
         DataDirectory.requireAlone(data());
         try (FileJournal journal = FileJournal.open(records, JournalConfig.defaults());
-                ReplayProgress progress = new ReplayProgress(output(), journal.durableSequence());
                 LedgerStore snapshots = snapshots()) {
-            return write(journal, snapshots, progress::show);
+            return write(journal, snapshots, new ReplayProgress(output(), journal.durableSequence()));
         }
     }
 

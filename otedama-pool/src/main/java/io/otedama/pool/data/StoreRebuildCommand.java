@@ -3,7 +3,6 @@ package io.otedama.pool.data;
 import io.otedama.OfflineCoin;
 import io.otedama.StoreProjector;
 import io.otedama.pool.console.ExitCode;
-import io.otedama.pool.console.ReplayProgress;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.pool.store.StoreOption;
 import io.otedama.spi.QueryStore;
@@ -43,9 +42,8 @@ public final class StoreRebuildCommand extends DataCommand {
 
     /** Returns the last record in it. */
     private long rebuild(JournalReader journal, OfflineCoin coin, CoinStore pool) {
-        try (QueryStore store = pool.ofCoin(coin).open();
-                ReplayProgress progress = new ReplayProgress(output(), journal.lastSequence())) {
-            StoreProjector.rebuild(coin.journal(journal), store, progress::show);
+        try (QueryStore store = pool.ofCoin(coin).open()) {
+            StoreProjector.rebuild(coin.journal(journal), store, progress(journal));
             return store.position().sequence();
         }
     }

@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,11 +22,17 @@ class LongReadingTest {
         try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
             new LargeJournal(journal, 10_000).write(6);
         }
+        assertThat(screen(data, "payout status")).contains("%, record 65536 of ", "\npayment ");
+        assertThat(screen(data, "ledger correct --from pool:fee --to pool:reserve --reason test"))
+                .contains("%, record 65536 of ", "\naccount ");
+    }
+
+    private static String screen(Path data, String command) {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(screen, true, StandardCharsets.UTF_8);
-        new PoolMain(new CommandOutput(both, both, true), new StopSignal())
-                .execute("payout", "status", "--data", data.toString());
-
-        assertThat(screen.toString(StandardCharsets.UTF_8)).contains("%, record 65536 of ", "\npayment ");
+        String[] words = Stream.concat(Stream.of(command.split(" ")), Stream.of("--data", data.toString()))
+                .toArray(String[]::new);
+        new PoolMain(new CommandOutput(both, both, true), new StopSignal()).execute(words);
+        return screen.toString(StandardCharsets.UTF_8);
     }
 }
