@@ -6,7 +6,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.payment.PaymentPolicy;
-import io.otedama.pool.check.PoolCheck;
+import io.otedama.pool.check.StartCheck;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.GatewayRun;
@@ -75,7 +75,7 @@ public final class StartReport {
     /** The pool runs already, whatever comes of looking ahead. */
     void findTroubles(@Nullable Network network) {
         try {
-            new PoolCheck(settings, problems, hints).find(network, List.of());
+            new StartCheck(settings, problems, hints).ofLaterWork(network, List.of());
         } catch (RuntimeException e) {
             LOG.warn("what may go wrong later could not be looked for", e);
         }
