@@ -3,12 +3,12 @@ package io.otedama.block;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Directories;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FoundBlock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -183,14 +183,8 @@ final class BlockArchive {
     }
 
     private static void deleteOldest(Path directory) throws IOException {
-        List<Path> done = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.block" + DONE)) {
-            for (Path file : files) {
-                if (height(file) >= 0) {
-                    done.add(file);
-                }
-            }
-        }
+        List<Path> done = Directories.list(directory, "*.block" + DONE);
+        done.removeIf(file -> height(file) < 0);
         done.sort(Comparator.comparingInt(BlockArchive::height));
         for (Path file : done.subList(0, Math.max(0, done.size() - KEPT_DONE))) {
             Files.deleteIfExists(file);
@@ -217,15 +211,14 @@ final class BlockArchive {
     }
 
     private List<Path> list(String names) {
-        List<Path> found = new ArrayList<>();
-        if (directory != null && Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, names)) {
-                files.forEach(found::add);
+        if (directory != null) {
+            try {
+                return Directories.list(directory, names);
             } catch (IOException e) {
                 notRead(directory, e);
             }
         }
-        return found;
+        return List.of();
     }
 
     /** Those that are pending for other pools, without those of which a node has the transactions. */

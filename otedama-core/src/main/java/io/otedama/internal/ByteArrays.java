@@ -18,4 +18,13 @@ public final class ByteArrays {
         }
         return whole.array();
     }
+
+    /** The number in up to eight bytes, the most significant first. */
+    public static long bigEndian(byte[] bytes, int offset, int length) {
+        long value = 0;
+        for (int i = 0; i < length; i++) {
+            value = value << 8 | (bytes[offset + i] & 0xff);
+        }
+        return value;
+    }
 }

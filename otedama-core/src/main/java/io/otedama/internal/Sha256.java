@@ -1,11 +1,15 @@
 package io.otedama.internal;
 
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /** SHA-256, which every Java platform has. */
 public final class Sha256 {
     public static final int HASH_BYTES = 32;
+    public static final String HMAC = "HmacSHA256";
 
     private Sha256() {}
 
@@ -16,6 +20,17 @@ public final class Sha256 {
             digest.update(part);
         }
         return digest.digest();
+    }
+
+    /** HMAC-SHA256 of all the parts, one after the other. */
+    public static byte[] hmac(SecretKeySpec key, byte[]... parts) {
+        try {
+            Mac mac = Mac.getInstance(HMAC);
+            mac.init(key);
+            return mac.doFinal(ByteArrays.concat(parts));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has " + HMAC, e);
+        }
     }
 
     public static MessageDigest digest() {

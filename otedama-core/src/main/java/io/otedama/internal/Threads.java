@@ -1,5 +1,7 @@
 package io.otedama.internal;
 
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -9,6 +11,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** Threads with names that a thread dump shows, and their end. None keeps a process alive. */
 public final class Threads {
@@ -106,6 +110,28 @@ public final class Threads {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /** Waits for the signal to stop; true when it has come, or the caller was interrupted. */
+    public static boolean awaitStop(CountDownLatch stop, long time, TimeUnit unit) {
+        try {
+            return stop.await(time, unit);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+    }
+
+    /** Waits for what nobody announces; false when it has not come about in time, or the caller was interrupted. */
+    public static boolean poll(BooleanSupplier condition, Duration limit, long pauseNs) {
+        long end = System.nanoTime() + limit.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            LockSupport.parkNanos(pauseNs);
+        }
+        return true;
     }
 
     /**

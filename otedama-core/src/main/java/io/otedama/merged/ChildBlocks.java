@@ -4,6 +4,7 @@ import io.otedama.block.BlockClaim;
 import io.otedama.block.BlockSender;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Directories;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
@@ -14,7 +15,6 @@ import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -131,9 +131,9 @@ final class ChildBlocks {
     /** Sends what an earlier start could not, or of which its books may not know. */
     void resume() {
         sender.resume(claim -> listener.onRecovered(number, claim), block -> true);
-        if (directory != null && Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, chainId + "-*.auxpow")) {
-                files.forEach(this::resumeOlder);
+        if (directory != null) {
+            try {
+                Directories.list(directory, chainId + "-*.auxpow").forEach(this::resumeOlder);
             } catch (IOException e) {
                 sender.onUnreadable(directory, e);
             }

@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.internal.ByteArrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,15 +22,15 @@ record Source(boolean v6, long bits) {
      */
     static Source of(byte[] address) {
         if (address.length == IPV4_BYTES) {
-            return new Source(false, bits(address, 0, IPV4_BYTES));
+            return new Source(false, ByteArrays.bigEndian(address, 0, IPV4_BYTES));
         }
         if (address.length != IPV6_BYTES) {
             throw new IllegalArgumentException("an address has 4 or 16 bytes, found " + address.length);
         }
-        long prefix = bits(address, 0, PREFIX_BYTES);
-        boolean mapped = prefix == 0 && bits(address, PREFIX_BYTES, IPV4_BYTES) == 0xffffL;
+        long prefix = ByteArrays.bigEndian(address, 0, PREFIX_BYTES);
+        boolean mapped = prefix == 0 && ByteArrays.bigEndian(address, PREFIX_BYTES, IPV4_BYTES) == 0xffffL;
         return mapped
-                ? new Source(false, bits(address, IPV6_BYTES - IPV4_BYTES, IPV4_BYTES))
+                ? new Source(false, ByteArrays.bigEndian(address, IPV6_BYTES - IPV4_BYTES, IPV4_BYTES))
                 : new Source(true, prefix);
     }
 
@@ -37,14 +38,6 @@ record Source(boolean v6, long bits) {
     static @Nullable Source of(AddressRange network) {
         boolean whole = network.prefixBits() == (network.isIpv6() ? 8 * PREFIX_BYTES : 8 * IPV4_BYTES);
         return whole ? of(network.firstAddress()) : null;
-    }
-
-    private static long bits(byte[] bytes, int offset, int length) {
-        long value = 0;
-        for (int i = 0; i < length; i++) {
-            value = value << 8 | (bytes[offset + i] & 0xff);
-        }
-        return value;
     }
 
     /**

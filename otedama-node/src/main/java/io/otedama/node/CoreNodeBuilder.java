@@ -8,6 +8,7 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Backoff;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.HostPorts;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.PoolClock;
@@ -39,7 +40,6 @@ public final class CoreNodeBuilder {
     private static final Logger LOG = LoggerFactory.getLogger(CoreNode.class);
     private static final Pattern ZMQ_ADDRESS = Pattern.compile("tcp://[^\\s@*]+:([0-9]{1,5})");
     private static final int JITTER_PERCENT = 50;
-    private static final int MAX_PORT = 65_535;
 
     /** What stands before it in a URL may be a password. */
     private static final Pattern LOGIN = Pattern.compile(".*@");
@@ -215,7 +215,7 @@ public final class CoreNodeBuilder {
     private static boolean isZmqAddress(String text) {
         Matcher address = ZMQ_ADDRESS.matcher(text);
         boolean openBracket = text.indexOf('[') > text.indexOf(']');
-        return address.matches() && !openBracket && Integer.parseInt(address.group(1)) <= MAX_PORT;
+        return address.matches() && !openBracket && Integer.parseInt(address.group(1)) <= HostPorts.MAX_PORT;
     }
 
     private static void checkDuration(ConfigChecks checks, String key, Duration value) {

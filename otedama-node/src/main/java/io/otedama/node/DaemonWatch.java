@@ -61,12 +61,8 @@ final class DaemonWatch {
     }
 
     private void run() {
-        try {
-            while (!stop.await(interval.toNanos(), TimeUnit.NANOSECONDS)) {
-                errors.guard(THREAD, this::round);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        while (!Threads.awaitStop(stop, interval.toNanos(), TimeUnit.NANOSECONDS)) {
+            errors.guard(THREAD, this::round);
         }
     }
 

@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.HostPorts;
 import io.otedama.pipeline.HashTrial;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.demo.HashSpeed;
@@ -43,7 +44,6 @@ import picocli.CommandLine.Option;
 final class MineCommand extends PoolCommand {
     private static final int MAX_THREADS = 256;
     private static final int EXTRANONCE_BYTES = 4;
-    private static final int MAX_PORT = 65_535;
     private static final Pattern V1 =
             Pattern.compile("(?i)(?:(?:stratum\\+)?(tcp|ssl|tls)://)?(\\[[0-9a-f:.]+]|[^:/\\s]+):([0-9]{1,5})/?");
 
@@ -114,7 +114,7 @@ final class MineCommand extends PoolCommand {
     private StratumClientBuilder v1() {
         Matcher url = V1.matcher(pool.strip());
         int port = url.matches() ? Integer.parseInt(url.group(3)) : 0;
-        if (port < 1 || port > MAX_PORT) {
+        if (!HostPorts.isPort(port)) {
             throw new ConfigurationException(
                     "pool", "'" + pool + "' is no address of a pool", "Write HOST:PORT, such as 127.0.0.1:3333");
         }

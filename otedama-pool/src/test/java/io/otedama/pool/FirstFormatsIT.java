@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.internal.Directories;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.settings.DataDirectory;
@@ -134,7 +135,7 @@ class FirstFormatsIT extends ReleasedDirectories {
         assertThat(ledger("verify", data).out()).containsExactly(expected(GROUP).get(0));
         assertThat(balances(group.resolve("b")))
                 .isEqualTo(balances(expected(GROUP).get(1)));
-        DataDirectory.delete(DataDirectory.replica(data));
+        Directories.delete(DataDirectory.replica(data));
         try (RegtestChain chain = RegtestChain.builder()
                         .bits(0x1e7fffff)
                         .seed(7)

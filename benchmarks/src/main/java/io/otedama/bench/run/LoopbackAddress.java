@@ -1,5 +1,6 @@
 package io.otedama.bench.run;
 
+import io.otedama.internal.HostPorts;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -9,8 +10,6 @@ import picocli.CommandLine.TypeConversionException;
 public final class LoopbackAddress implements ITypeConverter<InetSocketAddress> {
     /** A free port of this machine. */
     public static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
-
-    private static final int MAX_PORT = 65_535;
 
     @Override
     public InetSocketAddress convert(String text) {
@@ -35,11 +34,11 @@ public final class LoopbackAddress implements ITypeConverter<InetSocketAddress> 
      */
     public static InetSocketAddress parse(String text) {
         int colon = text.lastIndexOf(':');
-        String port = text.substring(colon + 1);
-        if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) > MAX_PORT) {
+        int port = HostPorts.port(text.substring(colon + 1));
+        if (colon < 1 || port < 0) {
             throw new TypeConversionException("'" + text + "' is no HOST:PORT; write 127.0.0.1:PORT");
         }
-        InetSocketAddress address = new InetSocketAddress(text.substring(0, colon), Integer.parseInt(port));
+        InetSocketAddress address = new InetSocketAddress(text.substring(0, colon), port);
         if (address.isUnresolved()) {
             throw new TypeConversionException("host '" + address.getHostString() + "' is unknown; use 127.0.0.1");
         }

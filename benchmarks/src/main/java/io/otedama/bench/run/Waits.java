@@ -1,5 +1,7 @@
 package io.otedama.bench.run;
 
+import io.otedama.internal.Threads;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -40,13 +42,6 @@ public final class Waits {
 
     /** Waits for something that tells nobody; false when it has not come about in time. */
     public static boolean await(BooleanSupplier event, long seconds) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (!event.getAsBoolean()) {
-            if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
-                return false;
-            }
-            LockSupport.parkNanos(LOOK_NS);
-        }
-        return true;
+        return Threads.poll(event, Duration.ofSeconds(seconds), LOOK_NS);
     }
 }

@@ -54,13 +54,9 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
     }
 
     private void run() {
-        try {
-            do {
-                listenSafely();
-            } while (!stop.await(RESTART_MS, TimeUnit.MILLISECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        do {
+            listenSafely();
+        } while (!Threads.awaitStop(stop, RESTART_MS, TimeUnit.MILLISECONDS));
     }
 
     private void listenSafely() {

@@ -1,6 +1,7 @@
 package io.otedama.node.rpc;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.HostPorts;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,8 +26,6 @@ final class EndpointParser {
 
     /** A percent sign that encodes nothing. */
     private static final Pattern LONE_PERCENT = Pattern.compile("%(?![0-9A-Fa-f]{2})");
-
-    private static final int MAX_PORT = 65_535;
 
     private EndpointParser() {}
 
@@ -98,22 +97,20 @@ final class EndpointParser {
     }
 
     private static String host(String text) {
-        String host = text.startsWith("[") && text.endsWith("]") ? text.substring(1, text.length() - 1) : text;
+        String host = HostPorts.host(text);
         boolean plain = !host.isEmpty()
                 && host.chars()
                         .allMatch(c -> Character.isLetterOrDigit(c) || c == '.' || c == '-' || c == '_' || c == ':');
-        boolean bareIpv6 = host.indexOf(':') >= 0 && host.equals(text);
-        if (!plain || bareIpv6) {
+        if (!plain || HostPorts.lacksBrackets(text)) {
             throw problem("the host of the URL is not a name or an address", FORM + "; IPv6 goes in [brackets]");
         }
         return host;
     }
 
     private static int port(String text) {
-        boolean digits = !text.isEmpty() && text.length() <= 5 && text.chars().allMatch(c -> c >= '0' && c <= '9');
-        int port = digits ? Integer.parseInt(text) : 0;
-        if (port < 1 || port > MAX_PORT) {
-            throw problem("the port of the URL is not a number from 1 to " + MAX_PORT, FORM);
+        int port = HostPorts.port(text);
+        if (port < 1) {
+            throw problem("the port of the URL is not a number from 1 to " + HostPorts.MAX_PORT, FORM);
         }
         return port;
     }

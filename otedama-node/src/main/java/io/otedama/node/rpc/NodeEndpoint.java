@@ -1,6 +1,7 @@
 package io.otedama.node.rpc;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.HostPorts;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +69,7 @@ public final class NodeEndpoint {
 
     /** {@code host:port}: names the node in logs, health and errors. */
     public String name() {
-        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+        return HostPorts.text(host, port);
     }
 
     /** {@code http}, or {@code https} where a proxy stands before the daemon, which itself speaks no TLS. */

@@ -1,5 +1,6 @@
 package io.otedama.p2p.link;
 
+import io.otedama.internal.ByteArrays;
 import java.net.InetAddress;
 
 /**
@@ -13,10 +14,6 @@ public record Contact(MemberKey key, String host, int port) {
     public static long subnet(InetAddress address) {
         byte[] bytes = address.getAddress();
         int length = bytes.length == 4 ? 3 : 6;
-        long subnet = length;
-        for (int i = 0; i < length; i++) {
-            subnet = (subnet << 8) | (bytes[i] & 0xff);
-        }
-        return subnet;
+        return (long) length << (Byte.SIZE * length) | ByteArrays.bigEndian(bytes, 0, length);
     }
 }

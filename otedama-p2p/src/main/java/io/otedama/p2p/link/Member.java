@@ -1,5 +1,6 @@
 package io.otedama.p2p.link;
 
+import io.otedama.internal.HostPorts;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +35,12 @@ public record Member(MemberKey key, @Nullable String host, int port) {
         String address = trimmed.substring(at + 1).trim();
         int colon = address.endsWith("]") ? -1 : address.lastIndexOf(':');
         String host = colon < 0 ? address : address.substring(0, colon);
-        if (host.startsWith("[") && host.endsWith("]")) {
-            host = host.substring(1, host.length() - 1);
-        } else if (host.contains(":") && !host.contains("/")) {
+        if (HostPorts.lacksBrackets(host) && !host.contains("/")) {
             throw new IllegalArgumentException("write an IPv6 address in brackets: KEY@[" + address + "]");
         }
+        host = HostPorts.host(host);
         int port = colon < 0 ? DEFAULT_PORT : port(address.substring(colon + 1));
-        if (!HOST.matcher(host).matches() || port < 1 || port > 65_535) {
+        if (!HOST.matcher(host).matches() || !HostPorts.isPort(port)) {
             throw new IllegalArgumentException("a member is written as KEY@HOST:PORT, for example"
                     + " KEY@pool.example:" + DEFAULT_PORT + ", or as KEY alone");
         }

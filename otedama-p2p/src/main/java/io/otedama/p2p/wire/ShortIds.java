@@ -2,6 +2,7 @@ package io.otedama.p2p.wire;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.Sha256;
 import java.security.MessageDigest;
 import java.util.List;
@@ -33,11 +34,7 @@ public final class ShortIds {
 
     /** The number at a place in bytes. */
     public static long read(byte[] bytes, int offset) {
-        long id = 0;
-        for (int i = 0; i < BYTES; i++) {
-            id = (id << 8) | (bytes[offset + i] & 0xff);
-        }
-        return id;
+        return ByteArrays.bigEndian(bytes, offset, BYTES);
     }
 
     /** All of a block, one behind the other. */

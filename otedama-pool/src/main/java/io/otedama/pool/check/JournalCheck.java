@@ -5,6 +5,7 @@ import io.otedama.OfflineLedger;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
+import io.otedama.internal.Directories;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
@@ -12,8 +13,6 @@ import io.otedama.spi.LedgerStore;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -79,11 +78,9 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
 
     /** Whether there are books. */
     static boolean hasSegments(Path journal) {
-        if (!Files.isDirectory(journal)) {
-            return false; // also when the way to it is closed, which is a problem of the data directory
-        }
-        try (DirectoryStream<Path> segments = Files.newDirectoryStream(journal, "*.seg")) {
-            return segments.iterator().hasNext();
+        try {
+            // none also when the way to it is closed, which is a problem of the data directory
+            return !Directories.list(journal, "*.seg").isEmpty();
         } catch (IOException e) {
             return true; // whoever reads it says why that is not possible
         }

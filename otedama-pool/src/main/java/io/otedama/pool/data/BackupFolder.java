@@ -1,6 +1,7 @@
 package io.otedama.pool.data;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Directories;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.storage.backup.EncryptedDisk;
 import io.otedama.storage.journal.NioDisk;
@@ -87,7 +88,7 @@ record BackupFolder(NioDisk disk) {
         NioDisk journal = journal(unfinished);
         for (String name : unfinished.list()) {
             if (!unfinished.path().resolve(name).equals(journal.path())) {
-                DataDirectory.delete(unfinished.path().resolve(name));
+                Directories.delete(unfinished.path().resolve(name));
             }
         }
         for (String name : journal.list()) {
@@ -105,7 +106,7 @@ record BackupFolder(NioDisk disk) {
         disk.rename(name, name.substring(0, name.length() - UNFINISHED.length()));
         disk.forceDirectory();
         for (String backup : old) {
-            DataDirectory.delete(disk.path().resolve(backup));
+            Directories.delete(disk.path().resolve(backup));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.pool.demo;
 
 import io.otedama.chain.Network;
+import io.otedama.internal.HostPorts;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
@@ -35,7 +36,6 @@ import picocli.CommandLine.Option;
 public final class DemoCommand extends PoolCommand {
     private static final int MAX_MINERS = 256;
     private static final int MAX_BLOCKS = 100_000;
-    private static final int MAX_PORT = 65_535;
 
     @Mixin
     private final SharedOptions options = new SharedOptions();
@@ -167,7 +167,7 @@ public final class DemoCommand extends PoolCommand {
         HttpPort http = pool.http();
         Stream.of(pool.listen(), http == null ? null : http.listen(), sv2 == null ? null : sv2.listen())
                 .filter(Objects::nonNull)
-                .filter(address -> address.getPort() + Math.max(pools, members) - 1 > MAX_PORT)
+                .filter(address -> address.getPort() + Math.max(pools, members) - 1 > HostPorts.MAX_PORT)
                 .findFirst()
                 .ifPresent(address -> problems.add(
                         "pools",

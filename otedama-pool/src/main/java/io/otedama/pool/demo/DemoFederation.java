@@ -3,6 +3,7 @@ package io.otedama.pool.demo;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Directories;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.LiveLine;
@@ -62,7 +63,7 @@ final class DemoFederation extends DemoRun {
             try {
                 return run(keys);
             } finally {
-                DataDirectory.delete(keys);
+                Directories.delete(keys);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("the system's temporary directory cannot be used", e);

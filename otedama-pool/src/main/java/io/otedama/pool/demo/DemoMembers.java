@@ -2,11 +2,11 @@ package io.otedama.pool.demo;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Directories;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.input.ListenAddress;
-import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.stratum.client.MinerCounts;
@@ -72,7 +72,7 @@ final class DemoMembers extends DemoRun {
             } finally {
                 members.forEach(DemoMember::end);
                 members.forEach(DemoMember::awaitEnd);
-                DataDirectory.delete(home);
+                Directories.delete(home);
             }
         } catch (IOException e) {
             throw new PoolException("the demo's temporary directory cannot be used: " + e, e);

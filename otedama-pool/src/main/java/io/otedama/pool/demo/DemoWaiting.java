@@ -1,8 +1,8 @@
 package io.otedama.pool.demo;
 
+import io.otedama.internal.Threads;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Waits for what nobody announces. */
@@ -13,13 +13,6 @@ public final class DemoWaiting {
 
     /** Returns when the condition holds, the time is over, or the thread was interrupted; true in the first case. */
     public static boolean await(Duration limit, BooleanSupplier condition) {
-        long end = System.nanoTime() + limit.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
-                return false;
-            }
-            LockSupport.parkNanos(PAUSE_NS);
-        }
-        return true;
+        return Threads.poll(condition, limit, PAUSE_NS);
     }
 }

@@ -1,12 +1,12 @@
 package io.otedama.pool.drill;
 
+import io.otedama.internal.Directories;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.replica.ReplicaEngine;
-import io.otedama.pool.settings.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ public final class DrillCommand extends PoolCommand {
             isClean = outcome.isClean();
         } finally {
             if (isClean) {
-                DataDirectory.delete(home);
+                Directories.delete(home);
             } else {
                 output().note("journals and logs of the members stay in " + home);
             }

@@ -1,6 +1,7 @@
 package io.otedama.pool.drill;
 
 import io.otedama.error.PoolException;
+import io.otedama.internal.Directories;
 import io.otedama.pool.demo.DemoMember;
 import io.otedama.pool.settings.DataDirectory;
 import java.io.IOException;
@@ -74,7 +75,7 @@ final class OlderCopy {
     void restore() {
         member.kill();
         try {
-            DataDirectory.delete(member.data());
+            Directories.delete(member.data());
             Files.move(copy, member.data());
         } catch (IOException e) {
             throw new PoolException("the directory of member " + member.name() + " cannot be restored: " + e, e);

@@ -1,6 +1,7 @@
 package io.otedama.pool.input;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.HostPorts;
 import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +18,6 @@ public final class ListenAddress {
     private static final Pattern LOGIN = Pattern.compile("^.*@");
 
     private static final Pattern PORT_ALONE = Pattern.compile("[*:]{0,2}([0-9]{1,5})");
-    private static final int MAX_PORT = 65_535;
 
     private ListenAddress() {}
 
@@ -45,18 +45,16 @@ public final class ListenAddress {
             throw new ConfigurationException(KEY, "'" + text + "' is no HOST:PORT", FORM);
         }
         String digits = text.substring(colon + 1);
-        boolean isNumber =
-                !digits.isEmpty() && digits.length() <= 5 && digits.chars().allMatch(c -> c >= '0' && c <= '9');
-        if (!isNumber || Integer.parseInt(digits) > MAX_PORT) {
-            throw new ConfigurationException(KEY, "'" + digits + "' is not a port from 0 to " + MAX_PORT, FORM);
+        int port = HostPorts.port(digits);
+        if (port < 0) {
+            throw new ConfigurationException(
+                    KEY, "'" + digits + "' is not a port from 0 to " + HostPorts.MAX_PORT, FORM);
         }
         String host = text.substring(0, colon);
-        boolean bracketed = host.startsWith("[") && host.endsWith("]");
-        if (host.indexOf(':') >= 0 && !bracketed) {
+        if (HostPorts.lacksBrackets(host)) {
             throw new ConfigurationException(KEY, "'" + host + "' needs brackets", "Write IPv6 as [" + host + "]:PORT");
         }
-        InetSocketAddress address = new InetSocketAddress(
-                bracketed ? host.substring(1, host.length() - 1) : host, Integer.parseInt(digits));
+        InetSocketAddress address = new InetSocketAddress(HostPorts.host(host), port);
         if (address.isUnresolved()) {
             throw new ConfigurationException(KEY, "host '" + host + "' is unknown", "Use an address of this machine");
         }
@@ -65,7 +63,6 @@ public final class ListenAddress {
 
     /** The host as it was written with the port that is in use. */
     public static String show(InetSocketAddress written, int port) {
-        String host = written.getHostString();
-        return (host.indexOf(':') >= 0 ? '[' + host + ']' : host) + ':' + port;
+        return HostPorts.text(written.getHostString(), port);
     }
 }

@@ -2,9 +2,9 @@ package io.otedama.pool.replica;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Directories;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
-import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ReplicaSettings;
@@ -45,7 +45,7 @@ abstract class GroupCommand extends PoolCommand implements ReadingCommand {
                         .forEach(file -> file.toFile().deleteOnExit()); // a signal leaves no key behind
                 return run(new Membership(member));
             } finally {
-                DataDirectory.delete(own);
+                Directories.delete(own);
             }
         } catch (IOException e) {
             throw new PoolException("the system's temporary directory cannot be used: " + e, e);

@@ -4,12 +4,11 @@ import io.otedama.Pool;
 import io.otedama.PoolCoin;
 import io.otedama.block.BlockClaim;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Directories;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.pool.settings.DataDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,15 +72,11 @@ public final class BlockNotes {
     }
 
     private static List<Path> list(Path directory, String names) {
-        List<Path> found = new ArrayList<>();
-        if (Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, names)) {
-                files.forEach(found::add);
-            } catch (IOException | DirectoryIteratorException e) {
-                throw new PoolException(directory + " cannot be read: " + e.getMessage(), e);
-            }
+        try {
+            return Directories.list(directory, names);
+        } catch (IOException e) {
+            throw new PoolException(directory + " cannot be read: " + e.getMessage(), e);
         }
-        return found;
     }
 
     /** Completes when the journal has the block. */

@@ -95,24 +95,20 @@ final class FollowerWork implements AutoCloseable {
         FollowedSnapshots snapshots =
                 new FollowedSnapshots(journal, FileLedgerStore.open(DataDirectory.snapshots(data)));
         long wait = LOOK_S;
-        try {
-            while (!end.await(wait, TimeUnit.SECONDS)) {
-                wait = LOOK_S;
-                var unusedHealth = page.health(); // notes when a trouble begins
-                if (follows()) { // before that, this one may have to begin at once
-                    try {
-                        var unused = snapshots.take();
-                        checkStart();
-                        member.cannotLead("");
-                    } catch (PoolException | IllegalStateException e) {
-                        LOG.warn("not ready to take over, tried again: {}", e.getMessage());
-                        member.cannotLead("not ready to take over: " + e.getMessage());
-                        wait = RETRY_S;
-                    }
+        while (!Threads.awaitStop(end, wait, TimeUnit.SECONDS)) {
+            wait = LOOK_S;
+            var unusedHealth = page.health(); // notes when a trouble begins
+            if (follows()) { // before that, this one may have to begin at once
+                try {
+                    var unused = snapshots.take();
+                    checkStart();
+                    member.cannotLead("");
+                } catch (PoolException | IllegalStateException e) {
+                    LOG.warn("not ready to take over, tried again: {}", e.getMessage());
+                    member.cannotLead("not ready to take over: " + e.getMessage());
+                    wait = RETRY_S;
                 }
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -3,13 +3,11 @@ package io.otedama.pool.settings;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
+import io.otedama.internal.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /**
  * What is where under {@code --data}.
@@ -114,11 +112,8 @@ public final class DataDirectory {
 
     /** Whether there are blocks that nodes or journal did not get before the pool ended. */
     public static boolean hasOpenBlocks(Path data) {
-        if (!Files.isDirectory(blocks(data))) {
-            return false;
-        }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(blocks(data), "*.{block,claim}")) {
-            return files.iterator().hasNext();
+        try {
+            return !Directories.list(blocks(data), "*.{block,claim}").isEmpty();
         } catch (IOException e) {
             throw new UncheckedIOException(blocks(data) + " cannot be read", e);
         }
@@ -126,15 +121,6 @@ public final class DataDirectory {
 
     public static Path merged(Path data) {
         return data.resolve("merged");
-    }
-
-    /** With all that is in it. */
-    public static void delete(Path tree) throws IOException {
-        try (Stream<Path> files = Files.walk(tree)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 
     public static Path federationKey(Path data) {

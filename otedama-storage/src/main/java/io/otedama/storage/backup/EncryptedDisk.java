@@ -1,5 +1,6 @@
 package io.otedama.storage.backup;
 
+import io.otedama.internal.Sha256;
 import io.otedama.storage.journal.JournalFile;
 import io.otedama.storage.journal.NioDisk;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public final class EncryptedDisk extends NioDisk {
         if (key.length != KeySource.KEY_BYTES) {
             throw new IllegalArgumentException("a key has " + KeySource.KEY_BYTES + " bytes, not " + key.length);
         }
-        return new SecretKeySpec(key, EncryptedFile.HMAC);
+        return new SecretKeySpec(key, Sha256.HMAC);
     }
 
     /** Whether a file there is encrypted, with whatever key. */

@@ -1,5 +1,6 @@
 package io.otedama.storage.backup;
 
+import io.otedama.internal.Sha256;
 import io.otedama.storage.journal.JournalFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,13 +10,11 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /** The plain text of an encrypted file; the package draws how it lies on the disk. Has one block in memory. */
 final class EncryptedFile implements JournalFile {
-    static final String HMAC = "HmacSHA256";
 
     /** Small: Java encrypts a tenth as fast until it has seen some thousands of them. */
     static final int BLOCK = 1 << 13;
@@ -95,15 +94,8 @@ final class EncryptedFile implements JournalFile {
     }
 
     private static byte[] derive(SecretKeySpec master, String purpose, byte[] header) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(master);
-            mac.update(purpose.getBytes(StandardCharsets.US_ASCII));
-            mac.update(header, SALT, PROOF - SALT);
-            return mac.doFinal();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + HMAC, e);
-        }
+        return Sha256.hmac(
+                master, purpose.getBytes(StandardCharsets.US_ASCII), Arrays.copyOfRange(header, SALT, PROOF));
     }
 
     private static long place(long block) {

@@ -2,6 +2,7 @@ package io.otedama.storage.replica;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.HostPorts;
 import io.otedama.security.TlsFiles;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -23,7 +24,6 @@ import java.util.regex.Pattern;
 public record ReplicaConfig(
         UUID group, String self, List<Member> members, Path directory, TlsFiles tls, Path authority) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,32}");
-    private static final int MAX_PORT = 65_535;
 
     /** What a member is to the others. */
     public enum Kind {
@@ -74,7 +74,7 @@ public record ReplicaConfig(
                     "replica member",
                     "'" + name + "' is no name",
                     "Use up to 32 letters, digits, _ and -.");
-            boolean isPort = member.port() >= 1 && member.port() <= MAX_PORT;
+            boolean isPort = HostPorts.isPort(member.port());
             checks.require(isPort, "replica member " + name, "port " + member.port() + " is none", "Use 1 to 65535.");
             boolean isNew = names.add(name);
             isNew &= addresses.add(member.address());

@@ -88,7 +88,7 @@ public final class ClientLife<L extends ClientLink> {
     public void close() {
         boolean mayWait = !loop.inEventLoop();
         if (onLoop(this::stop) && mayWait) {
-            awaitStopped();
+            Threads.awaitStop(stopped, CLOSE_WAIT_SECONDS, TimeUnit.SECONDS);
         }
         if (ownLoop != null) {
             ownLoop.close(mayWait ? CLOSE_WAIT_SECONDS : 0);
@@ -107,14 +107,6 @@ public final class ClientLife<L extends ClientLink> {
     /** Runs a task on the event loop; false when the loop has ended and the task will not run. */
     public boolean onLoop(Runnable task) {
         return Threads.offer(loop, task);
-    }
-
-    private void awaitStopped() {
-        try {
-            stopped.await(CLOSE_WAIT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private void connect() {

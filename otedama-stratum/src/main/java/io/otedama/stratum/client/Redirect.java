@@ -2,6 +2,7 @@ package io.otedama.stratum.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.util.NetUtil;
+import io.otedama.internal.HostPorts;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 
@@ -23,7 +24,7 @@ public record Redirect(InetSocketAddress address, long waitMs) {
             host = current.getHostString();
         }
         long port = params.has(1) ? Fields.integer(params.path(1), "port of client.reconnect") : 0;
-        if (port < 1 || port > 65_535) {
+        if (!HostPorts.isPort(port)) {
             port = current.getPort();
         }
         long waitSeconds = params.has(2) ? Fields.integer(params.path(2), "wait of client.reconnect") : 0;

@@ -3,6 +3,7 @@ package io.otedama.stratum.template;
 import io.netty.util.NetUtil;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.HostPorts;
 import io.otedama.spi.ClientClass;
 import io.otedama.stratum.client.ReconnectPolicy;
 import io.otedama.stratum.v2.noise.AuthorityKey;
@@ -51,7 +52,6 @@ public record TemplateProviderConfig(
     private static final String FORM =
             "Write HOST:PORT/KEY, for example 127.0.0.1:8442/9auqWEz..., or HOST:PORT" + " where no key is known";
     private static final int MAX_HOST_CHARS = 253;
-    private static final int MAX_PORT = 65_535;
     private static final int MAX_SIGOPS = 65_535;
     private static final int MAX_OUTPUT_BYTES = 900_000;
     private static final Duration SHORTEST = Duration.ofMillis(10);
@@ -61,7 +61,7 @@ public record TemplateProviderConfig(
     public TemplateProviderConfig {
         ConfigChecks checks = new ConfigChecks(KEY);
         check(checks, !host.isBlank() && host.length() <= MAX_HOST_CHARS, "host '" + host + "'", FORM);
-        check(checks, port >= 1 && port <= MAX_PORT, "port " + port, "Use 1 to " + MAX_PORT);
+        check(checks, HostPorts.isPort(port), "port " + port, "Use 1 to " + HostPorts.MAX_PORT);
         check(
                 checks,
                 encrypted || isThisMachine(host),
@@ -130,14 +130,13 @@ public record TemplateProviderConfig(
         int colon = address.lastIndexOf(':');
         String digits = address.substring(colon + 1);
         String host = address.substring(0, Math.max(0, colon));
-        boolean bracketed = host.startsWith("[") && host.endsWith("]");
-        if (host.isEmpty() || !digits.matches("[0-9]{1,5}") || (!bracketed && host.indexOf(':') >= 0)) {
+
+        if (host.isEmpty() || !digits.matches("[0-9]{1,5}") || HostPorts.lacksBrackets(host)) {
             throw new ConfigurationException(KEY, "'" + address + "' is no HOST:PORT", FORM);
         }
         try {
             AuthorityKey authority = slash < 0 ? null : AuthorityKey.parse(rest.substring(slash + 1));
-            String name = bracketed ? host.substring(1, host.length() - 1) : host;
-            return encrypted(name, Integer.parseInt(digits), authority);
+            return encrypted(HostPorts.host(host), Integer.parseInt(digits), authority);
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(KEY, String.valueOf(e.getMessage()), FORM);
         }
@@ -166,6 +165,6 @@ public record TemplateProviderConfig(
 
     /** For logs and health: {@code template-provider HOST:PORT}. */
     public String name() {
-        return "template-provider " + (host.indexOf(':') >= 0 ? '[' + host + ']' : host) + ':' + port;
+        return "template-provider " + HostPorts.text(host, port);
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2;
 
+import io.otedama.internal.ByteArrays;
 import io.otedama.job.Job;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
@@ -39,8 +40,8 @@ final class ChannelShares {
     private void submit(MiningChannel channel, SubmittedShare share) {
         ShareSubmission s = loop.submission;
         int high = Math.max(0, share.extranonceSize - Long.BYTES);
-        s.extranonce2High = bigEndian(share.extranonce, 0, high);
-        s.extranonce2 = bigEndian(share.extranonce, high, share.extranonceSize);
+        s.extranonce2High = ByteArrays.bigEndian(share.extranonce, 0, high);
+        s.extranonce2 = ByteArrays.bigEndian(share.extranonce, high, share.extranonceSize - high);
         s.extranonce2Size =
                 share.isExtended ? share.extranonceSize : channel.session().extranonce2Size();
         s.fixedRoot = channel.fixedRoot;
@@ -67,14 +68,6 @@ final class ChannelShares {
         } else {
             answer(channel, s.token, verdict);
         }
-    }
-
-    private static long bigEndian(byte[] bytes, int from, int to) {
-        long value = 0;
-        for (int i = from; i < to; i++) {
-            value = (value << 8) | (bytes[i] & 0xffL);
-        }
-        return value;
     }
 
     private static boolean findCustomJob(MiningChannel channel, ShareSubmission s) {

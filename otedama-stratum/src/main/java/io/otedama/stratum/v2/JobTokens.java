@@ -1,13 +1,12 @@
 package io.otedama.stratum.v2;
 
+import io.otedama.internal.Sha256;
 import io.otedama.spi.PoolClock;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -24,7 +23,6 @@ final class JobTokens {
 
     private static final int BODY_BYTES = 16;
     private static final int TOKEN_BYTES = 32;
-    private static final String ALGORITHM = "HmacSHA256";
 
     private final PoolClock clock;
     private final SecureRandom random = new SecureRandom();
@@ -34,7 +32,7 @@ final class JobTokens {
         this.clock = clock;
         byte[] secret = new byte[TOKEN_BYTES];
         random.nextBytes(secret);
-        this.key = new SecretKeySpec(secret, ALGORITHM);
+        this.key = new SecretKeySpec(secret, Sha256.HMAC);
     }
 
     byte[] issue() {
@@ -54,13 +52,6 @@ final class JobTokens {
     }
 
     private byte[] proof(byte[] token) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            mac.update(token, 0, BODY_BYTES);
-            return Arrays.copyOf(mac.doFinal(), TOKEN_BYTES - BODY_BYTES);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, e);
-        }
+        return Arrays.copyOf(Sha256.hmac(key, Arrays.copyOf(token, BODY_BYTES)), TOKEN_BYTES - BODY_BYTES);
     }
 }
