@@ -8,11 +8,14 @@ import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.block.BlockStatusListener;
 import io.otedama.block.BlockTracker;
 import io.otedama.block.ScriptForms;
+import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.SafeClose;
+import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutBook.DirectPayment;
@@ -24,6 +27,7 @@ import io.otedama.spi.CoinNode;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ConfigRecord;
+import io.otedama.spi.JoinRecord;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TargetRecord;
@@ -56,6 +60,8 @@ import org.slf4j.LoggerFactory;
 public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private static final long TRACK_INTERVAL_MS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(CoinBooks.class);
+    private static final int MAX_JOIN_BYTES = 1_024;
+    private static final String JOIN_REASON = "another spelling of the address";
 
     private final MinedCoin coin;
     private final Accounting books;
@@ -127,7 +133,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         long now = clock.epochMillis();
         if (coin.terms() != null && coin.hasAddresses()) {
             unpayable = UnpayableAccounts.of(books, coin.chain());
-            opening.addAll(AddressSpellings.joins(books, coin.chain(), now));
+            opening.addAll(joinSpellings(books, coin.chain(), now));
         }
         if (coin.wallet() == null) {
             unfollowed = UnfollowedPayments.find(books);
@@ -339,5 +345,20 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
                 tracker.watch(block, entry.status());
             }
         }
+    }
+
+    /** Accounts whose names are addresses as somebody typed them, while the pool had no payouts: each joins that of the one spelling. */
+    private static List<JoinRecord> joinSpellings(Accounting books, Network chain, long nowMillis) {
+        List<JoinRecord> joins = new ArrayList<>();
+        for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
+            String name = books.accounts().name(account);
+            String canonical =
+                    Address.tryParse(name, chain).map(Address::canonical).orElse(name);
+            if (!canonical.equals(name) && books.ledger().owner(account) == account) {
+                joins.add(new JoinRecord()
+                        .encode(LittleEndian.bytes(MAX_JOIN_BYTES), nowMillis, name, canonical, JOIN_REASON));
+            }
+        }
+        return joins;
     }
 }

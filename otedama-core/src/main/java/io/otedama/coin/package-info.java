@@ -10,7 +10,7 @@
  *             -> DirectSplits    says whom a coinbase pays itself
  *             -> LateBlocks      records blocks that the journal missed, weighed by PastBooks
  *
- *   at a start      TermsChange, AddressSpellings write records; UnpayableAccounts, UnfollowedPayments, AbsentCoins warn
+ *   at a start      TermsChange, joins of spellings write records; UnpayableAccounts, UnfollowedPayments, AbsentCoins warn
  *   without a pool  OfflineReplay recomputes the books; OfflineBooks goes on writing them
  * </pre>
  *

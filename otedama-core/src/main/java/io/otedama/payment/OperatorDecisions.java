@@ -2,6 +2,7 @@ package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Apportionment;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
@@ -9,17 +10,20 @@ import io.otedama.payment.PaymentLedger.MinerScripts;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord.Status;
+import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletSend;
 import io.otedama.spi.WalletTransaction;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +76,7 @@ final class OperatorDecisions {
     private Map<List<Integer>, Long> borne(WalletSend send, long fee, MinerScripts miners, Map<Integer, Long> owed) {
         Map<List<Integer>, Long> borne = new HashMap<>();
         if (fee > 0 && !sends.isKnownInPart(send)) {
-            long[] parts = BorneFees.of(
+            long[] parts = borneFees(
                     send.outputs().stream().mapToLong(PaymentOutput::amount).toArray(),
                     send.outputs().stream()
                             .mapToLong(o -> sum(owed, miners.accounts(o)))
@@ -358,5 +362,33 @@ final class OperatorDecisions {
             done.add(txid);
         }
         return done.size();
+    }
+
+    /**
+     * What the payees of a payment have borne of its fee, when only its transaction is left. A run pays all that is owed, so amounts
+     * that lack exactly their part of the fee tell who bore it. Other amounts leave it to the policy.
+     *
+     * @param sent base units that each output carries
+     * @param owed base units that its account is owed
+     * @return base units for each output
+     */
+    private static long[] borneFees(long[] sent, long[] owed, long fee, FeePayer payer) {
+        long[] lacking = IntStream.range(0, sent.length)
+                .mapToLong(i -> owed[i] - sent[i])
+                .toArray();
+        long all = Arrays.stream(lacking).sum();
+        boolean mayBeFee = payer == FeePayer.OUTPUTS ? all >= 0 && all <= fee : all == fee; // the pool bears a raise
+        if (mayBeFee && Arrays.equals(lacking, Apportionment.divide(all, owed))) {
+            return lacking;
+        }
+        if (payer == FeePayer.WALLET) {
+            return new long[sent.length];
+        }
+        long[] guess = Apportionment.divide(fee, sent); // it was divided by the amounts before the fee
+        return Apportionment.divide(
+                fee,
+                IntStream.range(0, sent.length)
+                        .mapToLong(i -> sent[i] + guess[i])
+                        .toArray());
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.SortedMap;
@@ -123,6 +124,34 @@ public final class ProofOfWorks {
         ProofOfWork other = byName.putIfAbsent(name, algorithm);
         if (other != null) {
             throw Providers.calledAlike(KEY, name, other, algorithm);
+        }
+    }
+
+    /** A proof of work on a chain that names its blocks in a way of its own. */
+    private record NamingProofOfWork(ProofOfWork work, ProofOfWork blockNames) implements ProofOfWork {
+        @Override
+        public String name() {
+            return work.name();
+        }
+
+        @Override
+        public CostClass costClass() {
+            return work.costClass();
+        }
+
+        @Override
+        public long shareMultiplier() {
+            return work.shareMultiplier();
+        }
+
+        @Override
+        public PowHasher newHasher() {
+            return work.newHasher();
+        }
+
+        @Override
+        public Optional<ProofOfWork> wide() {
+            return work.wide().map(wide -> new NamingProofOfWork(wide, blockNames));
         }
     }
 }

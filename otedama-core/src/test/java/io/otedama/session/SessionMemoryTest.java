@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.job.JobTable;
+import io.otedama.session.SessionDifficulty.TargetHistory;
 import org.junit.jupiter.api.Test;
 
 /** What a session is made to remember or to compute has a bound. */

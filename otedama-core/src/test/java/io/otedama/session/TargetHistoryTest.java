@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.SeededRandom;
 import io.otedama.chain.ShareTarget;
+import io.otedama.session.SessionDifficulty.TargetHistory;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 

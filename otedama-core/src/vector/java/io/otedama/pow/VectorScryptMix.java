@@ -8,7 +8,7 @@ import jdk.incubator.vector.VectorSpecies;
 
 /**
  * As many headers at once as a vector of this processor has words, one in each lane, with 128 KiB of scratch memory for each. Only
- * {@link ScryptMixers} makes one, since the Java module that it needs is not always there.
+ * {@link ScryptProofOfWork} makes one, since the Java module that it needs is not always there.
  */
 final class VectorScryptMix implements ScryptMixer {
     private static final VectorSpecies<Integer> SPECIES = IntVector.SPECIES_PREFERRED;

@@ -28,6 +28,7 @@ import io.otedama.spi.SubmitResult;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -354,5 +355,32 @@ final class BlockExchange {
             fetch.ask(rebuild.from(), rebuild.hash());
         });
         fetch.tick();
+    }
+
+    /** The latest blocks, to answer questions about them. One thread. */
+    private static final class RecentBlocks {
+        /** Blocks that are kept, and what they may take; the newest stays in any case. */
+        static final int MAX_BLOCKS = 64;
+
+        static final long MAX_BYTES = 64L * 1024 * 1024;
+
+        private final Map<Hash256, FoundBlock> blocks = new LinkedHashMap<>();
+        private long bytes;
+
+        void add(FoundBlock block) {
+            if (blocks.put(block.hash(), block) == null) {
+                bytes += block.sizeBytes();
+            }
+            Iterator<FoundBlock> oldest = blocks.values().iterator();
+            while (blocks.size() > 1 && (blocks.size() > MAX_BLOCKS || bytes > MAX_BYTES)) {
+                bytes -= oldest.next().sizeBytes();
+                oldest.remove();
+            }
+        }
+
+        @Nullable
+        FoundBlock get(Hash256 hash) {
+            return blocks.get(hash);
+        }
     }
 }

@@ -70,7 +70,7 @@ public record AttackRow(
     public record Machine(double quietCores, double underCores, double quietHiccup, double underHiccup) {}
 
     /**
-     * Live bytes of the pool's heap; {@link ServerHeap#UNKNOWN} where they are not known.
+     * Live bytes of the pool's heap; {@code ServerHeap.UNKNOWN} where they are not known.
      *
      * @param under while the attack goes on
      * @param residentBytes of the process, while the attack goes on

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** Whom a run loads and with what: the options that all loading commands share. Read only after {@link #check}. */
 public final class LoadPlan {
@@ -159,7 +160,7 @@ public final class LoadPlan {
     /** @param refuse is told every mistake, one per line, and throws */
     LoadPlan check(Consumer<String> refuse) {
         List<String> wrong = new ArrayList<>();
-        InetSocketAddress address = TargetAddress.parse(server, owned, wrong);
+        InetSocketAddress address = target(server, owned, wrong);
         ResultOutput.checkRange("--connections", connections, 1, MAX_CONNECTIONS, wrong::add);
         ResultOutput.checkRange("--source-addresses", sourceAddresses, 0, SourceAddresses.MAX, wrong::add);
         ResultOutput.checkRange("--ramp", ramp, 0, MAX_CONNECTIONS, wrong::add);
@@ -260,5 +261,28 @@ public final class LoadPlan {
         if (difficulty != null) {
             result.parameter("difficulty", Difficulty.of(difficulty).toString());
         }
+    }
+
+    /**
+     * Reads the HOST:PORT of whom a generator may load; every mistake goes to {@code wrong}.
+     *
+     * @param owned whether the user vouches for a server elsewhere
+     */
+    static InetSocketAddress target(String text, boolean owned, List<String> wrong) {
+        InetSocketAddress address;
+        try {
+            address = LoopbackAddress.parse(text);
+        } catch (TypeConversionException e) {
+            wrong.add("--server: " + e.getMessage());
+            return LoopbackAddress.ANY_PORT;
+        }
+        if (address.getPort() == 0) {
+            wrong.add("--server: '" + text + "' is no HOST:PORT");
+        }
+        if (!address.getAddress().isLoopbackAddress() && !owned) {
+            wrong.add("--server: " + address.getAddress().getHostAddress() + " is not this machine."
+                    + " A load generator is a weapon; add --i-own-this-server when the server is yours");
+        }
+        return address;
     }
 }

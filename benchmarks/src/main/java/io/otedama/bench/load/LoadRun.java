@@ -8,12 +8,16 @@ import io.otedama.bench.miner.MinerLoops;
 import io.otedama.bench.miner.MinerSettings;
 import io.otedama.bench.run.ServerProcess;
 import io.otedama.bench.run.Waits;
+import io.otedama.internal.Threads;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.HdrHistogram.Histogram;
@@ -30,6 +34,8 @@ public final class LoadRun implements AutoCloseable {
     private static final long DRAIN_SECONDS = 10;
     private static final OperatingSystemMXBean SYSTEM =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    private static final int PROBE_MS = 1_000;
+    private static final long PROBE_PAUSE_MS = 100;
 
     private final LoadPlan plan;
     private final ServerProcess server;
@@ -80,7 +86,7 @@ public final class LoadRun implements AutoCloseable {
      * @throws IllegalStateException when not all have work in time, or the port is not the server's
      */
     public Crowd connect() {
-        ServerPort.await(plan.server(), plan.connectSeconds);
+        awaitPort(plan.server(), plan.connectSeconds);
         server.requirePort(plan.server());
         long resident = server.residentBytes();
         List<Miner> miners = gather(plan.connections, plan.ramp, loops);
@@ -223,5 +229,25 @@ public final class LoadRun implements AutoCloseable {
     @Override
     public void close() {
         group.close();
+    }
+
+    /**
+     * Returns when the server, which may have been started a moment ago, takes connections.
+     *
+     * @throws IllegalStateException when it does not in time
+     */
+    static void awaitPort(InetSocketAddress server, int seconds) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (true) {
+            try (Socket probe = new Socket()) {
+                probe.connect(server, PROBE_MS);
+                return;
+            } catch (IOException e) {
+                if (System.nanoTime() - deadline > 0 || !Threads.sleep(PROBE_PAUSE_MS)) {
+                    throw new IllegalStateException(
+                            server + " takes no connections after " + seconds + " s: " + e.getMessage(), e);
+                }
+            }
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.bench.load.LoadLoop.DueTimes;
 import org.junit.jupiter.api.Test;
 
 class DueTimesTest {

@@ -15,7 +15,7 @@ class ServerPortTest {
     @Test
     void aServerThatStartsAMomentLaterIsWaitedFor() throws Exception {
         InetSocketAddress free = freePort();
-        CompletableFuture<Void> waiting = CompletableFuture.runAsync(() -> ServerPort.await(free, 60));
+        CompletableFuture<Void> waiting = CompletableFuture.runAsync(() -> LoadRun.awaitPort(free, 60));
         assertThat(waiting).isNotDone();
         try (ServerSocket server = new ServerSocket()) {
             server.bind(free);
@@ -26,7 +26,7 @@ class ServerPortTest {
     @Test
     void aPortThatStaysClosedIsNamed() throws IOException {
         InetSocketAddress free = freePort();
-        assertThatThrownBy(() -> ServerPort.await(free, 0))
+        assertThatThrownBy(() -> LoadRun.awaitPort(free, 0))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining(":" + free.getPort() + " takes no connections");
     }

@@ -3,6 +3,7 @@ package io.otedama.bench.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.otedama.bench.load.LoadCommand.ShareTimes;
 import org.junit.jupiter.api.Test;
 
 class ShareTimesTest {

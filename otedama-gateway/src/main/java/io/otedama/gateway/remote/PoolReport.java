@@ -6,6 +6,8 @@ import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.WorkerSnapshot;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.view.PoolCard;
@@ -13,6 +15,9 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.metrics.HashrateSnapshot;
 import io.otedama.metrics.LatencySnapshot;
 import io.otedama.spi.BackupPool;
+import io.otedama.spi.ClientClass;
+import io.otedama.spi.JobVariant;
+import io.otedama.spi.MiningJob;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -94,5 +99,62 @@ record PoolReport(
                 now.counters,
                 now.latencies,
                 health.components());
+    }
+
+    /** What people are told of a job: nobody mines here. */
+    private record ReportedJob(long number, int height, Target networkTarget) implements MiningJob {
+        static ReportedJob of(MiningJob job) {
+            return new ReportedJob(job.number(), job.height(), job.networkTarget());
+        }
+
+        @Override
+        public String id() {
+            return Long.toHexString(number);
+        }
+
+        @Override
+        public Purpose purpose() {
+            return Purpose.REFRESH;
+        }
+
+        @Override
+        public int version() {
+            return 0;
+        }
+
+        @Override
+        public Hash256 previousBlock() {
+            return Hash256.ZERO;
+        }
+
+        @Override
+        public int bits() {
+            return networkTarget.toCompact();
+        }
+
+        @Override
+        public long minTime() {
+            return 0;
+        }
+
+        @Override
+        public long curTime() {
+            return 0;
+        }
+
+        @Override
+        public List<Hash256> merkleBranch() {
+            return List.of();
+        }
+
+        @Override
+        public JobVariant variant(ClientClass clientClass) {
+            throw new UnsupportedOperationException("nobody mines at a gateway");
+        }
+
+        @Override
+        public List<JobVariant> variants() {
+            return List.of();
+        }
     }
 }

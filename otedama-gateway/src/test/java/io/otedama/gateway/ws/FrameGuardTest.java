@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.otedama.gateway.ws.VertxSocket.FrameGuard;
 import io.otedama.testkit.VirtualClock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

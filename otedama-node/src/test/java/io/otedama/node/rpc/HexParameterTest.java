@@ -3,6 +3,7 @@ package io.otedama.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hex;
+import io.otedama.node.rpc.JsonRpcClient.HexParameter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.node.FakeNode;
+import io.otedama.node.rpc.EndpointParser.CookieFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

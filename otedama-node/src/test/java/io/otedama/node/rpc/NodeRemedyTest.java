@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.otedama.error.NodeException;
+import io.otedama.node.rpc.EndpointParser.CookieFile;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;

@@ -2,6 +2,7 @@ package io.otedama.p2p.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.p2p.link.Links.HandshakeBudget;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.junit.jupiter.api.Test;

@@ -20,6 +20,7 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.p2p.link.Links.HandshakeBudget;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.p2p.wire.LinkMessage.WholeBlock;

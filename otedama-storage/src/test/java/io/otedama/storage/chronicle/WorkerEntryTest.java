@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.spi.WorkerState;
+import io.otedama.storage.chronicle.ChronicleSessionStore.WorkerEntry;
 import org.junit.jupiter.api.Test;
 
 class WorkerEntryTest {

@@ -5,6 +5,7 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import io.otedama.storage.growth.SteadyJournal;
+import io.otedama.storage.journal.ArchiveColumns.Column;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;

@@ -104,7 +104,7 @@ final class ChannelJobs {
         if (channel.extended) {
             writeExtended(channel.id, job, variant, minNtime(channel, job), rolls(channel));
         } else {
-            Hash256 root = loop.merkleRoots.of(job, variant, channel.extranoncePrefix());
+            Hash256 root = loop.merkleRoot(job, variant, channel.extranoncePrefix());
             new NewMiningJob(channel.id, V2Job.id(job), minNtime(channel, job), job.version(), root).encode(frames);
         }
         if (future) {

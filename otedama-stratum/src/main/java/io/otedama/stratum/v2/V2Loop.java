@@ -1,12 +1,17 @@
 package io.otedama.stratum.v2;
 
 import io.netty.channel.EventLoop;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
 import io.otedama.session.ShareSubmission;
+import io.otedama.spi.JobVariant;
+import io.otedama.spi.MiningJob;
 import io.otedama.stratum.loop.MinerLoop;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.v2.frame.FrameBuffers;
 import io.otedama.stratum.v2.frame.FrameWriter;
+import java.util.List;
 import java.util.function.Function;
 
 /** One event loop that speaks Stratum V2, with what its connections reuse from message to message. */
@@ -24,7 +29,8 @@ final class V2Loop extends MinerLoop<V2Job> {
     final FrameBuffers buffers = new FrameBuffers();
     final FrameWriter writer = new FrameWriter();
     final ShareSubmission submission = new ShareSubmission();
-    final MerkleRoots merkleRoots = new MerkleRoots();
+    private final Sha256d sha = new Sha256d();
+    private final byte[] pair = new byte[2 * Hash256.BYTES];
 
     private V2Loop(
             EventLoop eventLoop,
@@ -46,5 +52,25 @@ final class V2Loop extends MinerLoop<V2Job> {
         DeclarationWorkers declarations = new DeclarationWorkers();
         ConnectionGate gate = terms.gate().inside(settings.maxChannelsPerAddress(), settings.maxChannelsInAll());
         return eventLoop -> new V2Loop(eventLoop, terms, settings, tokens, declarations, gate);
+    }
+
+    /**
+     * What a standard channel is given in place of a coinbase: double SHA-256 of the coinbase, then of it and each sibling.
+     *
+     * @param extranonce the whole of it
+     */
+    Hash256 merkleRoot(MiningJob job, JobVariant variant, byte[] extranonce) {
+        byte[] prefix = variant.coinbasePrefix();
+        byte[] suffix = variant.coinbaseSuffix();
+        sha.update(prefix, 0, prefix.length);
+        sha.update(extranonce, 0, extranonce.length);
+        sha.update(suffix, 0, suffix.length);
+        sha.finish(pair, 0);
+        List<Hash256> branch = job.merkleBranch();
+        for (int i = 0; i < branch.size(); i++) {
+            branch.get(i).writeTo(pair, Hash256.BYTES);
+            sha.hash(pair, 0, pair.length, pair, 0);
+        }
+        return Hash256.ofInternal(pair, 0);
     }
 }

@@ -3,6 +3,7 @@ package io.otedama.stratum.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.session.IngressLane;
+import io.otedama.stratum.loop.MinerLoop.ShareBatch;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;

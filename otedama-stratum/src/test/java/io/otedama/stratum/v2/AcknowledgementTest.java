@@ -2,6 +2,7 @@ package io.otedama.stratum.v2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.stratum.v2.MiningChannel.Acknowledgement;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import org.junit.jupiter.api.Test;
 
