@@ -50,7 +50,7 @@ final class TemplateFeed implements TemplateSource {
 
     private final List<CoinDaemon> daemons;
     private final ChainGuard guard;
-    private final DaemonSelector selector;
+    private final DaemonSelector selector = new DaemonSelector();
     private final LongPoll longPoll;
     private final NodeTiming timing;
     private final PoolClock clock;
@@ -81,7 +81,7 @@ final class TemplateFeed implements TemplateSource {
             boolean emptyBlocks) {
         this.daemons = group.all();
         this.guard = group.guard();
-        this.selector = new DaemonSelector(daemons, timing, clock);
+
         this.longPoll = longPoll;
         this.inbox = inbox;
         this.timing = timing;
@@ -325,18 +325,7 @@ final class TemplateFeed implements TemplateSource {
      *
      * <p>Feed thread.
      */
-    private static final class DaemonSelector {
-        private final List<CoinDaemon> daemons;
-        private final PoolClock clock;
-        private final long stuckAfterNs;
-        private final long returnAfterNs;
-
-        DaemonSelector(List<CoinDaemon> daemons, NodeTiming timing, PoolClock clock) {
-            this.daemons = daemons;
-            this.clock = clock;
-            this.stuckAfterNs = timing.stuckAfter().toNanos();
-            this.returnAfterNs = timing.returnAfter().toNanos();
-        }
+    private final class DaemonSelector {
 
         /**
          * @param offersOldWork the last template of the present one was older than the work we have
@@ -344,6 +333,7 @@ final class TemplateFeed implements TemplateSource {
         @Nullable
         CoinDaemon choose(@Nullable CoinDaemon active, boolean offersOldWork) {
             long now = clock.nanoTime();
+            long returnAfterNs = timing.returnAfter().toNanos();
             boolean leave = offersOldWork && active != null && active.probe().behind();
             if (active != null && isUsable(active, now) && !isStuck(active, now) && !leave) {
                 return daemons.stream()
@@ -366,7 +356,7 @@ final class TemplateFeed implements TemplateSource {
         }
 
         private boolean isStuck(CoinDaemon daemon, long now) {
-            return daemon.probe().isStuck(now, stuckAfterNs);
+            return daemon.probe().isStuck(now, timing.stuckAfter().toNanos());
         }
     }
 }

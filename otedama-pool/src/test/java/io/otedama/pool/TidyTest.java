@@ -52,7 +52,6 @@ class TidyTest {
                     "io.otedama.node.regtest",
                     "a whole daemon in one JVM, of which nine types are seen; they lie in its middle"),
             entry("io.otedama.node.rpc", "most types are promised where they are"),
-            entry("io.otedama.pow", "a file for each hash function, each of them on its own"),
             entry("io.otedama.security", "most types are promised where they are"),
             entry(
                     "io.otedama.spi",

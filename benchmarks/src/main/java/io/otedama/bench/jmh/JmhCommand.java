@@ -1,6 +1,6 @@
 package io.otedama.bench.jmh;
 
-import io.otedama.bench.run.Columns;
+import io.otedama.internal.Columns;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

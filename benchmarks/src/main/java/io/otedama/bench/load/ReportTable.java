@@ -2,7 +2,7 @@ package io.otedama.bench.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.otedama.bench.run.Columns;
+import io.otedama.internal.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -45,13 +45,12 @@ final class TransactionMaker {
     private final WalletRpc rpc;
     private final CoinLocks locks;
     private final KeyUnlock keys;
-    private final FeeRules fees;
+    private final FeeRules fees = new FeeRules();
 
     TransactionMaker(WalletRpc rpc, CoinLocks locks, KeyUnlock keys) {
         this.rpc = rpc;
         this.locks = locks;
         this.keys = keys;
-        this.fees = new FeeRules(rpc);
     }
 
     PreparedTransaction make(TransactionPlan plan) {
@@ -305,15 +304,9 @@ final class TransactionMaker {
     }
 
     /** What the node says of fees and of the smallest outputs. What it does not say, or not to our user, has a usual value. */
-    private static final class FeeRules {
+    private final class FeeRules {
         /** The greatest that any supported node asks for by default. */
         private static final long DEFAULT_STEP = 10_000;
-
-        private final WalletRpc rpc;
-
-        FeeRules(WalletRpc rpc) {
-            this.rpc = rpc;
-        }
 
         /** The node's estimate, base units per 1,000 virtual bytes; empty when it has none or makes none. */
         Optional<Long> estimateFee(int targetBlocks) {

@@ -1,11 +1,12 @@
 package io.otedama.pool.console;
 
+import io.otedama.internal.Columns;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** A table for people: columns as wide as they need to be, numbers to the right. One thread. */
 public final class TextTable {
-    private static final String GAP = "  ";
 
     private final List<String> heads;
     private final List<List<String>> rows = new ArrayList<>();
@@ -32,23 +33,8 @@ public final class TextTable {
                 .map(head -> isRight(head) ? head.substring(1) : head)
                 .toList());
         all.addAll(rows);
-        int[] widths = new int[heads.size()];
-        all.forEach(row -> {
-            for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
-        });
-        return all.stream().map(row -> line(row, widths)).toList();
-    }
-
-    private String line(List<String> row, int[] widths) {
-        StringBuilder line = new StringBuilder();
-        for (int i = 0; i < widths.length; i++) {
-            String cell = row.get(i);
-            String padding = " ".repeat(widths[i] - cell.length());
-            line.append(i == 0 ? "" : GAP).append(isRight(heads.get(i)) ? padding + cell : cell + padding);
-        }
-        return line.toString().stripTrailing();
+        String sides = heads.stream().map(head -> isRight(head) ? "r" : "l").collect(Collectors.joining());
+        return Columns.align(all, sides);
     }
 
     private static boolean isRight(String head) {

@@ -1,4 +1,4 @@
-package io.otedama.bench.run;
+package io.otedama.internal;
 
 import java.util.List;
 
