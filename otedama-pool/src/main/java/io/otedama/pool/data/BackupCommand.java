@@ -36,8 +36,9 @@ import picocli.CommandLine.Parameters;
 public final class BackupCommand extends DataCommand implements ReadingCommand {
     private static final String TARGET = "TARGET";
 
-    /** By name, wherever it lies: what a start makes again, and what belongs to a process. */
-    private static final Pattern LEFT_OUT = Pattern.compile("store(-.*)?\\.db.*|reserve|LOCK|.*\\.(locks?|new|part)");
+    /** By name, wherever it lies: what a start makes again, what belongs to a process, and a key that is handed over once. */
+    private static final Pattern LEFT_OUT = Pattern.compile(
+            "store(-.*)?\\.db.*|reserve|LOCK|.*\\.(locks?|new|part)|" + Pattern.quote(DataDirectory.FIRST_ADMIN_KEY));
 
     @Parameters(index = "0", paramLabel = TARGET, description = "Directory for the backups of this pool alone.")
     private Path target = Path.of("");

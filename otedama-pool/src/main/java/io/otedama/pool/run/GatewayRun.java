@@ -11,6 +11,7 @@ import io.otedama.internal.WholeFile;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.input.ListenAddress;
+import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.PoolSettings;
@@ -138,7 +139,7 @@ public final class GatewayRun implements AutoCloseable {
         } else if (data == null) {
             LOG.info("nobody gets the admin key: set data to have it in a file");
         } else {
-            Path file = data.resolve("first-admin-key.txt");
+            Path file = data.resolve(DataDirectory.FIRST_ADMIN_KEY);
             try {
                 WholeFile.writeSecret(file, (key + "\n").getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {

@@ -43,6 +43,9 @@ public final class DataDirectory {
     /** Of a pool that has payouts and no {@code --data}: below the directory that it was started in. */
     public static final Path UNNAMED = Path.of("otedama-data");
 
+    /** Where a pool in an application hands over its first admin key. */
+    public static final String FIRST_ADMIN_KEY = "first-admin-key.txt";
+
     private DataDirectory() {}
 
     public static Path journal(Path data) {

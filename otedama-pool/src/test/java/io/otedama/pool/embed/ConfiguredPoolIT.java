@@ -256,6 +256,14 @@ class ConfiguredPoolIT {
                     "Authorization", "Bearer " + Files.readString(file).strip());
             assertThat(keys.getResponseCode()).isEqualTo(200);
         }
+        Path backups = directory.resolve("backups");
+        CommandRun.of(
+                "backup",
+                backups.toString(),
+                "--data",
+                directory.resolve("data").toString());
+        assertThat(backups.resolve("backup-1/gateway-keys.json")).exists();
+        assertThat(backups.resolve("backup-1/first-admin-key.txt")).doesNotExist();
     }
 
     @ParameterizedTest
