@@ -1,6 +1,11 @@
 package io.otedama.pow;
 
+import io.otedama.chain.BlockHeader;
+import io.otedama.internal.LittleEndian;
+import io.otedama.internal.Sha256;
 import java.lang.reflect.Constructor;
+import java.security.DigestException;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -122,6 +127,92 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
             mixer.mix(words);
             for (int i = 0; i < count; i++) {
                 frames[i].reduce(words, i, lanes, out[from + i], 0);
+            }
+        }
+    }
+
+    /**
+     * The half of scrypt around {@link ScryptMixer}, of one header at a time: PBKDF2-HMAC-SHA256 with one iteration before and after it,
+     * with the header as password and salt. The JDK's {@code Mac} would allocate per hash; here HMAC's two messages are laid out in
+     * buffers that are written once per header and hashed with one reused digest.
+     *
+     * <pre>
+     *   inner   key ^ 0x36.. 64 | header 80    | block number 4, big-endian    expand to 128 bytes: blocks 1 to 4
+     *   last    key ^ 0x36.. 64 | mixed 128    | 00 00 00 01                   reduce to 32 bytes
+     *   outer   key ^ 0x5c.. 64 | inner hash 32
+     *   key     SHA-256(header), because a header is longer than SHA-256's block of 64 bytes
+     * </pre>
+     *
+     * <p>Allocates only in its constructor. Not thread-safe.
+     */
+    private static final class ScryptFrame {
+        private static final int PAD_BYTES = 64;
+        private static final int HASH_BYTES = 32;
+        private static final int MIXED_BYTES = 4 * ScryptMixer.BLOCK_WORDS;
+
+        private final MessageDigest sha = Sha256.digest();
+        private final byte[] inner = new byte[PAD_BYTES + BlockHeader.BYTES + 4];
+        private final byte[] last = new byte[PAD_BYTES + MIXED_BYTES + 4];
+        private final byte[] outer = new byte[PAD_BYTES + HASH_BYTES];
+        private final byte[] key = new byte[HASH_BYTES];
+        private final byte[] expanded = new byte[MIXED_BYTES];
+
+        ScryptFrame() {
+            last[last.length - 1] = 1;
+        }
+
+        /** Writes what is to be mixed to one lane of {@code words}. */
+        void expand(byte[] header, int headerOffset, int[] words, int lane, int lanes) {
+            requireRange("header", header, headerOffset, BlockHeader.BYTES);
+            prepareKey(header, headerOffset);
+            System.arraycopy(header, headerOffset, inner, PAD_BYTES, BlockHeader.BYTES);
+            for (int block = 0; block < MIXED_BYTES / HASH_BYTES; block++) {
+                inner[inner.length - 1] = (byte) (block + 1);
+                hmac(inner, expanded, block * HASH_BYTES);
+            }
+            for (int i = 0; i < ScryptMixer.BLOCK_WORDS; i++) {
+                words[i * lanes + lane] = (int) LittleEndian.INTS.get(expanded, 4 * i);
+            }
+        }
+
+        /** Makes the hash of the header that was expanded last from what its lane has become. */
+        void reduce(int[] words, int lane, int lanes, byte[] out, int outOffset) {
+            requireRange("result", out, outOffset, HASH_BYTES);
+            for (int i = 0; i < ScryptMixer.BLOCK_WORDS; i++) {
+                LittleEndian.INTS.set(last, PAD_BYTES + 4 * i, words[i * lanes + lane]);
+            }
+            hmac(last, out, outOffset);
+        }
+
+        /** Before anything is hashed, because a digest that was left half-way would spoil the next hash. */
+        private static void requireRange(String what, byte[] bytes, int offset, int length) {
+            if (offset < 0 || bytes.length - offset < length) {
+                throw new IllegalArgumentException("no " + length + " bytes for the " + what + " at " + offset);
+            }
+        }
+
+        private void prepareKey(byte[] header, int headerOffset) {
+            sha256(header, headerOffset, BlockHeader.BYTES, key, 0);
+            for (int i = 0; i < PAD_BYTES; i++) {
+                int keyByte = i < HASH_BYTES ? key[i] : 0;
+                inner[i] = (byte) (keyByte ^ 0x36);
+                last[i] = inner[i];
+                outer[i] = (byte) (keyByte ^ 0x5c);
+            }
+        }
+
+        /** HMAC of {@code message}, whose first 64 bytes are the padded key already. */
+        private void hmac(byte[] message, byte[] out, int outOffset) {
+            sha256(message, 0, message.length, outer, PAD_BYTES);
+            sha256(outer, 0, outer.length, out, outOffset);
+        }
+
+        private void sha256(byte[] in, int offset, int length, byte[] out, int outOffset) {
+            sha.update(in, offset, length);
+            try {
+                sha.digest(out, outOffset, HASH_BYTES);
+            } catch (DigestException e) {
+                throw new IllegalStateException("32 bytes hold a SHA-256", e);
             }
         }
     }

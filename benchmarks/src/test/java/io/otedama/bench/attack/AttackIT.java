@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.bench.attack.AttackCommand.AttackTable;
 import io.otedama.chain.SeededRandom;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,6 +2,7 @@ package io.otedama.bench.attack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.bench.attack.AttackCommand.AttackTable;
 import io.otedama.bench.attack.AttackSession.ServerHeap;
 import io.otedama.bench.load.Tally;
 import io.otedama.bench.run.PoolProcess;

@@ -2,6 +2,7 @@ package io.otedama.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.bench.jmh.JmhCommand.JmhSmoke;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

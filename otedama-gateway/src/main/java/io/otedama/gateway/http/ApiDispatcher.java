@@ -1,6 +1,7 @@
 package io.otedama.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.error.NearestKey;
 import io.otedama.error.PoolException;
 import io.otedama.error.StoreException;
 import io.otedama.gateway.auth.Caller;
@@ -15,8 +16,10 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -219,5 +222,103 @@ final class ApiDispatcher {
         }
         log.error(route.path(), route.method() + " " + route.path() + " failed", e);
         return new ProblemException(ProblemType.INTERNAL, "The operator's log says more");
+    }
+
+    /**
+     * Looks at all that a request says, in its query and its body, before anything is done. What a route does not know, or what says
+     * nothing, may be what was to keep an order small, or from being carried out: half of an order is none.
+     */
+    @SuppressWarnings("removal")
+    private static final class GivenKeys {
+        /** Programs ask for the first page with the cursor that they have not got yet, and forms send an empty search field. */
+        private static final Set<String> MAY_BE_EMPTY = Set.of("cursor", "after", "search");
+
+        private GivenKeys() {}
+
+        /**
+         * @param query in the order given
+         * @param body an object, or null
+         * @throws ProblemException which names the key, and the one that was probably meant
+         */
+        static void requireUnderstood(ApiRoute route, List<Map.Entry<String, String>> query, @Nullable JsonNode body) {
+            if (route.need() == Permission.OPEN) {
+                return; // whoever asks whether the pool lives is answered, whatever else is in the address
+            }
+            Set<String> seen = new HashSet<>();
+            for (Map.Entry<String, String> given : query) {
+                String key = given.getKey();
+                if (route.isForeign() && !key.equals(ApiRoute.COIN)) {
+                    continue; // apps add a query to keep caches away, which those programs pass over
+                }
+                if (!route.query().contains(key)) {
+                    throw unknownInQuery(key, route);
+                }
+                if (!seen.add(key)) {
+                    throw ApiRequest.bad("'" + key + "' is in the query twice: say it once");
+                }
+                if (given.getValue().isBlank() && !(route.isRead() && MAY_BE_EMPTY.contains(key))) {
+                    throw ApiRequest.bad("'" + key + "' is empty in the query: give it a value, or leave it out");
+                }
+            }
+            if (body != null) {
+                body.fieldNames().forEachRemaining(key -> {
+                    if (!route.keys().contains(key)) {
+                        throw unknownInBody(key, route);
+                    }
+                });
+                requireValues(body);
+            }
+        }
+
+        /** Null is not the same as nothing said: whoever sends it had something in mind. */
+        private static void requireValues(JsonNode body) {
+            body.properties().forEach(field -> {
+                if (field.getValue().isNull()) {
+                    throw ApiRequest.bad("'" + field.getKey() + "' is null: give it a value, or leave it out");
+                }
+            });
+        }
+
+        private static ProblemException unknownInQuery(String key, ApiRoute route) {
+            if (key.equals(ApiRoute.COIN)) {
+                return ApiRequest.bad("This tells nothing of a single coin that is mined along: leave coin out");
+            }
+            if (route.keys().contains(key)) {
+                return ApiRequest.bad("'" + key + "' is in the query, and belongs into the body: {\"" + key + "\":…}");
+            }
+            return ApiRequest.bad("The query has '" + shown(key) + "', which means nothing here. "
+                    + (route.query().isEmpty() ? "It takes nothing" : "It takes " + String.join(", ", route.query()))
+                    + meant(key, route.query()));
+        }
+
+        private static ProblemException unknownInBody(String key, ApiRoute route) {
+            if (!route.takesBody()) {
+                return ApiRequest.bad("This takes no body: leave it out, or send {}"
+                        + (route.query().contains(key)
+                                ? "; '" + key + "' belongs into the query: ?" + key + "=…"
+                                : ""));
+            }
+            return ApiRequest.bad("The body has '" + shown(key) + "', which means nothing here. It takes "
+                    + String.join(", ", route.keys())
+                    + (route.ofCoins() ? "; a coin is named in the query, as ?coin=TICKER" : "")
+                    + meant(key, route.keys()));
+        }
+
+        /**
+         * The likeliest of the keys that there are, as the end of a sentence.
+         *
+         * @param key as it was written; a long one is none of them
+         */
+        private static String meant(String key, List<String> known) {
+            return shown(key).equals(key)
+                    ? NearestKey.of(key, known)
+                            .map(near -> ". Did you mean '" + near + "'?")
+                            .orElse("")
+                    : "";
+        }
+
+        private static String shown(String key) {
+            return key.length() > ApiRequest.MAX_TEXT_CHARS ? key.substring(0, ApiRequest.MAX_TEXT_CHARS) + "…" : key;
+        }
     }
 }

@@ -2,9 +2,13 @@ package io.otedama.node.regtest;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Network;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -136,5 +140,72 @@ final class BlockTree {
 
     private static SubmitResult rejected(String reason) {
         return new SubmitResult(Outcome.REJECTED, reason);
+    }
+
+    /**
+     * Block 0, complete, as every node of a regtest network has it. Of other chains only its hash is known: there Bitcoin's block stands in
+     * under that name, which no rule can tell, since nothing of block 0 is ever spent.
+     */
+    private static final class Genesis {
+        private static final int TIME = 1_296_688_602;
+        private static final long SUBSIDY = 5_000_000_000L;
+        private static final long DOGECOIN_SUBSIDY = 8_800_000_000L;
+        private static final int OP_CHECKSIG = 0xac;
+        private static final String BITCOIN_TEXT =
+                "The Times 03/Jan/2009 Chancellor on brink of second bailout for banks";
+        private static final String BITCOIN_KEY = "04678afdb0fe5548271967f1a67130b7105cd6a828e03909a67962e0ea1f61deb6"
+                + "49f6bc3f4cef38c4f35504e51ec112de5c384df7ba0b8d578a4c702b6bf11d5f";
+        private static final String LITECOIN_TEXT =
+                "NY Times 05/Oct/2011 Steve Jobs, Apple\u2019s Visionary, Dies at 56";
+        private static final String LITECOIN_KEY = "040184710fa689ad5023690c80f3a49c8f13f8d45b8c857fbcbc8bc4a8e4d3eb4b"
+                + "10f4d4604fa08dce601aaf0f470216fe1b51850b4acf21b179c45070ac7b03a9";
+        private static final String PEPECOIN_TEXT =
+                "WSJ 1/22/24 - Fed Review Clears Central Bank Officials of Violating Rules";
+        private static final String PEPECOIN_KEY = "0436d04f40a76a1094ea10b14a513b62bfd0b47472dda1c25aa9cf8266e53f3c43"
+                + "53680146177f8a3b328ed2c6e02f2b8e051d9d5ffc61a4e6ccabd03409109a5a";
+
+        private static final String DASH_TEXT =
+                "Wired 09/Jan/2014 The Grand Experiment Goes Live: Overstock.com Is Now Accepting Bitcoins";
+        private static final int DASH_TIME = 1_417_713_337;
+        private static final int DASH_NONCE = 1_096_447;
+
+        private Genesis() {}
+
+        static RegtestBlock of(Network network) {
+            return switch (network.name()) {
+                case "litecoin-regtest" -> block(network, coinbase(LITECOIN_TEXT, LITECOIN_KEY, SUBSIDY), TIME, 0);
+                case "dogecoin-regtest" ->
+                    block(network, coinbase("Nintondo", LITECOIN_KEY, DOGECOIN_SUBSIDY), TIME, 2);
+                case "pepecoin-regtest" ->
+                    block(network, coinbase(PEPECOIN_TEXT, PEPECOIN_KEY, DOGECOIN_SUBSIDY), TIME, 0);
+                case "dash-regtest" ->
+                    block(network, coinbase(DASH_TEXT, LITECOIN_KEY, SUBSIDY), DASH_TIME, DASH_NONCE);
+                default -> block(network, coinbase(BITCOIN_TEXT, BITCOIN_KEY, SUBSIDY), TIME, 2);
+            };
+        }
+
+        private static RegtestTransaction coinbase(String text, String key, long subsidy) {
+            byte[] message = text.getBytes(StandardCharsets.UTF_8);
+            byte[] script = new ByteWriter()
+                    .writeVarBytes(Hex.decode("ffff001d"))
+                    .writeVarBytes(new byte[] {4})
+                    .writeBytes(message.length < Scripts.OP_PUSHDATA1 ? new byte[0] : new byte[] {Scripts.OP_PUSHDATA1})
+                    .writeVarBytes(message)
+                    .toBytes();
+            byte[] output = new ByteWriter()
+                    .writeVarBytes(Hex.decode(key))
+                    .writeByte(OP_CHECKSIG)
+                    .toBytes();
+            return new RegtestTransaction(
+                    1,
+                    List.of(new TxInput(OutPoint.NONE, script, TxInput.FINAL_SEQUENCE, List.of())),
+                    List.of(new TxOutput(subsidy, output)),
+                    0);
+        }
+
+        private static RegtestBlock block(Network network, RegtestTransaction coinbase, int time, int nonce) {
+            BlockHeader header = new BlockHeader(1, Hash256.ZERO, coinbase.txid(), time, Consensus.LIMIT_BITS, nonce);
+            return new RegtestBlock(header, network.genesis(), List.of(coinbase));
+        }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Hex;
+import io.otedama.stratum.template.AnnouncedTemplate.CoinbaseOutputs;
 import io.otedama.stratum.template.AnnouncedTemplate.CoinbasePrefix;
 import java.util.List;
 import org.junit.jupiter.api.Test;
