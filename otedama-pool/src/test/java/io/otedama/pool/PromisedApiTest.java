@@ -14,6 +14,7 @@ import io.otedama.p2p.Federation;
 import io.otedama.pool.embed.ConfiguredPool;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.StratumServer;
+import io.otedama.test.TestPool;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,7 +99,8 @@ class PromisedApiTest {
                 "io.otedama.gateway.view.PoolCard",
                 "io.otedama.gateway.view.PoolSource"),
         P2P(Federation.class, "io.otedama.p2p"),
-        POOL(ConfiguredPool.class, "io.otedama.pool.embed");
+        POOL(ConfiguredPool.class, "io.otedama.pool.embed"),
+        TESTKIT(TestPool.class, "io.otedama.test");
 
         private final Class<?> member;
         private final List<String> used;
