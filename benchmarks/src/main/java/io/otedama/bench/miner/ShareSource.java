@@ -66,7 +66,7 @@ final class ShareSource {
     /** Makes a share of that kind the current one; true when it had to be searched for. */
     boolean next(ShareKind kind) {
         if (kind == ShareKind.RANDOM || (kind == ShareKind.GOOD && isSure())) {
-            roll();
+            roll(NONCE_STEP);
             return false;
         }
         if (kind == ShareKind.GOOD && stock.hasRemaining()) {
@@ -94,7 +94,7 @@ final class ShareSource {
                     + " hashes on average, which is more than " + MAX_MEAN_HASHES
                     + ": let it begin with a lower difficulty, or ask for one with --difficulty");
         }
-        roll();
+        roll(0); // the search goes on where it stopped: a leap may land on nonces that it has had
         PowHasher hasher = HASHERS.get()
                 .computeIfAbsent(
                         settings.algorithm().name(),
@@ -110,8 +110,8 @@ final class ShareSource {
         throw new IllegalStateException("every hash meets the target: there are no shares of low difficulty");
     }
 
-    private void roll() {
-        set(settings.rollNonce() ? counter : counter + 1, nonce + NONCE_STEP);
+    private void roll(int nonceStep) {
+        set(settings.rollNonce() ? counter : counter + 1, nonce + nonceStep);
     }
 
     private void set(long newCounter, int newNonce) {

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   Miner: submits, and matches each answer to its share --&gt; Miner.Listener
- *     |-- ShareSource: finds the shares of a AssignedJob, or makes them up where every hash is one
+ *     |-- ShareSource: finds the shares of an AssignedJob, or makes them up where every hash is one
  *     `-- MinerSocket: V1Socket or V2Socket, on one of the MinerLoops
  * </pre>
  *
