@@ -2,19 +2,21 @@ package io.otedama.pool.demo;
 
 import io.otedama.error.PoolException;
 import io.otedama.internal.Threads;
+import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.replica.GroupKey;
 import io.otedama.security.SecretFile;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -29,10 +31,16 @@ public final class DemoMember {
 
     private static final long END_S = 20;
 
+    /** So often a member may fail without having served miners in between. */
+    private static final int MAX_FAILURES = 3;
+
+    private static final int LAST_LINES = 5;
+
     private final String name;
     private final int port;
     private final Path settings;
     private final BiConsumer<DemoMember, String> listener;
+    private final AtomicInteger failures = new AtomicInteger();
     private @Nullable Process process;
     private @Nullable Thread reader;
 
@@ -110,10 +118,10 @@ public final class DemoMember {
                 "run",
                 "--config",
                 settings.toString()));
-        File log = settings.resolveSibling(name + ".log").toFile();
+
         try {
             Process started = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.appendTo(log))
+                    .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
                     .start();
             process = started;
             reader = Threads.of("otedama-member-" + name, () -> read(started));
@@ -124,9 +132,34 @@ public final class DemoMember {
         }
     }
 
+    /**
+     * Starts one whose process has ended. One that was killed or stopped always comes back.
+     *
+     * @throws PoolException with the end of its log, when it refuses its settings or fails again and again
+     */
+    long restart() throws IOException {
+        int code = Objects.requireNonNull(process).exitValue();
+        if (code == ExitCode.CONFIGURATION
+                || (code == ExitCode.FAILURE && failures.incrementAndGet() >= MAX_FAILURES)) {
+            List<String> lines = new String(Files.readAllBytes(log()), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
+            throw new PoolException("member " + name + " cannot run; its log ends:\n" + String.join("\n", last));
+        }
+        return start();
+    }
+
+    private Path log() {
+        return settings.resolveSibling(name + ".log");
+    }
+
     private void read(Process started) {
         try (BufferedReader lines = started.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith(STRATUM)) {
+                    failures.set(0);
+                }
                 listener.accept(this, line);
             }
         } catch (IOException e) {

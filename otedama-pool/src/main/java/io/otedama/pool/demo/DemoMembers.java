@@ -65,8 +65,14 @@ final class DemoMembers extends DemoRun {
                         name -> "127.0.0.1",
                         place -> text(pool, settings.forPool(place).pool(), chain),
                         this::onLine));
-                members.forEach(this::start);
-                mine(chain);
+                members.forEach(member -> announce(member, member.start()));
+                try {
+                    mine(chain);
+                } finally {
+                    live.end();
+                    gate.close();
+                    closeMiners();
+                }
                 lastLine(chain.blocks(), accepted, rejected, chain.paid());
                 return ExitCode.OK;
             } finally {
@@ -99,8 +105,8 @@ final class DemoMembers extends DemoRun {
                                 + chain.daemon.server().url() + "'\npayments: { interval: 0, confirmations: 1 }\n");
     }
 
-    private void start(DemoMember member) {
-        output.contract("member " + member.name() + ": process=" + member.start());
+    private void announce(DemoMember member, long process) {
+        output.contract("member " + member.name() + ": process=" + process);
     }
 
     /** Threads of the members. */
@@ -112,7 +118,7 @@ final class DemoMembers extends DemoRun {
         }
     }
 
-    private void mine(DemoChain chain) {
+    private void mine(DemoChain chain) throws IOException {
 
         InetSocketAddress known = null;
         while (!stop.isRequested() && !chain.reached.isDone()) {
@@ -123,14 +129,15 @@ final class DemoMembers extends DemoRun {
                 miners.start();
                 known = now;
             }
-            members.stream().filter(member -> !member.isAlive()).forEach(this::start);
+            for (DemoMember member : members) {
+                if (!member.isAlive()) {
+                    announce(member, member.restart());
+                }
+            }
             pace.look(chain.height());
             live.show("block " + chain.height() + ", miners at " + (known == null ? "nobody yet" : known));
             DemoWaiting.await(REDRAW, stop::isRequested);
         }
-        live.end();
-        gate.close();
-        closeMiners();
     }
 
     private void closeMiners() {
