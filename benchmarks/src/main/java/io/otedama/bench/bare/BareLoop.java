@@ -4,6 +4,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
+import io.otedama.internal.LittleEndian;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -16,7 +17,6 @@ final class BareLoop {
     /** Longest piece that is looked at at once: what was left and what was read. */
     private static final int MAX_INPUT_BYTES = 64 << 10;
 
-    private static final VarHandle INT_LE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle INT_BE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     final byte[] input = new byte[MAX_INPUT_BYTES];
@@ -66,10 +66,10 @@ final class BareLoop {
             System.arraycopy(nodes, i, fold, Hash256.BYTES, Hash256.BYTES);
             sha.hash(fold, 0, fold.length, fold, 0);
         }
-        INT_LE.set(header, 0, (BareJob.VERSION & ~versionMask) | (scanner.versionBits & versionMask));
+        LittleEndian.INTS.set(header, 0, (BareJob.VERSION & ~versionMask) | (scanner.versionBits & versionMask));
         System.arraycopy(fold, 0, header, BlockHeader.MERKLE_OFFSET, Hash256.BYTES);
-        INT_LE.set(header, BlockHeader.TIME_OFFSET, scanner.time);
-        INT_LE.set(header, BlockHeader.NONCE_OFFSET, scanner.nonce);
+        LittleEndian.INTS.set(header, BlockHeader.TIME_OFFSET, scanner.time);
+        LittleEndian.INTS.set(header, BlockHeader.NONCE_OFFSET, scanner.nonce);
         sha.hash(header, 0, header.length, fold, 0);
         return target.isMetBy(fold, 0);
     }

@@ -69,16 +69,7 @@ public final class DemoChain implements AutoCloseable {
         Network like = Network.BITCOIN_REGTEST;
         return algorithm.name().equals(Network.LITECOIN_REGTEST.algorithm())
                 ? Network.LITECOIN_REGTEST
-                : new Network(
-                        like.name(),
-                        like.genesis(),
-                        algorithm.name(),
-                        like.p2pkhVersion(),
-                        like.p2shVersions(),
-                        like.bech32Prefix(),
-                        like.subsidyHalvingInterval(),
-                        like.test(),
-                        like.rules());
+                : DemoDaemon.like(like, algorithm.name(), like.subsidyHalvingInterval(), like.rules());
     }
 
     private synchronized void onTip(RegtestBlock tip, int height) {

@@ -1,8 +1,8 @@
 package io.otedama.pool.demo;
 
+import io.otedama.chain.ChainRules;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.RecordCopy;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestChainBuilder;
 import io.otedama.node.regtest.RegtestServer;
@@ -18,7 +18,6 @@ import io.otedama.pow.ProofOfWorks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +69,25 @@ public record DemoDaemon(RegtestServer server) implements AutoCloseable {
 
     /** Real chains let nobody wait for a demo. */
     public static Network withMaturity(Network coin, int maturity) {
-        return RecordCopy.with(coin, Map.of("rules", coin.rules().withMaturity(maturity)));
+        return like(
+                coin,
+                coin.algorithm(),
+                coin.subsidyHalvingInterval(),
+                coin.rules().withMaturity(maturity));
+    }
+
+    /** A network with the name, block 0 and addresses of another. */
+    public static Network like(Network other, String algorithm, int halvingInterval, ChainRules rules) {
+        return new Network(
+                other.name(),
+                other.genesis(),
+                algorithm,
+                other.p2pkhVersion(),
+                other.p2shVersions(),
+                other.bech32Prefix(),
+                halvingInterval,
+                other.test(),
+                rules);
     }
 
     /** The demo pays soon and often: a person watches. */

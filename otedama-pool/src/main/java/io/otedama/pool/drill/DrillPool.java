@@ -6,7 +6,6 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.error.JournalException;
-import io.otedama.internal.RecordCopy;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.CommandOutput;
@@ -53,8 +52,11 @@ final class DrillPool implements AutoCloseable {
     private static final String SHARE_DIFFICULTY = "0.000000001";
 
     /** As test chains are, but rewards are worth a payment to the end. */
-    private static final Network NETWORK = RecordCopy.with(
-            Network.BITCOIN_REGTEST, Map.of("subsidyHalvingInterval", Network.BITCOIN.subsidyHalvingInterval()));
+    private static final Network NETWORK = DemoDaemon.like(
+            Network.BITCOIN_REGTEST,
+            Network.BITCOIN.algorithm(),
+            Network.BITCOIN.subsidyHalvingInterval(),
+            Network.BITCOIN_REGTEST.rules());
 
     private final CommandOutput output;
     private final RegtestChain chain =

@@ -105,9 +105,7 @@ final class BlockTree {
         if (parent == null) {
             throw RejectedException.invalid("prev-blk-not-found");
         }
-        if (best.hasFailedAncestor(parent)) {
-            throw RejectedException.invalid("bad-prevblk");
-        }
+        RejectedException.invalidIf(best.hasFailedAncestor(parent), "bad-prevblk");
         rules.checkHeader(header, parent, nowSeconds);
         if (entries.size() >= MAX_ENTRIES) {
             throw new IllegalStateException("this chain keeps " + MAX_ENTRIES + " blocks and is full");

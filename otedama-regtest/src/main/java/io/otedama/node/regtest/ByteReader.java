@@ -1,9 +1,13 @@
 package io.otedama.node.regtest;
 
+import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Reads Bitcoin's serialisation. No count is believed before the bytes for it are there, so a lying count costs nothing.
@@ -64,26 +68,25 @@ final class ByteReader {
      */
     int readCount(int itemBytes) {
         try {
-            int first = readByte();
-            long value = first;
-            long least = 0;
-            if (first == 0xfd) {
-                value = in.getShort() & 0xffff;
-                least = 0xfd;
-            } else if (first == 0xfe) {
-                value = in.getInt() & 0xffffffffL;
-                least = 0x10000;
-            } else if (first == 0xff) {
-                value = in.getLong();
-                least = 0x100000000L;
-            }
-            if (value < least || value > in.remaining() / itemBytes) {
+            int start = in.position();
+            long value = CompactSize.read(in);
+            boolean isShortest = in.position() - start == CompactSize.size(value);
+            if (!isShortest || value < 0 || value > in.remaining() / itemBytes) {
                 throw new IllegalArgumentException("count " + value + " of at least " + itemBytes + " bytes each");
             }
             return (int) value;
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("ends within a count");
         }
+    }
+
+    /** A count, then so many items of at least {@code itemBytes} each. */
+    <T> List<T> readList(int itemBytes, Supplier<T> item) {
+        List<T> items = new ArrayList<>();
+        for (int left = readCount(itemBytes); left > 0; left--) {
+            items.add(item.get());
+        }
+        return items;
     }
 
     private void need(int length) {

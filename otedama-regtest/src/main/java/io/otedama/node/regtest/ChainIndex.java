@@ -8,16 +8,17 @@ import org.jspecify.annotations.Nullable;
 /** Where the transactions of the best chain are, and which of them spent an output. Guarded by the chain's lock. */
 final class ChainIndex {
     private final Map<Hash256, FoundTransaction> transactions = new HashMap<>();
-    private final Map<OutPoint, Hash256> spenders = new HashMap<>();
+    private final Map<OutPoint, FoundTransaction> spenders = new HashMap<>();
     private final Map<Hash256, RegtestTransaction> orphaned = new HashMap<>();
 
     void connected(ChainEntry entry) {
         int index = 0;
         for (RegtestTransaction transaction : entry.requireBlock().transactions()) {
             orphaned.remove(transaction.txid());
-            transactions.put(transaction.txid(), new FoundTransaction(transaction, entry, index++));
+            FoundTransaction found = new FoundTransaction(transaction, entry, index++);
+            transactions.put(transaction.txid(), found);
             if (!transaction.isCoinbase()) {
-                transaction.inputs().forEach(input -> spenders.put(input.previous(), transaction.txid()));
+                transaction.inputs().forEach(input -> spenders.put(input.previous(), found));
             }
         }
     }
@@ -46,7 +47,6 @@ final class ChainIndex {
     /** The transaction of the best chain that spent an output; null when none did. */
     @Nullable
     FoundTransaction spenderOf(OutPoint outPoint) {
-        Hash256 txid = spenders.get(outPoint);
-        return txid == null ? null : transactions.get(txid);
+        return spenders.get(outPoint);
     }
 }

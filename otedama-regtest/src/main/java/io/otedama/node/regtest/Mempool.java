@@ -28,7 +28,7 @@ final class Mempool implements CoinView {
     private final CoinSet coins;
     private final TransactionRules rules;
     private final Map<Hash256, MempoolEntry> entries = new LinkedHashMap<>();
-    private final Map<OutPoint, Hash256> spenders = new HashMap<>();
+    private final Map<OutPoint, MempoolEntry> spenders = new HashMap<>();
     private final boolean replaces;
     private long sequence;
 
@@ -62,8 +62,7 @@ final class Mempool implements CoinView {
     /** The waiting transaction that spends an output; null when none does. */
     @Nullable
     MempoolEntry spenderOf(OutPoint outPoint) {
-        Hash256 txid = spenders.get(outPoint);
-        return txid == null ? null : entries.get(txid);
+        return spenders.get(outPoint);
     }
 
     boolean isSpent(OutPoint outPoint) {
@@ -165,7 +164,7 @@ final class Mempool implements CoinView {
             rival.transaction().inputs().forEach(input -> spenders.remove(input.previous()));
         }
         entries.put(transaction.txid(), entry);
-        transaction.inputs().forEach(input -> spenders.put(input.previous(), transaction.txid()));
+        transaction.inputs().forEach(input -> spenders.put(input.previous(), entry));
         sequence++;
     }
 }

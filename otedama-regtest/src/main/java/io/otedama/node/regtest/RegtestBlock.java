@@ -6,7 +6,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.Sha256dProofOfWork;
-import java.util.ArrayList;
 import java.util.List;
 
 /** A block as it was submitted: header and transactions, immutable. Parsed, not yet judged. */
@@ -49,11 +48,8 @@ public final class RegtestBlock {
         BlockHeader header = BlockHeader.parse(in.readBytes(BlockHeader.BYTES), 0);
         boolean proved = mergedVersion != 0 && header.version() == mergedVersion;
         byte[] proof = in.readBytes(proved ? AuxPowRules.length(bytes, BlockHeader.BYTES) : 0);
-        int count = in.readCount(MIN_TRANSACTION_BYTES);
-        List<RegtestTransaction> transactions = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            transactions.add(RegtestTransaction.read(in, true));
-        }
+        List<RegtestTransaction> transactions =
+                in.readList(MIN_TRANSACTION_BYTES, () -> RegtestTransaction.read(in, true));
         if (in.remaining() > 0) {
             throw new IllegalArgumentException(in.remaining() + " bytes after the block");
         }

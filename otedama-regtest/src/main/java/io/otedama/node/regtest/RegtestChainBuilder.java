@@ -4,8 +4,8 @@ import io.otedama.chain.ChainRules;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
@@ -13,8 +13,6 @@ import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.spi.PoolClock;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Settings of a {@link RegtestChain}; {@link #build()} checks them all together. */
@@ -139,30 +137,30 @@ public final class RegtestChainBuilder {
      * @throws ConfigurationException with every mistake, or when the directory cannot be used
      */
     public RegtestChain build() {
-        List<ConfigProblem> problems = new ArrayList<>();
+        ConfigChecks problems = new ConfigChecks("");
         checkNetwork(problems);
-        checkBits(problems);
+        if (!areBitsAllowed()) {
+            String problem = Hex.encode8(bits) + " is no target, or easier than regtest allows";
+            problems.add("bits", problem, "Choose 207fffff or a smaller target");
+        }
         if (transactionsPerBlock < 0 || transactionsPerBlock > MAX_TRANSACTIONS_PER_BLOCK) {
-            problems.add(new ConfigProblem(
+            problems.add(
                     "transactionsPerBlock",
                     transactionsPerBlock + " is out of range",
-                    "Choose 0 to " + MAX_TRANSACTIONS_PER_BLOCK));
+                    "Choose 0 to " + MAX_TRANSACTIONS_PER_BLOCK);
         }
         if (transactionInterval.isNegative() || transactionInterval.isZero()) {
-            problems.add(new ConfigProblem("transactionInterval", "is not positive", "Choose some seconds"));
+            problems.add("transactionInterval", "is not positive", "Choose some seconds");
         }
         int most = network.rules().coinbaseMaturity();
         int maturity = coinbaseMaturity == null ? most : coinbaseMaturity;
         if (maturity < 1 || maturity > most) {
-            problems.add(new ConfigProblem("coinbaseMaturity", maturity + " is out of range", "Choose 1 to " + most));
+            problems.add("coinbaseMaturity", maturity + " is out of range", "Choose 1 to " + most);
         }
         if (chainId < 0 || chainId > MAX_CHAIN_ID) {
-            problems.add(
-                    new ConfigProblem("mergedChainId", chainId + " is out of range", "Choose 1 to " + MAX_CHAIN_ID));
+            problems.add("mergedChainId", chainId + " is out of range", "Choose 1 to " + MAX_CHAIN_ID);
         }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        problems.throwIfAny();
         return open(new ChainSettings(
                 new Consensus(network, bits, maturity, chainId),
                 ProofOfWorks.on(network, proofOfWork),
@@ -188,40 +186,33 @@ public final class RegtestChainBuilder {
         }
     }
 
-    private void checkNetwork(List<ConfigProblem> problems) {
+    private void checkNetwork(ConfigChecks problems) {
         String name = network.name();
         String regtest = name.replaceFirst("-testnet\\d*$", "") + "-regtest";
         ChainRules.Landmark landmark = network.rules().landmark();
         if (Network.named(regtest).isPresent()) {
-            problems.add(new ConfigProblem("network", name + " has a regtest of its own", "Choose " + regtest));
+            problems.add("network", name + " has a regtest of its own", "Choose " + regtest);
         } else if (landmark != null) {
             String problem = name + " is recognised by its block " + landmark.height() + ", which no other chain has";
-            problems.add(new ConfigProblem("network", problem, "Describe " + regtest + " without the line block"));
+            problems.add("network", problem, "Describe " + regtest + " without the line block");
         } else if (network.rules().decimals() != Json.COIN_DECIMALS) {
             String problem =
                     name + " writes amounts with " + network.rules().decimals() + " decimals, this chain with 8";
-            problems.add(new ConfigProblem("network", problem, "Try it with its own daemon"));
+            problems.add("network", problem, "Try it with its own daemon");
         }
         if (!network.algorithm().equals(proofOfWork.name())) {
-            problems.add(new ConfigProblem(
+            problems.add(
                     "proofOfWork",
                     proofOfWork.name() + " is not the algorithm of " + network.name(),
-                    "Pass one called " + network.algorithm()));
+                    "Pass one called " + network.algorithm());
         }
     }
 
-    private void checkBits(List<ConfigProblem> problems) {
-        boolean good;
+    private boolean areBitsAllowed() {
         try {
-            good = Target.ofCompact(bits).compareTo(Consensus.LIMIT) <= 0;
+            return Target.ofCompact(bits).compareTo(Consensus.LIMIT) <= 0;
         } catch (IllegalArgumentException e) {
-            good = false;
-        }
-        if (!good) {
-            problems.add(new ConfigProblem(
-                    "bits",
-                    Hex.encode8(bits) + " is no target, or easier than regtest allows",
-                    "Choose 207fffff or a smaller target"));
+            return false;
         }
     }
 }

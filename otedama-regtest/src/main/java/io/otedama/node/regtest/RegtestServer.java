@@ -80,7 +80,7 @@ public final class RegtestServer implements AutoCloseable {
         methods.put("help", a -> Json.nothing());
         List<String> names = methods.keySet().stream().sorted().toList();
         methods.put("help", a -> help(names, Funding.options(chain.consensus), a));
-        http.createContext("/", new RpcEndpoint(user, password, new RpcMethods(methods), faults));
+        http.createContext("/", new RpcEndpoint(new RpcMethods(methods)));
         http.setExecutor(threads);
         Thread starter =
                 Threads.of("regtest-start", http::start); // the server's own thread is a daemon when this one is
@@ -228,18 +228,16 @@ public final class RegtestServer implements AutoCloseable {
     }
 
     /** One HTTP request to one answer: password, size, JSON, call. On the server's threads. */
-    private static final class RpcEndpoint implements HttpHandler {
+    private final class RpcEndpoint implements HttpHandler {
 
         private final byte[] authorization;
         private final RpcMethods methods;
-        private final RpcFaults faults;
 
-        RpcEndpoint(String user, String password, RpcMethods methods, RpcFaults faults) {
+        RpcEndpoint(RpcMethods methods) {
             byte[] secret = (user + ':' + password).getBytes(StandardCharsets.UTF_8);
             this.authorization =
                     ("Basic " + Base64.getEncoder().encodeToString(secret)).getBytes(StandardCharsets.ISO_8859_1);
             this.methods = methods;
-            this.faults = faults;
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.otedama.node.regtest;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -70,10 +69,10 @@ public final class RegtestTransaction {
         if (witness && (in.readByte() != 0 || in.readByte() != 1)) {
             throw new IllegalArgumentException("unknown transaction flag");
         }
-        List<TxInput> inputs = readInputs(in);
-        List<TxOutput> outputs = readOutputs(in);
+        List<TxInput> inputs = in.readList(MIN_INPUT_BYTES, () -> readInput(in));
+        List<TxOutput> outputs = in.readList(MIN_OUTPUT_BYTES, () -> new TxOutput(in.readLong(), in.readVarBytes()));
         if (witness) {
-            inputs.replaceAll(input -> input.withWitness(readStack(in)));
+            inputs.replaceAll(input -> input.withWitness(in.readList(1, in::readVarBytes)));
             if (inputs.stream().allMatch(input -> input.witness().isEmpty())) {
                 throw new IllegalArgumentException("superfluous witness record");
             }
@@ -81,32 +80,9 @@ public final class RegtestTransaction {
         return new RegtestTransaction(version, inputs, outputs, in.readInt());
     }
 
-    private static List<TxInput> readInputs(ByteReader in) {
-        int count = in.readCount(MIN_INPUT_BYTES);
-        List<TxInput> inputs = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            OutPoint previous = new OutPoint(in.readHash(), in.readInt());
-            inputs.add(new TxInput(previous, in.readVarBytes(), in.readInt(), List.of()));
-        }
-        return inputs;
-    }
-
-    private static List<TxOutput> readOutputs(ByteReader in) {
-        int count = in.readCount(MIN_OUTPUT_BYTES);
-        List<TxOutput> outputs = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            outputs.add(new TxOutput(in.readLong(), in.readVarBytes()));
-        }
-        return outputs;
-    }
-
-    private static List<byte[]> readStack(ByteReader in) {
-        int count = in.readCount(1);
-        List<byte[]> stack = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            stack.add(in.readVarBytes());
-        }
-        return stack;
+    private static TxInput readInput(ByteReader in) {
+        OutPoint previous = new OutPoint(in.readHash(), in.readInt());
+        return new TxInput(previous, in.readVarBytes(), in.readInt(), List.of());
     }
 
     private byte[] serialise(boolean withWitness) {
