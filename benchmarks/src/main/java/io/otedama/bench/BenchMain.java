@@ -51,7 +51,7 @@ public final class BenchMain {
     private BenchMain() {}
 
     public static void main(String[] args) {
-        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled"); // as the example pool does
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled"); // as the runnable pool does
         System.exit(execute(args));
     }
 

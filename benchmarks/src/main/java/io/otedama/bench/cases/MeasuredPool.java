@@ -29,7 +29,6 @@ final class MeasuredPool implements AutoCloseable {
     /**
      * Starts both.
      *
-     *
      * @param difficulty of every share
      * @param more settings
      */

@@ -50,7 +50,7 @@ public final class RestartCase extends CaseCommand {
 
     @Option(
             names = "--miners",
-            description = "that the example pool is restarted under, as a service is; 0, the default: leaves that out")
+            description = "that the runnable pool is restarted under, as a service is; 0, the default: leaves that out")
     private int miners = 0;
 
     @Mixin

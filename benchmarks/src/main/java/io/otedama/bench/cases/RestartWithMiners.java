@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The example pool replaced under its miners, as a service is that reloads: the next process gets ready while the one before it serves.
+ * The runnable pool replaced under its miners, as a service is that reloads: the next process gets ready while the one before it serves.
  *
  * <pre>
  *   miners mine --&gt; next is ready --&gt; SIGTERM --&gt; first share --&gt; all are back --&gt; journal against answers

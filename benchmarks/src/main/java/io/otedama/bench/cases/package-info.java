@@ -7,7 +7,7 @@
  *   bandwidth  miners --CountingRelay--&gt; Pool                                                       bytes of a share, a job
  *   sessions   100,000 local channels --&gt; V1 sessions --&gt; Pool                                   resident memory, heap
  *   restart    journal of a full window --&gt; Pool in a process of its own                         time to the first share
- *              miners --&gt; example pool --SIGTERM--&gt; the next one                                  time until all are back
+ *              miners --&gt; runnable pool --SIGTERM--&gt; the next one                                 time until all are back
  * </pre>
  */
 @NullMarked
