@@ -139,6 +139,11 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         ring.addGatingSequences(last);
     }
 
+    /** How the stages of such a pipeline wait, for a ring that is measured beside it. */
+    public static WaitStrategy waitStrategy(PipelineConfig config) {
+        return config.waitMode().newStrategy();
+    }
+
     /** Returns what the stages behind them wait for. */
     private SequenceBarrier addValidators(int count) {
         SequenceBarrier entry = ring.newBarrier();

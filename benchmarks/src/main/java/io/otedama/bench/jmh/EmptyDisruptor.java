@@ -1,18 +1,15 @@
 package io.otedama.bench.jmh;
 
 import com.lmax.disruptor.BatchEventProcessorBuilder;
-import com.lmax.disruptor.BusySpinWaitStrategy;
-import com.lmax.disruptor.LiteBlockingWaitStrategy;
 import com.lmax.disruptor.RingBuffer;
-import com.lmax.disruptor.SleepingWaitStrategy;
 import com.lmax.disruptor.WaitStrategy;
-import com.lmax.disruptor.YieldingWaitStrategy;
 import com.lmax.disruptor.dsl.Disruptor;
 import com.lmax.disruptor.dsl.EventHandlerGroup;
 import com.lmax.disruptor.dsl.EventProcessorFactory;
 import com.lmax.disruptor.dsl.ProducerType;
 import io.otedama.internal.NamedThreadFactory;
 import io.otedama.pipeline.PipelineConfig;
+import io.otedama.pipeline.SharePipeline;
 import io.otedama.share.ShareCandidate;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +30,7 @@ final class EmptyDisruptor implements AutoCloseable {
     }
 
     EmptyDisruptor(PipelineConfig config) {
-        WaitStrategy waiting = switch (config.waitMode()) {
-            case BLOCKING -> new LiteBlockingWaitStrategy();
-            case SLEEPING -> new SleepingWaitStrategy();
-            case YIELDING -> new YieldingWaitStrategy();
-            case BUSY_SPIN -> new BusySpinWaitStrategy();
-        };
+        WaitStrategy waiting = SharePipeline.waitStrategy(config);
         disruptor = new Disruptor<>(
                 Slot::new, config.ringSize(), new NamedThreadFactory("empty-stage"), ProducerType.MULTI, waiting);
         ring = disruptor.getRingBuffer();
