@@ -40,6 +40,9 @@ final class JournalStateMachine extends BaseStateMachine {
     private static final long FORCE_MS = 1_000;
     private static final long CLOSE_MS = 10_000;
 
+    /** A leader that waits for a copy asks twice a second. */
+    private static final long ASKED_AGAIN_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final ReplicaConfig config;
     private final @Nullable FileJournal journal;
     private final AgreedWriter entries;
@@ -52,6 +55,10 @@ final class JournalStateMachine extends BaseStateMachine {
     private volatile AppliedMark applied;
     private volatile AppliedMark forced;
     private volatile AppliedMark copied = AppliedMark.NONE;
+
+    /** When the copy ended that Ratis has not taken yet; null when there is none. */
+    private volatile @Nullable Long copiedAtNs;
+
     private boolean isForceLate;
     private volatile String failure = "";
     private volatile GroupTrouble.@Nullable Case copying;
@@ -112,9 +119,15 @@ final class JournalStateMachine extends BaseStateMachine {
         return entries.unknown();
     }
 
-    /** Why the members' log on this machine has ended; empty while it has not. */
+    /**
+     * Why the members' log on this machine has ended; empty while it has not. Ratis refuses all entries from the begin of a copy until a
+     * leader asks for it again, which none does that finds its log long enough by then.
+     */
     String failure() {
-        return failure;
+        Long since = copiedAtNs;
+        return since != null && System.nanoTime() - since > ASKED_AGAIN_NS
+                ? "no leader asks for the copy that it has made"
+                : failure;
     }
 
     @Override
@@ -231,6 +244,7 @@ final class JournalStateMachine extends BaseStateMachine {
         }
         try {
             copied = copyFrom(leader);
+            copiedAtNs = System.nanoTime();
             copying = null;
             return TermIndex.valueOf(copied.term(), copied.index());
         } catch (IOException | RuntimeException e) {
@@ -287,6 +301,7 @@ final class JournalStateMachine extends BaseStateMachine {
 
     @Override
     public void pause() {
+        copiedAtNs = null;
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }

@@ -73,6 +73,8 @@ final class RaftSettings {
         Log.setPreallocatedSize(p, SizeInBytes.valueOf(PREALLOCATED));
         Log.setSegmentCacheNumMax(p, 2);
         Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(CACHE));
+        // else entries that come again, together with new ones, are all acknowledged and none is written
+        Log.setAppendEntriesComposeEnabled(p, false);
         Log.setLogMetadataEnabled(p, false); // else each entry writes a second one
         RaftServerConfigKeys.RetryCache.setExpiryTime(p, TimeDuration.valueOf(RETRY_CACHE_S, TimeUnit.SECONDS));
         return p;

@@ -5,25 +5,43 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.internal.LittleEndian;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.WorkerRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
+import io.otedama.storage.replica.JournalStateMachine.Leadership;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Member;
+import io.otedama.storage.replica.ReplicaServer.Start;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.NotificationProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer.Division;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,6 +142,74 @@ class RestoredMemberTest {
         assertThatThrownBy(() -> machines.get("a").awaitLeadership())
                 .hasMessageContainingAll("b leads without record", "replica found");
         assertThat(machines.get("a").role()).isEqualTo(Role.WAITS);
+    }
+
+    /** The leader asks once, and then sees that its log will do; or another one leads by then. */
+    @Test
+    void aMemberGoesOnAfterACopyThatTheLeaderNoLongerAsksFor() throws Exception {
+        try (ReplicaServer b = restartAsServer("b")) {
+            await().until(() -> b.role() == Role.FOLLOWS);
+            Division member = b.division();
+            long term = member.getInfo().getCurrentTerm();
+            TermIndex first = TermIndex.valueOf(term, member.getRaftLog().getNextIndex() + 1);
+            InstallSnapshotReplyProto reply = member.getRaftServer()
+                    .installSnapshot(InstallSnapshotRequestProto.newBuilder()
+                            .setServerRequest(fromLeader(member))
+                            .setLeaderTerm(term)
+                            .setNotification(NotificationProto.newBuilder().setFirstAvailableTermIndex(first.toProto()))
+                            .build());
+            assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.IN_PROGRESS);
+
+            await().until(() -> {
+                write(1);
+                return b.report().applied() > first.getIndex();
+            });
+            await().until(() -> journals.get("b").durableSequence() == written);
+        }
+    }
+
+    /** A leader that has waited in vain sends the same entries again, and those that came since. */
+    @Test
+    void aMemberAcknowledgesOnlyEntriesThatItHas() throws Exception {
+        stop("a");
+        stop("w");
+        try (ReplicaServer b = restartAsServer("b")) {
+            Division member = b.division();
+            TermIndex last = member.getRaftLog().getLastEntryTermIndex();
+            long term = member.getInfo().getCurrentTerm() + 1;
+            AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
+                    .setServerRequest(fromLeader(member))
+                    .setLeaderTerm(term)
+                    .setPreviousLog(last.toProto());
+            List<CompletableFuture<AppendEntriesReplyProto>> replies = new ArrayList<>();
+            for (int i = 1; i <= 20; i++) {
+                request.addEntries(LogEntryProto.newBuilder()
+                        .setTerm(term)
+                        .setIndex(last.getIndex() + i)
+                        .setMetadataEntry(MetadataProto.getDefaultInstance()));
+                replies.add(member.getRaftServer().appendEntriesAsync(request.build()));
+            }
+            assertThat(replies.get(19).get().getMatchIndex())
+                    .isEqualTo(last.getIndex() + 20)
+                    .isEqualTo(member.getRaftLog().getFlushIndex());
+            for (CompletableFuture<AppendEntriesReplyProto> reply : replies) {
+                assertThat(reply.get().getResult()).isEqualTo(AppendResult.SUCCESS);
+            }
+        }
+    }
+
+    private ReplicaServer restartAsServer(String name) {
+        stop(name);
+        return new ReplicaServer(
+                group.config(name), open(name), new Leadership() {}, Start.GO_ON, BootRecord.newestFormat());
+    }
+
+    private static RaftRpcRequestProto.Builder fromLeader(Division member) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(RaftPeerId.valueOf("a").toByteString())
+                .setReplyId(member.getId().toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                        member.getMemberId().getGroupId()));
     }
 
     private ComponentHealth part(String member) {
