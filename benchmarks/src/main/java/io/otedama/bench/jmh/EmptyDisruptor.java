@@ -1,6 +1,7 @@
 package io.otedama.bench.jmh;
 
 import com.lmax.disruptor.BatchEventProcessorBuilder;
+import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.dsl.Disruptor;
@@ -8,25 +9,35 @@ import com.lmax.disruptor.dsl.EventHandlerGroup;
 import com.lmax.disruptor.dsl.EventProcessorFactory;
 import com.lmax.disruptor.dsl.ProducerType;
 import io.otedama.internal.NamedThreadFactory;
+import io.otedama.job.Job;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.share.ShareCandidate;
+import io.otedama.spi.ShareRecord;
+import java.nio.ByteBuffer;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A ring of the pipeline's shape whose stages only read what producers filled in: as fast as any pipeline on it can be. The same size,
- * batches, threads and way to wait; producers copy a share into each slot, with references to its miner, as a lane does.
+ * batches, threads and way to wait; producers copy a share into each slot, with the time and references to its job and miner, as a lane does.
  */
 final class EmptyDisruptor implements AutoCloseable {
     private final Disruptor<Slot> disruptor;
     private final RingBuffer<Slot> ring;
+    private final Job job = SampleWork.job(1, SampleWork.NETWORK_BITS);
 
     /** A collector that watches references between old objects has to look at each one that is written. */
     private static final class Slot {
         private final ShareCandidate share = new ShareCandidate();
+
+        /** Never written here; with it the slots lie as far apart as the pipeline's. */
+        @SuppressWarnings("unused")
+        private final ByteBuffer record = ByteBuffer.allocate(ShareRecord.BYTES);
+
         private @Nullable Object session;
         private @Nullable Object worker;
+        private long receivedNs;
     }
 
     EmptyDisruptor(PipelineConfig config) {
@@ -45,7 +56,7 @@ final class EmptyDisruptor implements AutoCloseable {
     }
 
     private static void read(Slot slot, long sequence, boolean endOfBatch) {
-        if (slot.session == null || slot.worker == null) {
+        if (slot.session == null || slot.worker == null || slot.receivedNs == 0) {
             throw new IllegalStateException("slot " + sequence + " is not filled");
         }
     }
@@ -53,18 +64,32 @@ final class EmptyDisruptor implements AutoCloseable {
     /** What one producer does: so many shares in, then it waits until they have passed the last stage. */
     void fill(int shares) {
         ShareCandidate share = new ShareCandidate();
+        share.job = job;
         for (int i = 0; i < shares; i++) {
             SampleWork.stamp(share.headerHash, i);
-            long sequence = ring.next();
+            long sequence = claim();
             Slot slot = ring.get(sequence);
+            slot.share.clear(); // as the last stage leaves it
             slot.share.copyFrom(share);
             slot.session = ring;
             slot.worker = disruptor;
+            slot.receivedNs = System.nanoTime();
             ring.publish(sequence);
         }
         long end = ring.getCursor();
         while (ring.getMinimumGatingSequence() < end) {
             LockSupport.parkNanos(PipelineBenchmark.WAIT_NS);
+        }
+    }
+
+    /** A lane never waits inside the ring. */
+    private long claim() {
+        while (true) {
+            try {
+                return ring.tryNext();
+            } catch (InsufficientCapacityException e) {
+                LockSupport.parkNanos(1);
+            }
         }
     }
 

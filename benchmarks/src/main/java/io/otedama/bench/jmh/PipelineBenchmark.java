@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * From a share that costs no hash to ledger and verdict, for as many event loops as there are producers. Every share is new, PPLNS is in
+ * From a submit that costs no hash, through a lane's other checks, to ledger and verdict, for as many event loops as there are producers. Every share is new, PPLNS is in
  * force with a full window, and a new block comes with each {@value #SHARES} shares. An invocation ends when the last verdict is back;
  * with the file journal that is after its force.
  */
