@@ -18,16 +18,12 @@ public final class OpenFiles {
      * @param wrong hears when they do not
      */
     public static void check(String option, int connections, Consumer<String> wrong) {
-        long limit = limit();
+        long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                ? system.getMaxFileDescriptorCount()
+                : Long.MAX_VALUE;
         if (connections > limit - OTHERS) {
             wrong.accept(option + ": " + connections + " connections do not fit into the limit of " + limit
                     + " open files (ulimit -n); use several processes");
         }
-    }
-
-    private static long limit() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                ? system.getMaxFileDescriptorCount()
-                : Long.MAX_VALUE;
     }
 }

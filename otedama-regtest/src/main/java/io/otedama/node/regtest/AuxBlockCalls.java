@@ -58,6 +58,8 @@ final class AuxBlockCalls {
         RegtestBlock block = current(address, script);
         tip = block.header().previousBlock();
         int bits = block.header().bits();
+        byte[] target = new byte[Hash256.BYTES];
+        block.header().target().writeLittleEndian(target, 0);
         return Json.object()
                 .put("hash", block.hash().toString())
                 .put("chainid", block.header().version() >>> 16)
@@ -65,13 +67,7 @@ final class AuxBlockCalls {
                 .put("coinbasevalue", block.coinbase().outputs().get(0).value())
                 .put("bits", Hex.encode8(bits))
                 .put("height", chain.read(s -> s.require(tip).height()) + 1)
-                .put("target", Hex.encode(littleEndian(block)));
-    }
-
-    private static byte[] littleEndian(RegtestBlock block) {
-        byte[] target = new byte[Hash256.BYTES];
-        block.header().target().writeLittleEndian(target, 0);
-        return target;
+                .put("target", Hex.encode(target));
     }
 
     private RegtestBlock current(String address, byte[] script) {

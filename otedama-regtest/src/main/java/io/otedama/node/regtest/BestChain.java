@@ -61,6 +61,11 @@ final class BestChain {
         return at(entry.height()) == entry;
     }
 
+    /** 1 for the tip and one more for each block before it; -1 outside this branch. */
+    int confirmations(ChainEntry entry) {
+        return contains(entry) ? active.size() - entry.height() : -1;
+    }
+
     boolean hasFailedAncestor(ChainEntry entry) {
         for (ChainEntry e = entry; e != null && !contains(e); e = e.parent()) {
             if (e.isFailed()) {

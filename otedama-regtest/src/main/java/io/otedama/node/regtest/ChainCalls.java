@@ -13,7 +13,6 @@ import io.otedama.node.regtest.rpc.RpcArguments;
 import io.otedama.node.regtest.rpc.RpcError;
 import io.otedama.node.regtest.rpc.RpcMethod;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The calls that look at the chain, at waiting transactions and at single outputs. Any thread. */
 final class ChainCalls {
@@ -214,7 +213,7 @@ final class ChainCalls {
         BlockHeader header = entry.header();
         ObjectNode out = Json.object();
         out.put("hash", entry.hash().toString());
-        out.put("confirmations", RegtestChain.confirmations(s, entry));
+        out.put("confirmations", s.best().confirmations(entry));
         out.put("height", entry.height());
         out.put("version", header.version());
         out.put("versionHex", Hex.encode8(header.version()));
@@ -232,7 +231,7 @@ final class ChainCalls {
         if (parent != null) {
             out.put("previousblockhash", parent.hash().toString());
         }
-        ChainEntry next = next(s, entry);
+        ChainEntry next = s.best().contains(entry) ? s.best().at(entry.height() + 1) : null;
         if (next != null) {
             out.put("nextblockhash", next.hash().toString());
         }
@@ -254,9 +253,5 @@ final class ChainCalls {
 
     private static String chainWork(ChainEntry entry) {
         return String.format("%064x", entry.work().toBigInteger());
-    }
-
-    private static @Nullable ChainEntry next(ChainState s, ChainEntry entry) {
-        return s.best().contains(entry) ? s.best().at(entry.height() + 1) : null;
     }
 }

@@ -12,6 +12,6 @@ record FoundTransaction(
         RegtestTransaction transaction, @Nullable ChainEntry entry, int index) {
     /** 1 in the tip, 0 while it waits. */
     int confirmations(ChainState s) {
-        return entry == null ? 0 : RegtestChain.confirmations(s, entry);
+        return entry == null ? 0 : s.best().confirmations(entry);
     }
 }

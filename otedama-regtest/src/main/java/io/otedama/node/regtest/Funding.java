@@ -46,15 +46,15 @@ final class Funding {
     private static final int SEQUENCE = 0xfffffffd;
 
     private final ChainState state;
-    private final RegtestWallet wallet;
+
     private final JsonNode options;
     private final List<TxInput> inputs = new ArrayList<>();
     private final List<TxOutput> outputs = new ArrayList<>();
     private long inputValue;
 
-    Funding(ChainState state, RegtestWallet wallet, JsonNode options) {
+    Funding(ChainState state, JsonNode options) {
         this.state = state;
-        this.wallet = wallet;
+
         this.options = options;
     }
 
@@ -69,7 +69,7 @@ final class Funding {
         raw.inputs().forEach(this::take);
         List<Integer> payers = new ArrayList<>();
         options.path("subtractFeeFromOutputs").forEach(index -> payers.add(index.asInt(-1)));
-        List<RegtestWallet.Spendable> coins = new ArrayList<>(wallet.unlocked());
+        List<RegtestWallet.Spendable> coins = new ArrayList<>(state.wallet().unlocked());
         coins.removeIf(
                 coin -> inputs.stream().anyMatch(input -> input.previous().equals(coin.outPoint())));
         coins.sort(Comparator.comparingLong(coin -> -coin.coin().value()));
@@ -124,7 +124,7 @@ final class Funding {
         }
         RegtestTransaction funded = new RegtestTransaction(raw.version(), inputs, outputs, raw.lockTime());
         if (options.path("lockUnspents").asBoolean(false)) {
-            inputs.forEach(input -> wallet.lock(input.previous()));
+            inputs.forEach(input -> state.wallet().lock(input.previous()));
         }
         return new Funded(funded, inputValue - funded.outputValue(), position);
     }

@@ -77,7 +77,7 @@ final class RawTransactionCalls {
     private JsonNode fund(RpcArguments arguments) {
         RegtestTransaction raw = transaction(arguments);
         JsonNode options = arguments.at(1);
-        Funding.Funded funded = chain.change(s -> new Funding(s, s.wallet(), options).fund(raw));
+        Funding.Funded funded = chain.change(s -> new Funding(s, options).fund(raw));
         ObjectNode out = Json.object();
         out.put("hex", Hex.encode(funded.transaction().sharedBytes()));
         out.put("fee", Json.coins(funded.fee()));

@@ -122,12 +122,8 @@ public final class RegtestChain implements AutoCloseable {
     public int confirmations(Hash256 blockHash) {
         return read(s -> {
             ChainEntry entry = s.tree().find(blockHash);
-            return entry == null ? 0 : confirmations(s, entry);
+            return entry == null ? 0 : s.best().confirmations(entry);
         });
-    }
-
-    static int confirmations(ChainState s, ChainEntry entry) {
-        return s.best().contains(entry) ? s.tip().height() - entry.height() + 1 : -1;
     }
 
     /** What the next block should be. */

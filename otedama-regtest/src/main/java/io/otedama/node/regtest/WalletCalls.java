@@ -35,10 +35,9 @@ final class WalletCalls {
     }
 
     void register(Map<String, RpcMethod> methods) {
-        methods.put("getnewaddress", a -> Json.text(chain.change(s -> s.wallet().newAddress())));
-        methods.put(
-                "getrawchangeaddress",
-                a -> Json.text(chain.change(s -> s.wallet().newAddress())));
+        RpcMethod newAddress = a -> Json.text(chain.change(s -> s.wallet().newAddress()));
+        methods.put("getnewaddress", newAddress);
+        methods.put("getrawchangeaddress", newAddress);
         methods.put("getbalance", this::getBalance);
         methods.put("listunspent", this::listUnspent);
         methods.put("gettransaction", this::getTransaction);
@@ -58,11 +57,14 @@ final class WalletCalls {
 
     private JsonNode getBalance(RpcArguments arguments) {
         int least = Math.max(1, arguments.integer(1, "minconf", 1));
-        long sum = chain.read(s -> s.wallet().coins().stream()
-                .filter(coin -> coin.confirmations() >= least)
+        return DecimalNode.valueOf(Json.coins(chain.read(s -> balance(s, least))));
+    }
+
+    private static long balance(ChainState s, int leastConfirmations) {
+        return s.wallet().coins().stream()
+                .filter(coin -> coin.confirmations() >= leastConfirmations)
                 .mapToLong(coin -> coin.coin().value())
-                .sum());
-        return DecimalNode.valueOf(Json.coins(sum));
+                .sum();
     }
 
     private JsonNode listUnspent(RpcArguments arguments) {
@@ -292,9 +294,7 @@ final class WalletCalls {
     }
 
     private static ObjectNode balances(ChainState s) {
-        long trusted = s.wallet().coins().stream()
-                .mapToLong(coin -> coin.coin().value())
-                .sum();
+
         long immature = 0;
         long waiting = 0;
         int next = s.tip().height() + 1;
@@ -311,7 +311,7 @@ final class WalletCalls {
         }
         ObjectNode out = Json.object();
         out.putObject("mine")
-                .put("trusted", Json.coins(trusted))
+                .put("trusted", Json.coins(balance(s, 0)))
                 .put("untrusted_pending", Json.coins(waiting))
                 .put("immature", Json.coins(immature));
         return out;
