@@ -36,13 +36,17 @@ public final class SafeClose {
 
     /** Waits ten seconds at most: a call that hangs in a store may have the lock that closing it needs. */
     public static void closeInTime(@Nullable AutoCloseable store) {
-        if (store == null) {
-            return;
+        if (store != null) {
+            closeInTime(store, store.getClass().getName()); // its toString may need that lock, too
         }
-        Thread closing = THREADS.newThread(() -> close(store));
+    }
+
+    /** As {@link #closeInTime(AutoCloseable)}, under a name for the log. */
+    public static void closeInTime(AutoCloseable part, String name) {
+        Thread closing = THREADS.newThread(() -> close(part));
         closing.start();
         if (!Threads.join(closing, WAIT_MS)) {
-            LOG.warn("{} does not close; the pool ends without it", store);
+            LOG.warn("{} does not close; the pool ends without it", name);
         }
     }
 }

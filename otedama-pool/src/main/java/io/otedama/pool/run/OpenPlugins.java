@@ -214,7 +214,7 @@ public final class OpenPlugins implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        closing.forEach(SafeClose::closeInTime);
+        closing.forEach(part -> SafeClose.closeInTime(part, part.toString()));
         closing.clear();
     }
 }
