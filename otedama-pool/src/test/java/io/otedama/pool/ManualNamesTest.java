@@ -29,7 +29,7 @@ class ManualNamesTest {
     private static final Pattern TEST = Pattern.compile("(\\w+(?:Test|IT|Contract))(?:#(\\w+)(\\*?))?");
 
     /** {@code benchmarks/results}, {@code examples/pool.yaml}; not what a build makes. */
-    private static final Pattern FILE = Pattern.compile("([\\w.-]+)/(?!target/)[\\w./-]*");
+    private static final Pattern FILE = Pattern.compile("([\\w.-]+)/(?!target\\b)[\\w./-]*");
 
     /** {@code rule18_…}, {@code Rule21BansTest}. */
     private static final Pattern RULE = Pattern.compile("^[rR]ule(\\d+)");
