@@ -11,6 +11,7 @@ import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.LogFormat;
 import io.otedama.pool.console.PoolCommand;
+import io.otedama.pool.console.RatisLogFilter;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.UnpackedLibraries;
@@ -208,6 +209,7 @@ public final class PoolMain extends CommandGroup {
         LogLevel level = logLevel != null ? logLevel : liveLine ? LogLevel.WARN : LogLevel.INFO;
         if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root) {
             root.setLevel(Level.toLevel(level.name()));
+            RatisLogFilter.addTo(root.getLoggerContext());
         }
         logFormat.apply();
         try {
