@@ -18,14 +18,17 @@ import org.slf4j.LoggerFactory;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.DuplicateKeyException;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
+import org.yaml.snakeyaml.scanner.ScannerException;
 
 /**
  * Reads a settings file: plain YAML of bounded size, no objects, no duplicate keys. Every value is the text that was written:
@@ -56,6 +59,14 @@ public final class YamlFile {
     /** A secret without quotes, under its key or in a URL, with a comment behind it that looks like its rest. */
     private static final Pattern CUT_SECRET = Pattern.compile(
             "(?im)^[^#\n]*?(?:(?:password|passphrase|secret):\\h++(?!['\"]|\\$\\{)[^#\n]+\\h#\\S|:\\h++\\w+://[^#@\n]+\\h#\\S*@)");
+
+    /** Of a token that the scanner gave up: a text that stands where a key belongs, with all its quotes. */
+    private static final Pattern NO_KEY = Pattern.compile("[^*&!|>%\"']|\"[^\"\\\\]*\"|'[^']*'(?!')");
+
+    /** The same of one that begins with a sign of YAML's own, or ends in an escape. */
+    private static final Pattern SPECIAL = Pattern.compile("(?s)[*&!|>]|\".*\\\\[xuU]?\\z");
+
+    private static final Pattern ALIAS = Pattern.compile("(?m)^(?:[^#\n]*[\\h,\\[])?\\*\\S");
 
     private static final String SECRET_SIGNS =
             "A text that begins with one of the signs !&*%@`|>{[ goes in 'single quotes'";
@@ -109,13 +120,9 @@ public final class YamlFile {
             root = new Yaml(new AsWritten(options), new Representer(unused), unused, options, new TextsOnly())
                     .load(text);
         } catch (MarkedYAMLException e) {
-            // of a line without a blank behind its colon the parser complains at the next one
-            Mark mark = isNoKey(e) ? e.getContextMark() : e.getProblemMark();
-            String where =
-                    mark == null ? "" : " in line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1);
-            throw problem(file, "is not valid YAML" + where, "Repair that place: " + advice(e));
-        } catch (YAMLException e) {
-            throw String.valueOf(e.getMessage()).contains("aliases")
+            throw notValid(file, text, e);
+        } catch (YAMLException e) { // a letter that YAML does not take, or one of the limits above
+            throw !(e instanceof ReaderException) && ALIAS.matcher(text).find()
                     ? problem(file, "repeats a section with *", "Write that section out where it is needed")
                     : problem(file, "is not valid YAML", "Repair it: " + e.getMessage());
         }
@@ -128,27 +135,42 @@ public final class YamlFile {
         return map;
     }
 
-    private static boolean isNoKey(MarkedYAMLException e) {
-        return String.valueOf(e.getProblem()).contains("could not find expected ':'");
+    private static ConfigurationException notValid(Path file, String text, MarkedYAMLException e) {
+        Mark mark = e.getProblemMark();
+        int end = text.offsetByCodePoints(0, mark.getIndex());
+        Mark begin = e instanceof ScannerException && e.getContextMark() != null ? e.getContextMark() : mark;
+        String token = text.substring(text.offsetByCodePoints(0, begin.getIndex()), end);
+        boolean isNoKey = NO_KEY.matcher(token).lookingAt();
+        Mark shown = isNoKey
+                ? begin
+                : mark; // of a line without a blank behind its colon the parser complains at the next one
+        String advice = isNoKey
+                ? "write key: value, with a blank after the colon"
+                : advice(e, token, end < text.length() ? text.charAt(end) : ' ');
+        return problem(
+                file,
+                "is not valid YAML in line " + (shown.getLine() + 1) + ", column " + (shown.getColumn() + 1),
+                "Repair that place: " + advice);
     }
 
-    /** What the parser says, but where it repeats a value, which may be a password. */
-    private static String advice(MarkedYAMLException e) {
-        String said = String.valueOf(e.getProblem());
-        if (said.contains("alias") || said.contains("tag") || said.contains("escape")) {
+    /**
+     * What the parser says, but where it would repeat a value, which may be a password.
+     *
+     * @param token as far as it was read
+     * @param next at which the parser has stopped
+     */
+    private static String advice(MarkedYAMLException e, String token, char next) {
+        if (e instanceof CurlyQuotes || e instanceof DuplicateKeyException) {
+            return e.getProblem();
+        }
+        if (SPECIAL.matcher(token).lookingAt() || "*&!".indexOf(next) >= 0) {
             return SECRET_SIGNS;
         }
-        if (said.contains("TAB")) {
+        if (next == '\t') {
             return "indent with spaces, not with tabs";
         }
-        if (isNoKey(e)) {
-            return "write key: value, with a blank after the colon";
-        }
-        if (e instanceof CurlyQuotes || said.contains("duplicate key")) {
-            return said;
-        }
-        return said + ". "
-                + (said.contains("cannot start any token")
+        return e.getProblem() + ". "
+                + ("@`%|>".indexOf(next) >= 0
                         ? SECRET_SIGNS
                         : "A text with ': ' or ' #' in it goes in 'single quotes', and keys of one section begin in"
                                 + " one column");
