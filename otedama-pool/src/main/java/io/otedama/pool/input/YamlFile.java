@@ -125,6 +125,8 @@ public final class YamlFile {
             throw !(e instanceof ReaderException) && ALIAS.matcher(text).find()
                     ? problem(file, "repeats a section with *", "Write that section out where it is needed")
                     : problem(file, "is not valid YAML", "Repair it: " + e.getMessage());
+        } catch (IllegalArgumentException | ClassCastException e) { // it may repeat the value
+            throw problem(file, "is not valid YAML", "Repair the value that does not fit its !!tag. " + SECRET_SIGNS);
         }
         if (root == null) {
             return Map.of();

@@ -376,6 +376,14 @@ class WrittenSettingsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"!!int geheim", "!!binary geheim?", "!!int [geheim]", "!!map geheim"})
+    void aValueThatDoesNotFitItsTagIsAMistakeAndIsNotShown(String password) {
+        assertThat(problem("walletPassphrase: " + password).toString())
+                .contains("is not valid YAML", "single quotes")
+                .doesNotContain("geheim");
+    }
+
     @Test
     void noPieceOfAPasswordIsShownThatYamlStumblesOver() {
         for (String password : new String[] {"*geheim", "!geheim x", "\"ge\\heim\"", "@geheim", "%geheim", "`geheim"}) {
