@@ -3,6 +3,7 @@ package io.otedama.pool.run;
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
 import io.otedama.gateway.notify.Notifier;
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.node.CoreNode;
 import io.otedama.pool.settings.DataDirectory;
@@ -25,6 +26,7 @@ import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.template.TemplateProviderNode;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,16 +60,7 @@ public record PoolAssembly(
         if (settings.data() != null) {
             DataDirectory.requireAlone(settings.data());
         }
-        Feed feed = Feed.of(settings);
-        feed.askAhead();
-        @Nullable FileJournal journal;
-        try {
-            journal = settings.data() == null ? null : openJournal(settings, settings.data());
-        } catch (RuntimeException e) {
-            feed.source.close();
-            throw e;
-        }
-        return of(settings, feed, journal);
+        return of(settings, null);
     }
 
     /** Completes when another machine runs the pool from now on. */
@@ -76,48 +69,52 @@ public record PoolAssembly(
     }
 
     /**
-     * Where work comes from.
-     *
-     * @param errors what went wrong there
+     * @param shared with the other machines, for as long as this one leads them; null: the pool opens a journal of its own
      */
-    private record Feed(CoinNode source, WorkFetchErrors errors) {
-        static Feed of(PoolSettings settings) {
-            WorkFetchErrors errors = new WorkFetchErrors();
-            return new Feed(PoolAssembly.source(settings, errors), errors);
-        }
-
-        /**
-         * Lets the node say its chain while this thread opens the journal: the first call of a process takes as long as that. The node remembers
-         * it; whoever asks it next hears what went wrong.
-         */
-        void askAhead() {
-            Threads.of("otedama-ask-ahead", () -> {
-                        try {
-                            source.network();
-                        } catch (RuntimeException e) {
-                            LOG.debug("no node has told its chain yet: {}", e.toString());
-                        }
-                    })
-                    .start();
-        }
-    }
-
-    /** For as long as this machine leads those that share the journal. */
-    static PoolAssembly of(PoolSettings settings, ReplicatedJournal journal) {
-        return of(settings, null, journal);
-    }
-
-    private static PoolAssembly of(PoolSettings settings, @Nullable Feed feed, @Nullable ShareJournal journal) {
+    static PoolAssembly of(PoolSettings settings, @Nullable ReplicatedJournal shared) {
+        WorkFetchErrors errors = new WorkFetchErrors();
         OpenPlugins plugins = new OpenPlugins(settings);
+        ShareJournal journal = shared;
+        CoinNode source = null;
+        GatewayRun http = null;
         try {
-            return assemble(settings, feed == null ? Feed.of(settings) : feed, journal, plugins);
-        } catch (RuntimeException e) {
-            plugins.close();
-            if (journal != null) {
-                journal.close();
+            source = source(settings, errors);
+            if (shared == null) {
+                askAhead(source);
+                journal = settings.data() == null ? null : openJournal(settings, settings.data());
             }
+            http = new GatewayRun(settings);
+            PoolBuilder builder =
+                    Pool.builder().config(settings.engine()).node(source).listener(new EventLog());
+            plugins.addTo(builder, http.metrics()); // first: when one fails, no store is open yet
+            StratumServer server = server(settings);
+            configure(builder.frontEnd(server), settings, journal);
+            FederationNotes federation = federation(settings, server);
+            if (federation != null) {
+                builder.relay(federation.federation());
+            }
+            Pool pool = builder.build();
+            plugins.belongTo(pool);
+            return new PoolAssembly(pool, server, settings, http, federation, errors, plugins, journal);
+        } catch (RuntimeException e) {
+            Stream.of(http, source, plugins, journal).forEach(SafeClose::close);
             throw e;
         }
+    }
+
+    /**
+     * Lets the node say its chain while this thread opens the journal: the first call of a process takes as long as that. The node remembers
+     * it; whoever asks it next hears what went wrong.
+     */
+    private static void askAhead(CoinNode source) {
+        Runnable ask = () -> {
+            try {
+                source.network();
+            } catch (RuntimeException e) {
+                LOG.debug("no node has told its chain yet: {}", e.toString());
+            }
+        };
+        Threads.of("otedama-ask-ahead", ask).start();
     }
 
     static FileJournal openJournal(PoolSettings settings, Path data) {
@@ -131,29 +128,6 @@ public record PoolAssembly(
                 .emptyBlocks(settings.emptyBlocks())
                 .build();
         return settings.templateProvider() == null ? core : new TemplateProviderNode(core, settings.templateProvider());
-    }
-
-    private static PoolAssembly assemble(
-            PoolSettings settings, Feed feed, @Nullable ShareJournal journal, OpenPlugins plugins) {
-        GatewayRun http = new GatewayRun(settings);
-        try {
-            PoolBuilder builder =
-                    Pool.builder().config(settings.engine()).node(feed.source).listener(new EventLog());
-            plugins.addTo(builder, http.metrics()); // first: when one fails, no store is open yet
-            StratumServer server = server(settings);
-            configure(builder.frontEnd(server), settings, journal);
-            FederationNotes federation = federation(settings, server);
-            if (federation != null) {
-                builder.relay(federation.federation());
-            }
-            Pool pool = builder.build();
-            plugins.belongTo(pool);
-            return new PoolAssembly(pool, server, settings, http, federation, feed.errors, plugins, journal);
-        } catch (RuntimeException e) {
-            http.close();
-            feed.source.close();
-            throw e;
-        }
     }
 
     private static @Nullable FederationNotes federation(PoolSettings settings, StratumServer server) {

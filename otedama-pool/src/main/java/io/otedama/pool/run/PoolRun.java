@@ -24,19 +24,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a pool in a command: starts it, tells scripts, waits until it shall end. For one thread. */
 public final class PoolRun implements AutoCloseable {
     private static final Set<String> LISTEN = Set.of("stratum.listen", "http.listen", "federation.listen");
 
-    private static final long HTTP_SECONDS = 5;
+    private static final long HTTP_MS = 5_000;
 
     private final PoolAssembly assembly;
     private final CommandOutput output;
     private final StopSignal stop;
     private final @Nullable Notifier notifier;
+    private volatile @Nullable Throwable httpFailure;
     private boolean brokenOff;
     private boolean lostLeadership;
     private @Nullable PostgresStore reports;
@@ -65,7 +65,7 @@ public final class PoolRun implements AutoCloseable {
     public boolean start() {
         ThreadBreak breakOff = new ThreadBreak();
         var unused = stop.requested().thenRun(breakOff);
-        CompletableFuture<Void> http = openHttpSoon(breakOff);
+        openHttpSoon(breakOff);
         try {
             try (breakOff) {
                 assembly.http().requirePort();
@@ -84,36 +84,26 @@ public final class PoolRun implements AutoCloseable {
                 brokenOff = true;
                 return false;
             }
-            throw http.isCompletedExceptionally() ? reason(http) : e;
+            Throwable first = httpFailure;
+            if (first instanceof ConfigurationException wrong) {
+                throw translate(wrong);
+            }
+            throw first == null ? e : first instanceof PoolException known ? known : new CompletionException(first);
         }
     }
 
     /** Miners that wait for a restart come first. A pool that waits itself, for its node, shows and tells its health meanwhile. */
-    private CompletableFuture<Void> openHttpSoon(Runnable failed) {
-        CompletableFuture<Void> open = CompletableFuture.runAsync(
-                () -> {
-                    assembly.http().open(PoolSource.of(pool()), output);
-                    startNews();
-                },
-                task -> Timeouts.after(TimeUnit.SECONDS.toMillis(HTTP_SECONDS))
-                        .execute(Threads.of("otedama-http", task)::start));
-        return open.whenComplete((none, failure) -> {
-            if (failure != null) {
+    private void openHttpSoon(Runnable failed) {
+        Runnable open = () -> {
+            try {
+                assembly.http().open(PoolSource.of(pool()), output);
+                startNews();
+            } catch (RuntimeException | Error e) {
+                httpFailure = e;
                 failed.run();
             }
-        });
-    }
-
-    private static RuntimeException reason(CompletableFuture<Void> failed) {
-        try {
-            failed.join();
-            throw new IllegalStateException("it has not failed");
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof ConfigurationException wrong) {
-                return translate(wrong);
-            }
-            return e.getCause() instanceof PoolException known ? known : e;
-        }
+        };
+        Timeouts.after(HTTP_MS).execute(Threads.of("otedama-http", open)::start);
     }
 
     private void startWhatIsBeside() {
