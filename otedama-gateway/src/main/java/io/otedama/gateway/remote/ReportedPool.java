@@ -12,11 +12,9 @@ import io.otedama.event.PoolListener;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.Threads;
-import io.otedama.payment.PayoutRun;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.ComponentHealth;
-import io.otedama.spi.PoolControl;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ReportStore;
@@ -202,18 +200,6 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     public List<BackupPool> backupPools() {
         PoolReport report = now;
         return report == null ? List.of() : report.backups();
-    }
-
-    /** The pool's own gateway has it. */
-    @Override
-    public Optional<PayoutRun> payouts() {
-        return Optional.empty();
-    }
-
-    /** The pool's own gateway has it. */
-    @Override
-    public Optional<PoolControl> control() {
-        return Optional.empty();
     }
 
     @Override

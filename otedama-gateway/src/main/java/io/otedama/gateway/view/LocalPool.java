@@ -9,7 +9,6 @@ import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.event.PoolListener;
-import io.otedama.payment.PayoutRun;
 import io.otedama.security.Guard;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
@@ -37,11 +36,6 @@ record LocalPool(Pool pool) implements PoolSource {
     @Override
     public Optional<PoolQuery> query() {
         return pool.query();
-    }
-
-    @Override
-    public Optional<PayoutRun> payouts() {
-        return pool.payouts();
     }
 
     @Override

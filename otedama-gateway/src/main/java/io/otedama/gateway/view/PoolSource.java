@@ -33,21 +33,30 @@ public interface PoolSource {
      */
     PoolSnapshot snapshot();
 
-    Optional<PoolQuery> query();
+    /** Of the pool's own coin; empty without a store. */
+    default Optional<PoolQuery> query() {
+        return coins().stream().findFirst().flatMap(PoolCoin::query);
+    }
 
     /** Of a coin that is mined along, by its ticker or chain. */
     default Optional<PoolQuery> query(String name) {
         return coin(name).flatMap(PoolCoin::query);
     }
 
-    Optional<PayoutRun> payouts();
+    /** The payments of the pool's own coin; empty without a wallet, and of a pool on another machine. */
+    default Optional<PayoutRun> payouts() {
+        return coins().stream().findFirst().flatMap(PoolCoin::payouts);
+    }
 
     /** The payments of a coin that is mined along, by its ticker or chain. */
     default Optional<PayoutRun> payouts(String name) {
         return coin(name).flatMap(PoolCoin::payouts);
     }
 
-    Optional<PoolControl> control();
+    /** Empty before the pool has started, and of a pool on another machine. */
+    default Optional<PoolControl> control() {
+        return Optional.empty();
+    }
 
     /** What moves money in the pool's books; empty before the pool has started. */
     default Optional<LedgerCorrections> corrections() {

@@ -9,15 +9,12 @@ import io.otedama.event.PoolListener;
 import io.otedama.gateway.notify.FollowerNotifier;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.Threads;
-import io.otedama.payment.PayoutRun;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.snapshot.FollowedSnapshots;
 import io.otedama.spi.ComponentHealth;
-import io.otedama.spi.PoolControl;
-import io.otedama.spi.PoolQuery;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.ShareJournal;
 import io.otedama.storage.replica.Membership.Role;
@@ -26,7 +23,6 @@ import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.watch.TroubleTimes;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -175,21 +171,6 @@ final class FollowerWork implements AutoCloseable {
         public PoolSnapshot snapshot() {
             throw new IllegalStateException((follows.getAsBoolean() ? "another machine" : "nobody") + " runs the pool: "
                     + member.get().detail());
-        }
-
-        @Override
-        public Optional<PoolQuery> query() {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<PayoutRun> payouts() {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<PoolControl> control() {
-            return Optional.empty();
         }
 
         @Override
