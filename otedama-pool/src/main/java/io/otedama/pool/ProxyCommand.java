@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -66,7 +67,8 @@ final class ProxyCommand extends PoolCommand {
 
     @Override
     public Integer call() {
-        Problems problems = new Problems(key -> "--" + key.replace("proxy.", ""));
+        UnaryOperator<String> options = key -> "--" + key.replace("proxy.", "");
+        Problems problems = new Problems(options);
         InetSocketAddress address = problems.attempt(key -> key, () -> ListenAddress.parse(listen));
         ProofOfWork pow = problems.attempt(key -> key, () -> ProofOfWorks.byName(algorithm));
         List<UpstreamAddress> pools = new ArrayList<>();
@@ -77,12 +79,8 @@ final class ProxyCommand extends PoolCommand {
             }
         }
         problems.throwIfAny();
-        ProxyConfig config = problems.attempt(
-                key -> key,
-                () -> ProxyConfig.of(Objects.requireNonNull(address), pools)
-                        .withAlgorithm(Objects.requireNonNull(pow), hashrate));
-        problems.throwIfAny();
-        try (EdgeProxy proxy = new EdgeProxy(Objects.requireNonNull(config))) {
+        try (EdgeProxy proxy = new EdgeProxy(ProxyConfig.of(Objects.requireNonNull(address), pools)
+                .withAlgorithm(Objects.requireNonNull(pow), hashrate))) {
             proxy.start();
             output().contract("proxy: listening on "
                     + ListenAddress.show(
@@ -98,7 +96,7 @@ final class ProxyCommand extends PoolCommand {
                     counts.sharesLost(),
                     counts.sharesWrong());
         } catch (ConfigurationException e) {
-            throw Problems.renamed(e, key -> "--" + key.replace("proxy.", ""));
+            throw Problems.renamed(e, options);
         }
         return ExitCode.OK;
     }

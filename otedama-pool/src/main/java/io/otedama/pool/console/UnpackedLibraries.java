@@ -1,7 +1,7 @@
 package io.otedama.pool.console;
 
+import io.otedama.internal.Directories;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,11 +27,8 @@ public final class UnpackedLibraries {
     }
 
     private static void delete(Path directory) {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-            for (Path file : files) {
-                Files.delete(file);
-            }
-            Files.delete(directory);
+        try {
+            Directories.delete(directory);
         } catch (IOException e) {
             return; // some systems keep a library that is loaded
         }

@@ -26,6 +26,7 @@ import java.util.AbstractList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -228,19 +229,23 @@ public final class GatewayRun implements AutoCloseable {
 
     /** The dashboard; empty when HTTP is off. */
     Optional<String> url() {
-        return gateway == null || port == null
+        Gateway open = gateway;
+        return open == null
                 ? Optional.empty()
-                : Optional.of((gateway.isTls() ? "https://" : "http://")
-                        + ListenAddress.show(
-                                port.listen(), gateway.localAddress().getPort()) + "/");
+                : Optional.of((open.isTls() ? "https://" : "http://") + address(open) + "/");
+    }
+
+    /** The host as it was written with the port in use. */
+    private String address(Gateway open) {
+        return ListenAddress.show(
+                Objects.requireNonNull(port).listen(), open.localAddress().getPort());
     }
 
     /** Tells scripts where it listens; says nothing when HTTP is off. */
     public void announce(CommandOutput output) {
         Gateway open = gateway;
-        if (open != null && port != null) {
-            output.contract("http: listening on "
-                    + ListenAddress.show(port.listen(), open.localAddress().getPort()) + (open.isTls() ? " tls" : ""));
+        if (open != null) {
+            output.contract("http: listening on " + address(open) + (open.isTls() ? " tls" : ""));
         }
     }
 
