@@ -1,5 +1,9 @@
 package io.otedama.internal;
 
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.SocketAddress;
+
 /** The parts of {@code HOST:PORT}, where an IPv6 address stands in brackets. What else a text may have is its reader's business. */
 public final class HostPorts {
     public static final int MAX_PORT = 65_535;
@@ -33,5 +37,17 @@ public final class HostPorts {
 
     private static boolean isBracketed(String host) {
         return host.startsWith("[") && host.endsWith("]");
+    }
+
+    /**
+     * Takes a port for a moment, as a server does.
+     *
+     * @throws IOException with the system's words when it cannot be had
+     */
+    public static void requireFree(SocketAddress address) throws IOException {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(address);
+        }
     }
 }

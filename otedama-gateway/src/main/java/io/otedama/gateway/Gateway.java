@@ -12,6 +12,7 @@ import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.ReplyWriter;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.internal.HostPorts;
 import io.otedama.internal.Libraries;
 import io.otedama.security.TlsKeeper;
 import io.otedama.spi.ComponentHealth;
@@ -30,7 +31,6 @@ import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -218,9 +218,8 @@ public final class Gateway implements PoolComponent {
      * @throws ConfigurationException when {@link #start} could not open it
      */
     public static void requireFree(InetSocketAddress wanted) {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true); // as the server does
-            probe.bind(wanted);
+        try {
+            HostPorts.requireFree(wanted);
         } catch (IOException e) {
             throw refusal(wanted, e);
         }
@@ -267,9 +266,8 @@ public final class Gateway implements PoolComponent {
     }
 
     private String url(InetSocketAddress address) {
-        String host = address.getAddress().getHostAddress();
-        return (isTls() ? "https://" : "http://") + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":"
-                + address.getPort();
+        return (isTls() ? "https://" : "http://")
+                + HostPorts.text(address.getAddress().getHostAddress(), address.getPort());
     }
 
     /** WebSocket clients connected now. */

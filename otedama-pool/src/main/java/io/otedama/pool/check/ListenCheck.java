@@ -1,9 +1,9 @@
 package io.otedama.pool.check;
 
+import io.otedama.internal.HostPorts;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
-import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.storage.journal.FileJournal;
 import java.io.IOException;
@@ -25,28 +25,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks whether a pool could listen where it shall, and whether anybody else could connect there. */
-final class ListenCheck {
-
-    private final PoolSettings settings;
-
-    /** By their keys. */
-    private final Map<String, InetSocketAddress> places;
-
-    ListenCheck(PoolSettings settings) {
-        this.settings = settings;
-        places = settings.places();
-        HttpPort http = settings.http();
-        if (http != null && http.chosen()) {
-            places.put("http", http.listen());
-        }
-    }
-
+record ListenCheck(PoolSettings settings) {
     /**
      * Takes each port for a moment.
      *
      * @param taken for those that a program has which is not the pool on the same data
      */
     void tryPorts(Problems problems, Problems taken) {
+        Map<String, InetSocketAddress> places = settings.places();
         Path data = settings.data();
         if (data == null || !FilesCheck.isInUse(data)) {
             places.forEach((key, address) -> tryPort(key, address, Set.of(), problems, taken));
@@ -73,9 +59,8 @@ final class ListenCheck {
 
     /** The system's words; null when the port can be had. */
     private static @Nullable String refusal(SocketAddress address) {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
-            probe.bind(address);
+        try {
+            HostPorts.requireFree(address);
             return null;
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
@@ -93,7 +78,7 @@ final class ListenCheck {
 
     /** Many systems give the machine's own name an address that nobody else can reach. */
     void findLoopbackNames(Problems hints) {
-        places.forEach((key, address) -> findLoopbackName(key, address, hints));
+        settings.places().forEach((key, address) -> findLoopbackName(key, address, hints));
     }
 
     static void findLoopbackName(String key, InetSocketAddress address, Problems hints) {

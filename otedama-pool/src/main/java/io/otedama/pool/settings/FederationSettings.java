@@ -1,6 +1,7 @@
 package io.otedama.pool.settings;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.HostPorts;
 import io.otedama.p2p.Federation;
 import io.otedama.p2p.FederationBuilder;
 import io.otedama.pool.input.Section;
@@ -176,7 +177,7 @@ public record FederationSettings(
         }
 
         private String url(String protocol, InetSocketAddress open) {
-            return protocol + "://" + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + open.getPort();
+            return protocol + "://" + HostPorts.text(host, open.getPort());
         }
     }
 }

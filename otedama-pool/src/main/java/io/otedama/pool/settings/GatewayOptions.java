@@ -56,12 +56,12 @@ public final class GatewayOptions {
         Section root = new Section("", document, problems, new EnvironmentText(System::getenv).with(variables));
         root.require(STORE, "Name the PostgreSQL database that the pool's store names");
         StoreServer server = StoreServer.read(root);
-        HttpPort port = HttpReader.read(root, problems, PortsReader.tls(root));
+        HttpPort port = HttpPort.read(root, problems, PortSettings.readTls(root));
         if (port == null && root.isOff(HTTP)) {
             root.wrong(HTTP, "is off", "Say where people find the gateway");
         }
         if (port != null && !port.links().isEmpty()) {
-            root.wrong(HttpReader.LINKS, "are the pool's to name", "Move them into the pool's settings");
+            root.wrong(HttpPort.LINKS, "are the pool's to name", "Move them into the pool's settings");
         }
         root.end();
         problems.throwIfAny();

@@ -1,11 +1,19 @@
 package io.otedama.pool.settings;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.gateway.GatewayConfig;
+import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.view.PoolCard;
+import io.otedama.pool.input.ListenAddress;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.Section;
 import io.otedama.security.TlsFiles;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +39,12 @@ public record HttpPort(
 
     public static final String DEFAULT_ACCESS = "miners";
 
+    private static final String TLS = "httpTls";
+    private static final String ORIGINS = "httpOrigins";
+    private static final String PROXIES = "httpProxies";
+    static final String LINKS = "httpLinks";
+    private static final List<String> ACCESS = List.of(DEFAULT_ACCESS, "pool", "none");
+
     public HttpPort {
         origins = List.copyOf(origins);
         proxies = List.copyOf(proxies);
@@ -45,5 +59,70 @@ public record HttpPort(
     /** True when the address is the trouble, and nothing else. */
     public static boolean isBusy(ConfigurationException refusal) {
         return refusal.problems().stream().allMatch(problem -> problem.key().equals("http.listen"));
+    }
+
+    /**
+     * Null when nothing shall listen, or a mistake was noted.
+     *
+     * @param certificate of the whole pool, if it has one
+     */
+    static @Nullable HttpPort read(Section root, Problems problems, @Nullable TlsFiles certificate) {
+        String word = ACCESS.get(Math.max(root.choice("httpAccess", ACCESS), 0));
+        PublicAccess access = PublicAccess.valueOf(word.toUpperCase(Locale.ROOT));
+        boolean tls = root.flag(TLS);
+        if (root.isOff("http")) {
+            for (String useless : List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS)) {
+                if (root.has(useless) && !isReplaced(useless, problems)) {
+                    root.wrong(useless, "is of no use when http is off", "Leave one of them out");
+                }
+            }
+            return null;
+        }
+        if (tls && !root.has("tls")) {
+            root.wrong(TLS, "needs a certificate", "Give tls: its certificate and key");
+        }
+        String text = root.text("http");
+        InetSocketAddress listen = "off".equalsIgnoreCase(text) // as a variable may say
+                ? null
+                : root.attempt("http", () -> ListenAddress.parse(text == null ? DEFAULT_LISTEN : text));
+        List<String> origins = root.texts(ORIGINS).stream()
+                .map(origin -> origin.endsWith("/") ? origin.substring(0, origin.length() - 1) : origin)
+                .map(HttpPort::asBrowsersSendIt)
+                .toList();
+        List<String> proxies = root.texts(PROXIES);
+        List<PoolCard.Link> links = readLinks(root);
+        if (listen == null) {
+            return null;
+        }
+        var unused = problems.attempt(
+                PoolSettings::key,
+                () -> new GatewayConfig(listen, null, access, origins, null, HttpLimits.DEFAULT, proxies));
+        return new HttpPort(listen, text != null, access, tls ? certificate : null, origins, proxies, links);
+    }
+
+    private static List<PoolCard.Link> readLinks(Section root) {
+        List<PoolCard.Link> links = new ArrayList<>();
+        for (Section link : root.sections(LINKS, "url", "Give name and url of the other page")) {
+            link.require("name", "Say what the link is called, such as Solo");
+            link.require("url", "Give the address of the other page");
+            String name = link.text("name");
+            String url = link.text("url");
+            if (name != null && url != null) {
+                Optional.ofNullable(link.attempt("url", () -> new PoolCard.Link(name, url)))
+                        .ifPresent(links::add);
+            }
+            link.end();
+        }
+        return links;
+    }
+
+    /** Who switches HTTP off with an option leaves the file as it is. */
+    private static boolean isReplaced(String key, Problems problems) {
+        return !problems.written("http").equals("http") && problems.written(key).equals(key);
+    }
+
+    /** In small letters, and without the port that the protocol has anyway. */
+    private static String asBrowsersSendIt(String origin) {
+        return origin.toLowerCase(Locale.ROOT).replaceFirst("^(https://.*):443$|^(http://.*):80$", "$1$2");
     }
 }

@@ -58,7 +58,7 @@ public record MergedSettings(
         List<NodeEndpoint> nodes = NodeReader.nodes(section);
         String address = section.text("address");
         PaymentPolicy usual = chain == null ? MergedCoin.defaultPayments() : MergedCoin.defaultPayments(chain);
-        PayingWallet wallet = WalletReader.read(section, usual, true, problems);
+        PayingWallet wallet = PayingWallet.read(section, usual, true, problems);
         section.require("address", "Give the address that this coin's rewards go to");
         section.end();
         return chain == null || address == null

@@ -162,7 +162,7 @@ public record PoolSettings(
                         .replace("http.proxies", "httpProxies");
     }
 
-    /** Where others connect, by key, but for HTTP. What two protocols share is named once. */
+    /** Where others connect, by key; HTTP only where somebody asked for its address. What two protocols share is named once. */
     public Map<String, InetSocketAddress> places() {
         Map<String, InetSocketAddress> places = new LinkedHashMap<>();
         places.put("listen", listen);
@@ -174,6 +174,9 @@ public record PoolSettings(
         }
         if (federation != null && federation.listen() != null) {
             places.put("federation.listen", federation.listen());
+        }
+        if (http != null && http.chosen()) {
+            places.put("http", http.listen());
         }
         return places;
     }

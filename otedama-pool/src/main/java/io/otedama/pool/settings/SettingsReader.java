@@ -69,14 +69,14 @@ public record SettingsReader(
         read.put("zmq", NodeReader.zmq(root, nodes));
         read.put("templateProvider", templateProvider());
         read.put("engine", engine());
-        read.put("wallet", WalletReader.read(root, PaymentPolicy.defaults(), false, problems));
+        read.put("wallet", PayingWallet.read(root, PaymentPolicy.defaults(), false, problems));
         read.put("merged", MergedSettings.read(root, problems));
 
         readPlaces(read);
         read.put("plugins", PluginSettings.read(root, problems, host));
         PoolSettings written = root.part(PoolSettings.defaults(), Map.of(), read);
         root.end();
-        PoolSettings settings = ListenAddresses.apart(written, problems);
+        PoolSettings settings = withPortsApart(written);
         problems.addFurther(settings.problemsAsWritten());
         problems.throwIfAny();
         return settings;
@@ -100,9 +100,9 @@ public record SettingsReader(
         InetSocketAddress listen = root.has("listen")
                 ? root.parsed("listen", ListenAddress::parse)
                 : ListenAddress.parse(PoolSettings.DEFAULT_LISTEN);
-        PortSettings ports = new PortsReader(root, difficulty).read();
+        PortSettings ports = PortSettings.read(root, difficulty);
         Sv2Port sv2 = sv2(listen, data);
-        HttpPort http = HttpReader.read(root, problems, ports.tls());
+        HttpPort http = HttpPort.read(root, problems, ports.tls());
         FederationSettings federation = FederationSettings.read(root, data);
         read.put("data", data);
         read.put("store", StoreServer.read(root, data));
@@ -217,60 +217,43 @@ public record SettingsReader(
         this(root, problems, DataDirectory.UNNAMED);
     }
 
-    /** The addresses that one pool listens on, by their keys: each port can be had once. For one thread. */
-    private static final class ListenAddresses {
-        private final Problems problems;
-        private final Map<String, InetSocketAddress> taken = new LinkedHashMap<>();
-
-        private ListenAddresses(Problems problems) {
-            this.problems = problems;
+    /** Each port can be had once: an address that an earlier key has is a mistake, but HTTP gives way if nobody asked for its address. */
+    private PoolSettings withPortsApart(PoolSettings settings) {
+        Map<String, InetSocketAddress> taken = new LinkedHashMap<>();
+        settings.places().forEach((key, address) -> take(key, address, taken));
+        HttpPort http = settings.http();
+        if (http != null && !http.chosen() && holder(http.listen(), taken).isPresent()) {
+            return RecordCopy.with(settings, Map.of("http", http.onFreePort()));
         }
+        return settings;
+    }
 
-        /**
-         * The settings, where HTTP gives way if nobody asked for its address.
-         *
-         * @param problems gets a mistake for each address that an earlier key has
-         */
-        static PoolSettings apart(PoolSettings settings, Problems problems) {
-            ListenAddresses places = new ListenAddresses(problems);
-            settings.places().forEach(places::take);
-            HttpPort http = settings.http();
-            if (http != null && !http.chosen() && places.holder(http.listen()).isPresent()) {
-                return RecordCopy.with(settings, Map.of("http", http.onFreePort()));
-            }
-            if (http != null) {
-                places.take("http", http.listen());
-            }
-            return settings;
+    private void take(String key, @Nullable InetSocketAddress address, Map<String, InetSocketAddress> taken) {
+        if (address == null) { // it has a mistake, which was noted
+            return;
         }
+        holder(address, taken)
+                .ifPresent(other -> problems.add(
+                        key,
+                        ListenAddress.show(address, address.getPort()) + " is taken by " + problems.written(other),
+                        "Give one of the two another port"));
+        taken.put(key, address);
+    }
 
-        private void take(String key, @Nullable InetSocketAddress address) {
-            if (address == null) { // it has a mistake, which was noted
-                return;
-            }
-            holder(address)
-                    .ifPresent(other -> problems.add(
-                            key,
-                            ListenAddress.show(address, address.getPort()) + " is taken by " + problems.written(other),
-                            "Give one of the two another port"));
-            taken.put(key, address);
-        }
+    private static Optional<String> holder(InetSocketAddress address, Map<String, InetSocketAddress> taken) {
+        return taken.entrySet().stream()
+                .filter(other -> other.getValue().getPort() == address.getPort() && address.getPort() != 0)
+                .filter(other -> overlap(other.getValue().getAddress(), address.getAddress()))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
 
-        private Optional<String> holder(InetSocketAddress address) {
-            return taken.entrySet().stream()
-                    .filter(other -> other.getValue().getPort() == address.getPort() && address.getPort() != 0)
-                    .filter(other -> overlap(other.getValue().getAddress(), address.getAddress()))
-                    .map(Map.Entry::getKey)
-                    .findFirst();
-        }
+    private static boolean overlap(InetAddress a, InetAddress b) {
+        return a.equals(b) || isAmong(a, b) || isAmong(b, a);
+    }
 
-        private static boolean overlap(InetAddress a, InetAddress b) {
-            return a.equals(b) || isAmong(a, b) || isAmong(b, a);
-        }
-
-        /** {@code [::]} is every address, {@code 0.0.0.0} every one of IPv4. */
-        private static boolean isAmong(InetAddress one, InetAddress all) {
-            return all.isAnyLocalAddress() && (all instanceof Inet6Address || one instanceof Inet4Address);
-        }
+    /** {@code [::]} is every address, {@code 0.0.0.0} every one of IPv4. */
+    private static boolean isAmong(InetAddress one, InetAddress all) {
+        return all.isAnyLocalAddress() && (all instanceof Inet6Address || one instanceof Inet4Address);
     }
 }
