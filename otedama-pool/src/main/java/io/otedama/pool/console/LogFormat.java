@@ -23,13 +23,13 @@ import picocli.CommandLine.TypeConversionException;
 
 /** How log lines look. In both, one event is one line (and a stack trace, in text), and nothing a miner sends can forge another. */
 public enum LogFormat {
-    /** For people; as {@code logback.xml} says. */
+    /** For people; as {@link LogSetup} says. */
     TEXT,
 
     /** For collectors: one object a line, key-values as fields of their own. */
     JSON;
 
-    /** Name of what {@code logback.xml} writes to. */
+    /** Name of what {@link LogSetup} writes to. */
     static final String APPENDER = "STDERR";
 
     /** For the option; an empty text, as of a variable that is set to nothing, is the default. */

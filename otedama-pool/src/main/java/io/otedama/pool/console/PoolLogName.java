@@ -16,7 +16,7 @@ import org.slf4j.Marker;
  * made it spoke for, so whatever a pool begins is known as its own.
  */
 public final class PoolLogName extends TurboFilter {
-    /** {@code logback.xml} puts it before the message; in JSON it is a field. */
+    /** {@link LogSetup} puts it before the message; in JSON it is a field. */
     static final String KEY = "pool";
 
     private static final InheritableThreadLocal<@Nullable String> SPEAKER = new InheritableThreadLocal<>();

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
-import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.read.ListAppender;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -35,11 +33,9 @@ class PoolLogNameTest {
                         line -> assertThat(line).endsWith(" WARN  PoolLogNameTest - together\n"));
     }
 
-    private static List<String> asWritten(List<ILoggingEvent> events) throws JoranException {
+    private static List<String> asWritten(List<ILoggingEvent> events) {
         LoggerContext context = new LoggerContext();
-        JoranConfigurator configurator = new JoranConfigurator();
-        configurator.setContext(context);
-        configurator.doConfigure("../examples/src/main/resources/logback.xml");
+        LogSetup.apply(context);
         OutputStreamAppender<ILoggingEvent> appender =
                 (OutputStreamAppender<ILoggingEvent>) context.getLogger("ROOT").getAppender(LogFormat.APPENDER);
         List<String> lines = events.stream()

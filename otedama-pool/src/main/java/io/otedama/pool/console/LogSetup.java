@@ -1,0 +1,67 @@
+package io.otedama.pool.console;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.PatternLayout;
+import ch.qos.logback.classic.spi.Configurator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.spi.ContextAwareBase;
+import ch.qos.logback.core.status.NopStatusListener;
+
+/**
+ * The log of the runnable jar, which names this class as a service of Logback. It is code, since reading a {@code logback.xml} takes a
+ * tenth of a start. An operator's own file goes before it.
+ */
+public final class LogSetup extends ContextAwareBase implements Configurator {
+    /** Where several pools run in one process, the message begins with the one that speaks. */
+    private static final String HEAD = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} - %replace(%X{"
+            + PoolLogName.KEY + "}: ){'^: $', ''}";
+
+    /** One event is one line, whatever a miner sent: what could end a line or drive a terminal becomes '?'. */
+    private static final String MESSAGE = "%replace(%replace(%fields){'[\\p{C}\\p{Zl}\\p{Zp}]', '?'}){' +$', ''}%n";
+
+    /** What an exception says is indented behind its class, so that it begins no line of its own. */
+    private static final String EXCEPTION =
+            "%replace(%replace(%ex){'[\\p{C}\\p{Zl}\\p{Zp}&&[^\\n\\t]]', '?'}){'\\n(?=[^\\t])', '$0    '}%nopex";
+
+    @Override
+    public ExecutionStatus configure(LoggerContext context) {
+        if (System.getProperty("logback.configurationFile") != null
+                || LogSetup.class.getResource("/logback.xml") != null
+                || LogSetup.class.getResource("/logback-test.xml") != null) {
+            return ExecutionStatus.INVOKE_NEXT_IF_ANY;
+        }
+        apply(context);
+        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    static void apply(LoggerContext context) {
+        context.getStatusManager().add(new NopStatusListener());
+        context.getLogger("com.zaxxer.hikari").setLevel(Level.ERROR); // the store says why its server cannot be reached
+        context.getLogger("io.netty").setLevel(Level.WARN);
+        context.getLogger("org.apache.hc").setLevel(Level.WARN);
+        context.getLogger("org.apache.ratis").setLevel(Level.ERROR); // a member that is away would fill the log
+        context.getLogger("org.sqlite.SQLiteJDBCLoader").setLevel(Level.OFF); // the store says why it cannot be loaded
+        Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.setLevel(Level.INFO);
+        root.addAppender(standardError(context));
+    }
+
+    /** Standard output belongs to scripts. */
+    private static ConsoleAppender<ILoggingEvent> standardError(LoggerContext context) {
+        PatternLayout layout = new PatternLayout();
+        layout.setContext(context);
+        layout.getInstanceConverterMap().put("fields", LogFields::new);
+        layout.setPattern(HEAD + MESSAGE + EXCEPTION);
+        layout.start();
+        ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+        appender.setContext(context);
+        appender.setName(LogFormat.APPENDER);
+        appender.setTarget("System.err");
+        appender.setLayout(layout);
+        appender.start();
+        return appender;
+    }
+}
