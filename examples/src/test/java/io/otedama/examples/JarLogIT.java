@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.otedama.pool.testkit.PoolProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,10 +15,7 @@ class JarLogIT {
 
     @Test
     void linesBeginWithTheirTimeAndGoToStandardError() throws Exception {
-        try (PoolProcess run = demo()) {
-            run.awaitErr(STARTING);
-            assertThat(run.err()).containsPattern("(?m)^\\d{4}-\\S+ INFO  Pool - " + STARTING + "$");
-        }
+        assertThat(logOfADemo()).containsPattern("(?m)^\\d{4}-\\S+ INFO  Pool - " + STARTING + "$");
     }
 
     @Test
@@ -33,17 +29,19 @@ class JarLogIT {
                   <root level="INFO"><appender-ref ref="OWN" /></root>
                 </configuration>
                 """);
-        try (PoolProcess run = demo("-Dlogback.configurationFile=" + own)) {
-            run.awaitErr(STARTING);
-            assertThat(run.err()).contains("own: " + STARTING).doesNotContain("Pool - ");
-        }
+        assertThat(logOfADemo("-Dlogback.configurationFile=" + own))
+                .contains("own: " + STARTING)
+                .doesNotContain("Pool - ");
     }
 
-    private static PoolProcess demo(String... javaOptions) {
-        List<String> command = new ArrayList<>(List.of(PoolProcess.JAVA, "-XX:TieredStopAtLevel=1"));
-        command.addAll(List.of(javaOptions));
-        command.addAll(List.of("-jar", Path.of("target", "otedama-pool.jar").toString()));
-        command.addAll(List.of("demo", "--miners", "0", "--http", "off", "--listen", "127.0.0.1:0"));
-        return PoolProcess.startProgram(command);
+    private static String logOfADemo(String... javaOptions) throws Exception {
+        String[] demo = {"demo", "--miners", "0", "--http", "off", "--listen", "127.0.0.1:0"};
+        try (PoolProcess run =
+                PoolProcess.startJar(List.of(javaOptions), Path.of("target", "otedama-pool.jar"), demo)) {
+            assertThat(run.awaitPort()).as(run.err()).isPositive();
+            run.terminate();
+            assertThat(run.awaitExit()).as(run.err()).isZero();
+            return run.err();
+        }
     }
 }

@@ -70,7 +70,12 @@ public final class PoolProcess extends RunningCommand {
 
     /** As users start it. */
     public static PoolProcess startJar(Path jar, String... args) {
+        return startJar(List.of(), jar, args);
+    }
+
+    public static PoolProcess startJar(List<String> javaOptions, Path jar, String... args) {
         List<String> command = quickJava();
+        command.addAll(javaOptions);
         command.addAll(List.of("-jar", jar.toString()));
         command.addAll(Arrays.asList(args));
         return launch(command, Map.of());
