@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +54,7 @@ public record OfflineCoin(String chain, String ticker) {
     static OfflineBooks open(
             Network chain, ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress) {
         OfflineBooks pool = OfflineBooks.open(journal, snapshots, progress, new LoggedErrors());
-        return of(chain, pool.chain()).isOwn() ? pool : pool.merged(chain, journal, snapshots);
+        return of(chain, pool.chain()).place().books(pool, chain, journal, snapshots);
     }
 
     /** The pool's own, then {@link #all} others. */
@@ -109,12 +111,12 @@ public record OfflineCoin(String chain, String ticker) {
 
     /** The chain of its books; empty as long as the journal does not say. */
     public Optional<Network> network(OfflineLedger books) {
-        return isOwn() ? books.network() : Network.named(chain);
+        return place().network(books::network);
     }
 
     /** The same without recomputing the books. */
     public Optional<Network> network(JournalSource pool, @Nullable LedgerStore snapshots) {
-        return isOwn() ? BooksStart.chainOf(pool, snapshots) : Network.named(chain);
+        return place().network(() -> BooksStart.chainOf(pool, snapshots));
     }
 
     /**
@@ -123,15 +125,13 @@ public record OfflineCoin(String chain, String ticker) {
      * @throws JournalException when it is not known; says why
      */
     public Network requireNetwork(JournalSource pool, @Nullable LedgerStore snapshots) {
-        return isOwn()
-                ? OfflineBooks.ownChain(pool, snapshots)
-                : Network.named(chain)
-                        .orElseThrow(() -> new JournalException("the definition of " + chain + " is missing"));
+        return place().network(() -> Optional.of(OfflineBooks.ownChain(pool, snapshots)))
+                .orElseThrow(() -> new JournalException("the definition of " + chain + " is missing"));
     }
 
     /** How a running pool pays it on that chain, unless its settings say otherwise. */
     public PaymentPolicy defaultPayments(Network network) {
-        return isOwn() ? PaymentPolicy.defaults(network) : MergedCoin.defaultPayments(network);
+        return place().defaultPayments(network);
     }
 
     /** Whether that is its ticker or its chain, in capitals or small letters. */
@@ -141,11 +141,92 @@ public record OfflineCoin(String chain, String ticker) {
 
     /** The coin's own journal, as the pool's has it. */
     public JournalSource journal(JournalSource pool) {
-        return isOwn() ? pool : new MergedJournal(pool, chain, ticker);
+        return place().journal(pool);
     }
 
     /** The coin's own snapshots, as the pool's have them. */
     public LedgerStore snapshots(LedgerStore pool) {
-        return isOwn() ? pool : new CoinSnapshots(pool, chain);
+        return place().snapshots(pool);
+    }
+
+    /**
+     * The coin's own query store.
+     *
+     * @param pool that of the pool
+     * @param beside gives the one that lies beside it for a chain, as {@link io.otedama.spi.QueryStore#ofCoin} does
+     */
+    public <S> S store(S pool, Function<String, S> beside) {
+        return place().store(pool, beside);
+    }
+
+    private Place place() {
+        return isOwn() ? Place.POOL : new Wrapped(chain, ticker);
+    }
+
+    /** Where a coin is in the pool's files. By default they are the coin's own, as they are. */
+    private interface Place {
+        Place POOL = new Place() {};
+
+        /**
+         * @param recorded the chain that the pool's starts name
+         */
+        default Optional<Network> network(Supplier<Optional<Network>> recorded) {
+            return recorded.get();
+        }
+
+        default JournalSource journal(JournalSource pool) {
+            return pool;
+        }
+
+        default LedgerStore snapshots(LedgerStore pool) {
+            return pool;
+        }
+
+        default <S> S store(S pool, Function<String, S> beside) {
+            return pool;
+        }
+
+        default OfflineBooks books(
+                OfflineBooks pool, Network network, ShareJournal journal, @Nullable LedgerStore snapshots) {
+            return pool;
+        }
+
+        default PaymentPolicy defaultPayments(Network network) {
+            return PaymentPolicy.defaults(network);
+        }
+    }
+
+    /** That of a merged coin: inside the pool's records and snapshots, and in a store beside the pool's. */
+    private record Wrapped(String chain, String ticker) implements Place {
+        @Override
+        public Optional<Network> network(Supplier<Optional<Network>> recorded) {
+            return Network.named(chain);
+        }
+
+        @Override
+        public JournalSource journal(JournalSource pool) {
+            return new MergedJournal(pool, chain, ticker);
+        }
+
+        @Override
+        public LedgerStore snapshots(LedgerStore pool) {
+            return new CoinSnapshots(pool, chain);
+        }
+
+        @Override
+        public <S> S store(S pool, Function<String, S> beside) {
+            return beside.apply(chain);
+        }
+
+        @Override
+        public OfflineBooks books(
+                OfflineBooks pool, Network network, ShareJournal journal, @Nullable LedgerStore snapshots) {
+            return pool.merged(network, journal, snapshots);
+        }
+
+        @Override
+        public PaymentPolicy defaultPayments(Network network) {
+            return MergedCoin.defaultPayments(network);
+        }
     }
 }

@@ -29,7 +29,7 @@ public interface CoinStore {
 
     /** Asked of the pool's store. Released data directories have the own coin in it, and each other one beside it. */
     default CoinStore ofCoin(OfflineCoin coin) {
-        return coin.isOwn() ? this : beside(coin.chain());
+        return coin.store(this, this::beside);
     }
 
     /** Where {@link QueryStore#ofCoin} has its store. */
