@@ -92,7 +92,7 @@ public record PoolConfig(
                 draft.name,
                 draft.payoutAddress,
                 draft.algorithm,
-                draft.strictAlgorithm,
+                strictAlgorithm,
                 draft.payout,
                 draft.coinbaseTag,
                 draft.startTimeout,
@@ -104,7 +104,7 @@ public record PoolConfig(
                 draft.pipeline);
     }
 
-    /** These values, while {@link PoolBuilder} changes one. A new component has a field here: else {@link #with} does not compile. */
+    /** The values for which {@link PoolBuilder} has a method, while it changes one. Any other component needs no field here. */
     final class Draft {
         String name = name();
 
@@ -113,8 +113,6 @@ public record PoolConfig(
 
         @Nullable
         ProofOfWork algorithm = algorithm();
-
-        boolean strictAlgorithm = strictAlgorithm();
 
         @Nullable
         PayoutTerms payout = payout();
@@ -155,19 +153,14 @@ public record PoolConfig(
     }
 
     private void checkTexts(ConfigChecks all) {
-        if (!name.matches("[ -~]{1," + BootRecord.MAX_NAME_CHARS + "}")) {
-            all.add(
-                    "name",
-                    "'" + name + "' is empty, not ASCII or too long",
-                    "Use 1 to " + BootRecord.MAX_NAME_CHARS + " ASCII characters");
-        }
-        if (!StandardCharsets.US_ASCII.newEncoder().canEncode(coinbaseTag)
-                || coinbaseTag.length() > JobFactory.maxTagBytes()) {
-            all.add(
-                    "coinbaseTag",
-                    "is not ASCII or too long",
-                    "Use at most " + JobFactory.maxTagBytes() + " ASCII characters");
-        }
+        all.require(
+                name.matches("[ -~]{1," + BootRecord.MAX_NAME_CHARS + "}"),
+                "name",
+                "'" + name + "' is empty, not ASCII or too long",
+                "Use 1 to " + BootRecord.MAX_NAME_CHARS + " ASCII characters");
+        int most = JobFactory.maxTagBytes();
+        boolean fits = StandardCharsets.US_ASCII.newEncoder().canEncode(coinbaseTag) && coinbaseTag.length() <= most;
+        all.require(fits, "coinbaseTag", "is not ASCII or too long", "Use at most " + most + " ASCII characters");
     }
 
     private void checkNumbers(ConfigChecks all) {
