@@ -43,7 +43,7 @@ public final class ActiveSchemes implements ReserveAccount {
 
     private final AccountTable accounts;
     private final Ledger ledger;
-    private final SchemeInstance.Opener opener;
+    private final BookTails.Source source;
     private final BooleanSupplier openRounds;
     private final PayoutPauses pauses = new PayoutPauses();
     private final JobSubsidies subsidies = new JobSubsidies();
@@ -66,12 +66,12 @@ public final class ActiveSchemes implements ReserveAccount {
         this.openRounds = openRounds;
         this.accounts = accounts;
         this.ledger = ledger;
-        this.opener = new SchemeInstance.Opener(journal, owners, pauses, new TailReader());
+        this.source = new BookTails.Source(journal, owners, pauses, new TailReader());
     }
 
     /** Reads ahead where payout windows end. */
     TailReader reader() {
-        return opener.reader();
+        return source.reader();
     }
 
     /** The terms in force; null when the pool keeps everything. */
@@ -174,7 +174,8 @@ public final class ActiveSchemes implements ReserveAccount {
         if (now.book().firstShare() != 0 || !now.book().isRoundBased()) {
             return now.book().firstShare() != 0;
         }
-        byte[] empty = state(opener.open(now.terms(), 0).book()); // a round that names no shares may have some
+        byte[] empty =
+                state(SchemeInstance.open(now.terms(), 0, source).book()); // a round that names no shares may have some
         return openRounds.getAsBoolean() || !Arrays.equals(state(now.book()), empty);
     }
 
@@ -203,7 +204,7 @@ public final class ActiveSchemes implements ReserveAccount {
 
     /** How one of those would share a block of that finder. */
     BlockWeights weigh(byte[] round, int finder) {
-        ReplacedScheme scheme = ReplacedScheme.read(new StateReader(round), opener);
+        ReplacedScheme scheme = ReplacedScheme.read(new StateReader(round), source);
         try {
             return scheme.book().weigh(finder);
         } finally {
@@ -242,7 +243,7 @@ public final class ActiveSchemes implements ReserveAccount {
             accounts.acquire(next.donationAccount());
         }
         int taken = modern ? next.feeBasisPoints() + next.donationBasisPoints() : next.feeBasisPoints();
-        SchemeInstance opened = opener.open(next, taken);
+        SchemeInstance opened = SchemeInstance.open(next, taken, source);
         current = opened;
         return opened.book();
     }
@@ -375,7 +376,7 @@ public final class ActiveSchemes implements ReserveAccount {
         if (newer) {
             modern = in.getBoolean();
             pauses.read(in);
-            replaced.addAll(in.getList(() -> ReplacedScheme.read(in, opener)));
+            replaced.addAll(in.getList(() -> ReplacedScheme.read(in, source)));
         }
         if (in.getBoolean()) {
             String scheme = in.getText();

@@ -1,37 +1,46 @@
 package io.otedama.accounting;
 
+import io.otedama.payout.SchemeContext;
 import io.otedama.payout.ShareTail;
 import io.otedama.spi.JournalSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The tails of one payout book. It may open one at any time, also when its scheme was replaced. One thread. */
-final class BookTails {
-    private final JournalSource journal;
-    private final ShareOwners owners;
-    private final PayoutPauses pauses;
-    private final TailReader reader;
+/** What one payout book may ask of the engine. It may open a tail at any time, also when its scheme was replaced. One thread. */
+final class BookTails implements SchemeContext {
+    private final Source source;
+    private final int feeBasisPoints;
     private final List<JournalTail> tails = new ArrayList<>();
     private long toldApartUntil = Long.MAX_VALUE;
 
-    BookTails(JournalSource journal, ShareOwners owners, PayoutPauses pauses, TailReader reader) {
-        this.journal = journal;
-        this.owners = owners;
-        this.pauses = pauses;
-        this.reader = reader;
+    /**
+     * What the tails of all books read with.
+     *
+     * @param owners asked when a share is taken, never ahead of time
+     * @param pauses whose shares are passed over
+     */
+    record Source(JournalSource journal, ShareOwners owners, PayoutPauses pauses, TailReader reader) {}
+
+    BookTails(Source source, int feeBasisPoints) {
+        this.source = source;
+        this.feeBasisPoints = feeBasisPoints;
     }
 
-    ShareTail open() {
-        JournalTail tail = new JournalTail(journal, owners, pauses, reader);
-        tail.tellApartUntil(toldApartUntil);
+    @Override
+    public ShareTail openTail() {
+        JournalTail tail = new JournalTail(source, () -> toldApartUntil);
         tails.add(tail);
         return tail;
     }
 
-    /** Shares behind that sequence are {@link LaterShare}s. */
+    @Override
+    public int feeBasisPoints() {
+        return feeBasisPoints;
+    }
+
+    /** Shares behind that sequence are {@linkplain ReplacedScheme#asLater later ones}. */
     void tellApartUntil(long sequence) {
         toldApartUntil = sequence;
-        tails.forEach(tail -> tail.tellApartUntil(sequence));
     }
 
     void close() {

@@ -3,7 +3,7 @@ package io.otedama.accounting;
 import io.otedama.error.JournalException;
 import io.otedama.payout.CreditedShare;
 import io.otedama.payout.ShareTail;
-import io.otedama.spi.JournalSource;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,41 +16,30 @@ final class JournalTail implements ShareTail, AutoCloseable {
     /** Shares after which the reader is woken: waking costs more than many shares, and it has far more than these ready. */
     private static final int WAKE_STEP = ShareBatch.CAPACITY;
 
-    private final JournalSource journal;
-    private final ShareOwners owners;
-    private final PayoutPauses pauses;
-    private final TailReader reader;
+    private final BookTails.Source source;
+    private final LongSupplier toldApartUntil;
     private final CreditedShare share;
-    private final LaterShare later = new LaterShare();
+    private final CreditedShare later = new CreditedShare();
     private ShareBatch batch = new ShareBatch();
     private long from = BEGIN;
     private int sinceWake;
     private int firstPause;
-    private long toldApartUntil = Long.MAX_VALUE;
 
     private @Nullable ReadAhead ahead;
 
     /**
-     * @param owners asked when a share is taken, never ahead of time
-     * @param pauses whose shares are passed over
+     * @param toldApartUntil shares behind that sequence are {@linkplain ReplacedScheme#asLater later ones}
      */
-    JournalTail(JournalSource journal, ShareOwners owners, PayoutPauses pauses, TailReader reader) {
-        this.journal = journal;
-        this.owners = owners;
-        this.share = new CreditedShare(owners::name);
-        this.pauses = pauses;
-        this.firstPause = pauses.kept();
-        this.reader = reader;
-    }
-
-    /** Shares behind that sequence are {@link LaterShare}s. */
-    void tellApartUntil(long sequence) {
-        toldApartUntil = sequence;
+    JournalTail(BookTails.Source source, LongSupplier toldApartUntil) {
+        this.source = source;
+        this.toldApartUntil = toldApartUntil;
+        this.share = new CreditedShare(source.owners()::name);
+        this.firstPause = source.pauses().kept();
     }
 
     @Override
     public void seek(long sequence) {
-        firstPause = pauses.kept();
+        firstPause = source.pauses().kept();
         moveTo(sequence);
     }
 
@@ -61,9 +50,9 @@ final class JournalTail implements ShareTail, AutoCloseable {
     }
 
     private ReadAhead open() {
-        ReadAhead opened = new ReadAhead(journal, from);
+        ReadAhead opened = new ReadAhead(source.journal(), from);
         ahead = opened;
-        reader.add(opened);
+        source.reader().add(opened);
         return opened;
     }
 
@@ -72,13 +61,13 @@ final class JournalTail implements ShareTail, AutoCloseable {
         if (batch.isEmpty()) {
             refill();
         }
-        batch.take(share, owners);
-        long behind = pauses.after(share.sequence(), firstPause);
+        batch.take(share, source.owners());
+        long behind = source.pauses().after(share.sequence(), firstPause);
         if (behind != 0) {
             moveTo(behind);
             return next();
         }
-        return share.sequence() <= toldApartUntil ? share : later.of(share);
+        return share.sequence() <= toldApartUntil.getAsLong() ? share : ReplacedScheme.asLater(share, later);
     }
 
     private void refill() {
@@ -90,7 +79,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
         sinceWake += batch.size();
         if (sinceWake >= WAKE_STEP) {
             sinceWake = 0;
-            reader.wake();
+            source.reader().wake();
         }
     }
 
@@ -98,7 +87,7 @@ final class JournalTail implements ShareTail, AutoCloseable {
     public void close() {
         batch.clear();
         if (ahead != null) {
-            reader.remove(ahead);
+            source.reader().remove(ahead);
             ahead = null;
         }
     }

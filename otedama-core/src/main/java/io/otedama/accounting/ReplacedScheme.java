@@ -36,7 +36,7 @@ final class ReplacedScheme {
     private final SchemeInstance scheme;
     private final PayoutBook book;
     private final long lastShare;
-    private final LaterShare later = new LaterShare();
+    private final CreditedShare later = new CreditedShare();
 
     /**
      * @param lastShare last sequence whose shares are told apart
@@ -62,7 +62,13 @@ final class ReplacedScheme {
 
     /** Allocates nothing. */
     void onLaterShare(CreditedShare share) {
-        book.onShare(later.of(share));
+        book.onShare(asLater(share, later));
+    }
+
+    /** Fills {@code later} with what a replaced scheme sees: work and time, which move its window on, but neither account nor worker. */
+    static CreditedShare asLater(CreditedShare share, CreditedShare later) {
+        return later.set(share.sequence(), LATER, share.workHi(), share.workLo(), share.bits(), share.subsidy())
+                .by(0, share.epochMillis());
     }
 
     /** Whether all of its shares have been paid for; of a round only {@link #endsWith} knows. */
@@ -154,10 +160,10 @@ final class ReplacedScheme {
         book.write(out);
     }
 
-    static ReplacedScheme read(StateReader in, SchemeInstance.Opener opener) {
+    static ReplacedScheme read(StateReader in, BookTails.Source source) {
         String name = in.getText();
         PayoutTerms terms = new PayoutTerms(name, PayoutTerms.parametersOf(in.getText()), 0, 0, "");
-        ReplacedScheme replaced = new ReplacedScheme(opener.open(terms, 0), in.getLong());
+        ReplacedScheme replaced = new ReplacedScheme(SchemeInstance.open(terms, 0, source), in.getLong());
         replaced.book.read(in);
         return replaced;
     }

@@ -23,8 +23,6 @@ final class ShareBatch {
     private int filled;
     private int taken;
 
-    ShareBatch() {}
-
     void clear() {
         filled = 0;
         taken = 0;

@@ -27,9 +27,10 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
     /** By id. */
     private final List<Worker> workers = new ArrayList<>();
 
-    private final BookTails tails = new BookTails(this, this, new PayoutPauses(), new TailReader());
+    private final BookTails tails =
+            new BookTails(new BookTails.Source(this, this, new PayoutPauses(), new TailReader()), 0);
     private final CreditedShare credited = new CreditedShare(this::name);
-    private final LaterShare later = new LaterShare();
+    private final CreditedShare later = new CreditedShare();
     private long replacedAt = Long.MAX_VALUE;
 
     public SchemeJournal() {}
@@ -69,7 +70,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
                         bits);
         append(share);
         credited.set(share, worker.account(), subsidy);
-        return share.sequence() > replacedAt ? later.of(credited) : credited;
+        return share.sequence() > replacedAt ? ReplacedScheme.asLater(credited, later) : credited;
     }
 
     private void append(RecordView record) {
@@ -84,7 +85,7 @@ public final class SchemeJournal implements JournalSource, ShareOwners {
     }
 
     public ShareTail openTail() {
-        return tails.open();
+        return tails.openTail();
     }
 
     @Override

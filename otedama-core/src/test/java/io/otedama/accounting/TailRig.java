@@ -36,7 +36,7 @@ final class TailRig implements AutoCloseable {
 
     TailRig() {
         memory.retain(1);
-        tail = new JournalTail(
+        BookTails.Source source = new BookTails.Source(
                 journal,
                 new ShareOwners() {
                     @Override
@@ -52,6 +52,7 @@ final class TailRig implements AutoCloseable {
                 },
                 new PayoutPauses(),
                 reader);
+        tail = new JournalTail(source, () -> Long.MAX_VALUE);
     }
 
     TailRig readingAhead() {

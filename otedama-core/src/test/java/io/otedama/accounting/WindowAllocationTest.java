@@ -32,7 +32,8 @@ class WindowAllocationTest implements SchemeContext {
 
     @Override
     public ShareTail openTail() {
-        return new JournalTail(journal, workers, new PayoutPauses(), new TailReader());
+        return new JournalTail(
+                new BookTails.Source(journal, workers, new PayoutPauses(), new TailReader()), () -> Long.MAX_VALUE);
     }
 
     @Override
