@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +118,7 @@ final class BlockLife {
     private void describe(UnsettledBlock block, BlockRecord record) {
         long split = record.splitId();
         boolean isLost = split == Accounting.UNKNOWN_SPLIT || (!splits.has(split) && weigher.paysDirectly());
-        block.describe(record, splits, isLost && rules.recall());
+        block.describe(record, splits.find(split), isLost && rules.recall());
     }
 
     void onRecord(BlockRecord record, int finder) {
@@ -302,7 +301,7 @@ final class BlockLife {
                 block.lastShare,
                 block.shares.owed().toMap(),
                 block.shares.direct().toMap(),
-                new TreeMap<>(carries.amounts(hash))));
+                carries.amounts(hash).toMap()));
     }
 
     void write(StateWriter out, int format) {

@@ -35,8 +35,7 @@ public record BlockShares(AccountAmounts owed, AccountAmounts direct) {
         long fee = PayoutTerms.part(block.value, block.terms.feeBasisPoints());
         long donation = PayoutTerms.part(block.value, block.terms.donationBasisPoints());
         long rest = block.value - fee - donation;
-        AccountAmounts direct =
-                block.restToFinder ? AccountAmounts.NONE.plus(block.finder, rest) : AccountAmounts.of(block.direct);
+        AccountAmounts direct = block.restToFinder ? AccountAmounts.NONE.plus(block.finder, rest) : block.direct;
         rest = Math.subtractExact(rest, direct.total());
         AccountAmounts parts = rest > 0 ? AccountAmounts.divide(rest, weights, direct, accounts) : AccountAmounts.NONE;
         AccountAmounts owed = parts.isEmpty() ? AccountAmounts.NONE.plus(AccountTable.ROUNDING, rest) : parts;

@@ -10,7 +10,6 @@ import io.otedama.ledger.StateWriter;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BlockRecord.Status;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -40,7 +39,7 @@ public final class CarriedDebts {
     private final LinkedHashMap<Hash256, Carry> blocks = new LinkedHashMap<>();
 
     /** For whoever asks right after its record; no part of the state. */
-    private Map<Integer, Long> lastPaid = Map.of();
+    private AccountAmounts lastPaid = AccountAmounts.NONE;
 
     private Hash256 lastMature = Hash256.ZERO;
 
@@ -52,7 +51,7 @@ public final class CarriedDebts {
     void onRecord(BlockRecord record, CoinbaseSplits splits) {
         Hash256 hash = record.hash();
         Carry known = blocks.get(hash);
-        Carry carry = known == null ? new Carry(splits.carried(record.splitId())) : known;
+        Carry carry = known == null ? new Carry(splits.find(record.splitId()).carried()) : known;
         if (carry.amounts.isEmpty()) {
             return;
         }
@@ -135,18 +134,18 @@ public final class CarriedDebts {
     }
 
     /** What the coinbase of a block that is not mature, or became so last, pays of debts; base units by account. */
-    Map<Integer, Long> amounts(Hash256 block) {
+    AccountAmounts amounts(Hash256 block) {
         Carry carry = blocks.get(block);
         if (carry != null) {
             return carry.amounts;
         }
-        return block.equals(lastMature) ? lastPaid : Map.of();
+        return block.equals(lastMature) ? lastPaid : AccountAmounts.NONE;
     }
 
     void write(StateWriter out) {
         out.putAll(blocks, (hash, carry) -> {
             out.putHash(hash).putBoolean(carry.stands);
-            CoinbaseSplits.write(out, carry.amounts);
+            carry.amounts.write(out);
         });
         out.putAll(
                 debts,
@@ -160,7 +159,7 @@ public final class CarriedDebts {
         for (int i = in.getInt(); i > 0; i--) {
             Hash256 hash = in.getHash();
             boolean stands = in.getBoolean();
-            Carry carry = new Carry(in.getMap(in::getInt, in::getLong));
+            Carry carry = new Carry(AccountAmounts.read(in));
             carry.stands = stands;
             blocks.put(hash, carry);
         }
@@ -175,12 +174,12 @@ public final class CarriedDebts {
 
     /** Debts that one coinbase pays. */
     private static final class Carry {
-        private final Map<Integer, Long> amounts;
+        private final AccountAmounts amounts;
 
         /** Whether the block may still end, or is, in the chain. */
         private boolean stands;
 
-        private Carry(Map<Integer, Long> amounts) {
+        private Carry(AccountAmounts amounts) {
             this.amounts = amounts;
         }
     }

@@ -10,18 +10,19 @@ import io.otedama.ledger.StateWriter;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.SplitRecord;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Whom the coinbases of recent jobs pay directly. Bounded: the oldest leave; a found block takes its own along. */
 final class CoinbaseSplits {
     /** Splits that are kept: one for every client class of every job whose solutions still count. */
     static final int MAX_KEPT = JobTable.MAX_JOBS * ClientClass.all().size();
 
-    private static final Split NOBODY = new Split(false, Map.of(), Map.of());
+    private static final Split NOBODY = new Split(false, AccountAmounts.NONE, AccountAmounts.NONE);
+    private static final Split OWNER = new Split(true, AccountAmounts.NONE, AccountAmounts.NONE);
 
     private final Map<Long, Split> byId = RecentMap.byAge(MAX_KEPT);
     private long lastId;
@@ -33,7 +34,9 @@ final class CoinbaseSplits {
             add(shares, record.account(i), record.amount(i) - record.carried(i));
             add(carried, record.account(i), record.carried(i));
         }
-        byId.put(record.splitId(), new Split(record.isRestToOwner(), shares, carried));
+        byId.put(
+                record.splitId(),
+                new Split(record.isRestToOwner(), AccountAmounts.of(shares), AccountAmounts.of(carried)));
         lastId = Math.max(lastId, record.splitId());
     }
 
@@ -43,8 +46,9 @@ final class CoinbaseSplits {
         }
     }
 
-    private Split find(long splitId) {
-        return byId.getOrDefault(splitId, NOBODY);
+    /** One that is unknown pays nobody. */
+    Split find(long splitId) {
+        return splitId == CoinbaseSplitSource.OWNER_SPLIT ? OWNER : byId.getOrDefault(splitId, NOBODY);
     }
 
     /** Whether it is known whom such a coinbase pays. */
@@ -56,34 +60,8 @@ final class CoinbaseSplits {
 
     /** As it was recorded. */
     Optional<RecordedSplit> recorded(long splitId, AccountTable accounts) {
-        return Optional.ofNullable(byId.get(splitId)).map(split -> {
-            TreeSet<Integer> payees = new TreeSet<>(split.shares.keySet());
-            payees.addAll(split.carried.keySet());
-            return new RecordedSplit(
-                    payees.stream()
-                            .map(account -> new Payment(
-                                    account,
-                                    accounts.name(account),
-                                    split.shares.getOrDefault(account, 0L),
-                                    split.carried.getOrDefault(account, 0L)))
-                            .toList(),
-                    split.restToOwner);
-        });
-    }
-
-    /** Shares of the block by account; empty when the split is unknown or pays nobody. */
-    Map<Integer, Long> shares(long splitId) {
-        return find(splitId).shares;
-    }
-
-    /** What is paid beside, of debts, by account. */
-    Map<Integer, Long> carried(long splitId) {
-        return find(splitId).carried;
-    }
-
-    /** Whether the finder gets what the split leaves. */
-    boolean isRestToOwner(long splitId) {
-        return splitId == CoinbaseSplitSource.OWNER_SPLIT || find(splitId).restToOwner;
+        return Optional.ofNullable(byId.get(splitId))
+                .map(split -> new RecordedSplit(split.payments(accounts), split.restToOwner));
     }
 
     /** The greatest id there ever was. */
@@ -94,20 +72,31 @@ final class CoinbaseSplits {
     void write(StateWriter out) {
         out.putLong(lastId).putAll(byId, (id, split) -> {
             out.putLong(id).putBoolean(split.restToOwner);
-            write(out, split.shares);
-            write(out, split.carried);
+            split.shares.write(out);
+            split.carried.write(out);
         });
-    }
-
-    static void write(StateWriter out, Map<Integer, Long> amounts) {
-        out.putAll(amounts, (account, amount) -> out.putInt(account).putLong(amount));
     }
 
     void read(StateReader in) {
         lastId = in.getLong();
-        Supplier<Map<Integer, Long>> amounts = () -> in.getMap(in::getInt, in::getLong);
-        byId.putAll(in.getMap(in::getLong, () -> new Split(in.getBoolean(), amounts.get(), amounts.get())));
+
+        byId.putAll(in.getMap(
+                in::getLong, () -> new Split(in.getBoolean(), AccountAmounts.read(in), AccountAmounts.read(in))));
     }
 
-    private record Split(boolean restToOwner, Map<Integer, Long> shares, Map<Integer, Long> carried) {}
+    /**
+     * @param restToOwner whether the finder gets what the split leaves
+     * @param shares of the block
+     * @param carried what is paid beside, of debts
+     */
+    record Split(boolean restToOwner, AccountAmounts shares, AccountAmounts carried) {
+        private List<Payment> payments(AccountTable accounts) {
+            IntStream payees = IntStream.concat(shares.accounts(), carried.accounts())
+                    .distinct()
+                    .sorted();
+            return payees.mapToObj(
+                            payee -> new Payment(payee, accounts.name(payee), shares.get(payee), carried.get(payee)))
+                    .toList();
+        }
+    }
 }

@@ -6,7 +6,6 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.payout.BlockWeights;
 import io.otedama.spi.BlockRecord;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A block whose last word is not spoken. */
@@ -37,7 +36,7 @@ final class UnsettledBlock {
     boolean restToFinder;
 
     /** What the coinbase pays of this block itself. */
-    Map<Integer, Long> direct = Map.of();
+    AccountAmounts direct = AccountAmounts.NONE;
 
     boolean known;
     boolean posted;
@@ -107,7 +106,7 @@ final class UnsettledBlock {
      *
      * @param isSplitLost whether nobody knows whom its coinbase has paid: then nobody can be owed anything of it
      */
-    void describe(BlockRecord record, CoinbaseSplits splits, boolean isSplitLost) {
+    void describe(BlockRecord record, CoinbaseSplits.Split split, boolean isSplitLost) {
         if (!known) {
             if (isSplitLost) {
                 terms = NO_TERMS;
@@ -117,8 +116,8 @@ final class UnsettledBlock {
             known = true;
             height = record.height();
             value = record.coinbaseValue();
-            restToFinder = splits.isRestToOwner(record.splitId());
-            direct = splits.shares(record.splitId());
+            restToFinder = split.restToOwner();
+            direct = split.shares();
         }
     }
 
@@ -129,7 +128,7 @@ final class UnsettledBlock {
         out.putLong(firstShare).putLong(lastShare);
         out.putInt(height).putLong(value).putBoolean(restToFinder);
         out.putBoolean(known).putBoolean(posted).putBoolean(consumed);
-        CoinbaseSplits.write(out, direct);
+        direct.write(out);
         shares.write(out);
         if (format >= BookRules.RECALL) {
             EndedRounds.write(out, leftOut);
@@ -151,7 +150,7 @@ final class UnsettledBlock {
         block.known = in.getBoolean();
         block.posted = in.getBoolean();
         block.consumed = in.getBoolean();
-        block.direct = in.getMap(in::getInt, in::getLong);
+        block.direct = AccountAmounts.read(in);
         block.shares = BlockShares.read(in);
         block.leftOut = format >= BookRules.RECALL ? EndedRounds.read(in) : null;
         if (block.leftOut != null) {
