@@ -3,6 +3,7 @@ package io.otedama;
 import io.otedama.LedgerAudit.LateBlock;
 import io.otedama.LedgerAudit.LateBlock.Fault;
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.JournalScan;
 import io.otedama.chain.Hash256;
 import io.otedama.coin.JournalStarts;
 import io.otedama.coin.JournalStarts.Job;
@@ -51,11 +52,7 @@ final class LateBlockSearch {
     /** Without orphans, which pay nobody. */
     static List<LateBlock> run(JournalSource journal) {
         LateBlockSearch search = new LateBlockSearch(journal);
-        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
-            while (cursor.next()) {
-                search.apply(cursor.record());
-            }
-        }
+        JournalScan.withoutShares(journal, journal.firstSequence(), search::apply);
         search.late.removeIf(block -> search.blocks.get(block.hash()) == Status.ORPHANED);
         return search.late;
     }

@@ -1,6 +1,7 @@
 package io.otedama;
 
 import io.otedama.accounting.Accounting;
+import io.otedama.accounting.JournalScan;
 import io.otedama.accounting.WorkerAccounts;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Work;
@@ -86,13 +87,7 @@ public final class ShareFeed implements AutoCloseable {
             throw new JournalException("the journal begins at record " + journal.firstSequence()
                     + ", and no snapshot names the workers up to there: give the feed the snapshots of this pool");
         }
-        if (from <= position.sequence) {
-            try (JournalCursor before = journal.readWithoutShares(from)) {
-                while (before.next() && before.record().sequence() <= position.sequence) {
-                    learn(before.record());
-                }
-            }
-        }
+        JournalScan.withoutShares(journal, from, position.sequence, this::learn);
     }
 
     private JournalCursor readBehindPosition() {

@@ -177,9 +177,18 @@ public final class Accounting implements AutoCloseable {
 
     /** At a clean close it is written right behind the record that its books end with; {@link SnapshotMarks} know the others. */
     private void checkSnapshot(SnapshotRecord snapshot) {
-        if (snapshot.stateSequence() == lastSequence && !snapshot.digest().equals(LedgerSnapshot.digest(state()))) {
-            throw new IllegalStateException("record " + snapshot.sequence()
-                    + " remembers other books than this replay has at record " + lastSequence);
+        if (snapshot.stateSequence() == lastSequence) {
+            requireDigest(snapshot.digest(), snapshot.sequence());
+        }
+    }
+
+    /**
+     * @param record that remembers this digest of the books as they are now
+     */
+    void requireDigest(Hash256 digest, long record) {
+        if (!digest.equals(LedgerSnapshot.digest(state()))) {
+            throw new IllegalStateException(
+                    "record " + record + " remembers other books than this replay has at record " + lastSequence);
         }
     }
 

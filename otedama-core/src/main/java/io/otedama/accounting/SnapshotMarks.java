@@ -1,12 +1,11 @@
 package io.otedama.accounting;
 
 import io.otedama.chain.Hash256;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
 import io.otedama.spi.SnapshotRecord;
-import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -19,6 +18,7 @@ import java.util.TreeMap;
  */
 public final class SnapshotMarks {
     private final TreeMap<Long, Mark> bySequence = new TreeMap<>();
+
     private long next;
 
     private SnapshotMarks() {}
@@ -30,18 +30,16 @@ public final class SnapshotMarks {
      */
     public static SnapshotMarks read(JournalSource journal, long from) {
         SnapshotMarks marks = new SnapshotMarks();
-        SnapshotRecord snapshot = new SnapshotRecord();
-        try (JournalCursor cursor = journal.readWithoutShares(from)) {
-            while (cursor.next()) {
-                if (cursor.record().type() == RecordType.SNAPSHOT) {
-                    snapshot.wrap(cursor.record());
-                    Mark mark = new Mark(snapshot.sequence(), snapshot.digest());
-                    marks.bySequence.putIfAbsent(snapshot.stateSequence(), mark);
-                }
-            }
-        }
-        marks.next = marks.bySequence.isEmpty() ? Long.MAX_VALUE : marks.bySequence.firstKey();
+        JournalScan.withoutShares(journal, from, marks::add);
+        marks.lookBehind(-1);
         return marks;
+    }
+
+    private void add(RecordView record) {
+        if (record.type() == RecordType.SNAPSHOT) {
+            SnapshotRecord snapshot = (SnapshotRecord) new SnapshotRecord().wrap(record);
+            bySequence.putIfAbsent(snapshot.stateSequence(), new Mark(snapshot.sequence(), snapshot.digest()));
+        }
     }
 
     /**
@@ -56,12 +54,14 @@ public final class SnapshotMarks {
             return;
         }
         Mark mark = bySequence.get(sequence);
-        if (mark != null && !mark.digest.equals(LedgerSnapshot.digest(books.state()))) {
-            throw new IllegalStateException(
-                    "record " + mark.record + " remembers other books than this replay has at record " + sequence);
+        if (mark != null) {
+            books.requireDigest(mark.digest, mark.record);
         }
-        Map.Entry<Long, Mark> later = bySequence.higherEntry(sequence);
-        next = later == null ? Long.MAX_VALUE : later.getKey();
+        lookBehind(sequence);
+    }
+
+    private void lookBehind(long sequence) {
+        next = Objects.requireNonNullElse(bySequence.higherKey(sequence), Long.MAX_VALUE);
     }
 
     private record Mark(long record, Hash256 digest) {}

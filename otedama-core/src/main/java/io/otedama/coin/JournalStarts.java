@@ -1,10 +1,10 @@
 package io.otedama.coin;
 
+import io.otedama.accounting.JournalScan;
 import io.otedama.internal.RecentMap;
 import io.otedama.job.JobTable;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.JobRecord;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
@@ -26,11 +26,7 @@ public final class JournalStarts {
 
     static JournalStarts of(JournalSource journal) {
         JournalStarts starts = new JournalStarts();
-        try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
-            while (cursor.next()) {
-                starts.apply(cursor.record());
-            }
-        }
+        JournalScan.withoutShares(journal, journal.firstSequence(), starts::apply);
         return starts;
     }
 

@@ -1,12 +1,12 @@
 package io.otedama.snapshot;
 
-import io.otedama.accounting.Accounting;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.error.PoolException;
 import io.otedama.internal.JournalEndedException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.pipeline.SharePipeline;
+import io.otedama.snapshot.SnapshotProof.Claim;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.SnapshotRecord;
 import org.slf4j.Logger;
@@ -26,9 +26,9 @@ public final class BooksMarker {
     /** Ends a clean close; the ring must have run dry. A kill leaves no mark, and nothing depends on it. */
     public static void close(SharePipeline pipeline, long nowMillis) {
         try {
-            Mark mark = pipeline.ask(Mark::of);
-            if (mark.sequence > 0) {
-                write(pipeline, nowMillis, mark.sequence, mark.digest);
+            Claim books = pipeline.ask(Claim::of);
+            if (books.sequence() > 0) {
+                write(pipeline, nowMillis, books.sequence(), LedgerSnapshot.digest(books.state()));
             }
         } catch (PoolException e) {
             LOG.atLevel(JournalEndedException.isCauseOf(e) ? Level.DEBUG : Level.WARN)
@@ -45,11 +45,5 @@ public final class BooksMarker {
         SnapshotRecord record =
                 new SnapshotRecord().encode(LittleEndian.bytes(SnapshotRecord.BYTES), nowMillis, sequence, digest);
         pipeline.write(record);
-    }
-
-    private record Mark(long sequence, Hash256 digest) {
-        static Mark of(Accounting books) {
-            return new Mark(books.lastSequence(), LedgerSnapshot.digest(books.state()));
-        }
     }
 }

@@ -1,10 +1,10 @@
 package io.otedama.snapshot;
 
+import io.otedama.accounting.JournalScan;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Network;
 import io.otedama.spi.CoinState;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.MergedRecord;
@@ -77,15 +77,12 @@ public final class CoinsStart {
     /** Every chain that a journal has records of besides the pool's own. */
     public static Set<String> chains(JournalSource journal, long from) {
         Set<String> found = new TreeSet<>();
-        MergedRecord merged = new MergedRecord();
-        try (JournalCursor cursor = journal.readWithoutShares(from)) {
-            while (cursor.next()) {
-                if (cursor.record().type() == RecordType.MERGED) {
-                    merged.wrap(cursor.record());
-                    found.add(merged.chain());
-                }
+
+        JournalScan.withoutShares(journal, from, record -> {
+            if (record.type() == RecordType.MERGED) {
+                found.add(((MergedRecord) new MergedRecord().wrap(record)).chain());
             }
-        }
+        });
         return found;
     }
 }

@@ -1,15 +1,16 @@
 package io.otedama.snapshot;
 
+import io.otedama.accounting.JournalScan;
 import io.otedama.accounting.MergedJournal;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
 import io.otedama.error.LedgerStoreException;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.LedgerSnapshot;
 import io.otedama.spi.LedgerStore;
 import io.otedama.spi.MergedRecord;
 import io.otedama.spi.RecordType;
+import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareJournal;
 import io.otedama.spi.SnapshotRecord;
 import java.util.List;
@@ -87,23 +88,17 @@ public final class FollowedSnapshots {
 
     private void look() {
         long end = journal.durableSequence();
-        if (next > end) {
-            return;
+        JournalScan.withoutShares(journal, next, end, this::note);
+        next = Math.max(next, end + 1);
+    }
+
+    private void note(RecordView record) {
+        if (record.type() == RecordType.SNAPSHOT) {
+            SnapshotRecord snapshot = (SnapshotRecord) new SnapshotRecord().wrap(record);
+            newest = new Mark(snapshot.stateSequence(), snapshot.digest());
+        } else if (record.type() == RecordType.MERGED) {
+            coins.computeIfAbsent(((MergedRecord) new MergedRecord().wrap(record)).chain(), FollowedSnapshots::ticker);
         }
-        SnapshotRecord snapshot = new SnapshotRecord();
-        MergedRecord merged = new MergedRecord();
-        try (JournalCursor cursor = journal.readWithoutShares(next)) {
-            while (cursor.next() && cursor.record().sequence() <= end) {
-                if (cursor.record().type() == RecordType.SNAPSHOT) {
-                    snapshot.wrap(cursor.record());
-                    newest = new Mark(snapshot.stateSequence(), snapshot.digest());
-                } else if (cursor.record().type() == RecordType.MERGED) {
-                    merged.wrap(cursor.record());
-                    coins.computeIfAbsent(merged.chain(), FollowedSnapshots::ticker);
-                }
-            }
-        }
-        next = end + 1;
     }
 
     private static String ticker(String chain) {
