@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.coin.OfflineReplay;
 import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
 import io.otedama.history.StoreComparison;
@@ -53,7 +54,11 @@ public final class StoreAudit {
      * @throws IllegalStateException when a record contradicts the books
      */
     public Optional<String> firstDifference(JournalSource journal, LongConsumer progress) {
-        return compare(journal).run(progress);
+        StoreComparison comparison = compare(journal);
+        new OfflineReplay(journal, null, progress, note -> {})
+                .run(comparison.projection(), books -> comparison.afterRecord())
+                .close();
+        return comparison.firstDifference();
     }
 
     /** Begins to compare with a journal whose records somebody else applies. */

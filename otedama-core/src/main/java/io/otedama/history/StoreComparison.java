@@ -1,17 +1,15 @@
 package io.otedama.history;
 
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.StoreBatch;
 import io.otedama.spi.StorePosition;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 
 /** Recomputes what a store should have while the records of its journal are applied, and compares at the store's position. One thread. */
 public final class StoreComparison {
     private final StorePosition position;
     private final StoreContent stored;
-    private final JournalSource journal;
+
     private final StoreProjection projection;
     private final StoreContent expected = new StoreContent();
     private boolean isDone;
@@ -24,23 +22,8 @@ public final class StoreComparison {
         StoreFollower.requireWhole(journal);
         this.position = position;
         this.stored = stored;
-        this.journal = journal;
-        this.projection = new StoreProjection(journal);
-    }
 
-    /** Applies the records itself, and returns {@link #firstDifference}. */
-    public Optional<String> run(LongConsumer progress) {
-        afterRecord();
-        try (JournalCursor cursor = journal.readFrom(1)) {
-            while (!isDone && cursor.next()) {
-                projection.apply(cursor.record());
-                afterRecord();
-                if (sequence() % StoreFollower.MAX_BATCH_RECORDS == 0) {
-                    progress.accept(sequence());
-                }
-            }
-        }
-        return firstDifference();
+        this.projection = new StoreProjection(journal);
     }
 
     /** Takes every record of the journal, from its first one on. */
@@ -52,8 +35,8 @@ public final class StoreComparison {
         return projection.books().lastSequence();
     }
 
-    /** To be called before the first record and after each. */
-    public void afterRecord() {
+    /** To be called before the first record and after each; returns whether the store is compared by now. */
+    public boolean afterRecord() {
         boolean isThere = sequence() == position.sequence();
         if (isThere || sequence() % StoreFollower.MAX_BATCH_RECORDS == 0) {
             StoreBatch batch = projection.take();
@@ -67,6 +50,7 @@ public final class StoreComparison {
                     ? stored.firstDifference(expected)
                     : Optional.of("position: record " + sequence() + " is another one in this journal");
         }
+        return isDone;
     }
 
     /** After the last record; empty when all is equal. */
