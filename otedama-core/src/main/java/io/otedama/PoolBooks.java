@@ -4,8 +4,8 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Network;
-import io.otedama.coin.AbsentCoins;
 import io.otedama.coin.BlockFinders;
+import io.otedama.coin.BookWarnings;
 import io.otedama.coin.CoinBooks;
 import io.otedama.coin.MinedCoin;
 import io.otedama.coin.PastBooks;
@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +72,7 @@ final class PoolBooks implements AutoCloseable {
 
     private List<MergedBooks> merged = List.of();
     private volatile boolean storesFollow;
-    private List<ComponentHealth> absentCoins = List.of();
+    private final List<ComponentHealth> absentCoins = new ArrayList<>();
     private long boot;
 
     PoolBooks(
@@ -226,8 +227,10 @@ final class PoolBooks implements AutoCloseable {
     private List<RecordView> openMerged(BooksStart start, long now) {
         CoinsStart known = new CoinsStart(settings.journal, ring.merged());
         merged = known.run(start.begin(), snapshots != null);
-        absentCoins = AbsentCoins.tell(
-                merged.stream().filter(coin -> !ring.merged().contains(coin)).toList());
+        merged.stream()
+                .filter(coin -> !ring.merged().contains(coin))
+                .flatMap(coin -> Stream.ofNullable(BookWarnings.absentCoin(coin)))
+                .forEach(absentCoins::add);
         ring.merged().clear();
         ring.merged().addAll(merged);
         if (snapshots != null) {

@@ -82,8 +82,8 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private volatile long boot;
     private volatile @Nullable DirectSplits splits;
     private volatile @Nullable NextBlock next;
-    private volatile UnpayableAccounts unpayable = UnpayableAccounts.NONE;
-    private volatile UnfollowedPayments unfollowed = UnfollowedPayments.NONE;
+    private volatile @Nullable ComponentHealth unpayable;
+    private volatile Supplier<@Nullable ComponentHealth> unfollowed = () -> null;
 
     /**
      * The block that miners work on. Amounts are base units.
@@ -132,20 +132,18 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     public void read() {
         long now = clock.epochMillis();
         if (coin.terms() != null && coin.hasAddresses()) {
-            unpayable = UnpayableAccounts.of(books, coin.chain());
+            unpayable = BookWarnings.unpayableAccounts(books, coin.chain());
             opening.addAll(joinSpellings(books, coin.chain(), now));
         }
         if (coin.wallet() == null) {
-            unfollowed = UnfollowedPayments.find(books);
+            unfollowed = BookWarnings.unfollowedPayments(books, clock);
         }
         ConfigRecord terms = TermsChange.record(books, coin.terms(), coin.chain(), now);
         if (terms != null) {
             opening.add(terms);
         }
         books.refusals().forEach(this::warn);
-        Stream.of(unpayable.health(), unfollowed.health(now))
-                .filter(Objects::nonNull)
-                .forEach(found -> warn(found.detail()));
+        Stream.of(unpayable, unfollowed.get()).filter(Objects::nonNull).forEach(found -> warn(found.detail()));
         TermsChange.describe(books, coin.terms(), coin.chain())
                 .ifPresent(change -> LOG.info("{}", coin.sentence("payout terms: " + change)));
         List<BlockBook.Entry> known = books.blocks().list();
@@ -314,8 +312,8 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     public void reportTo(Consumer<Supplier<@Nullable ComponentHealth>> health) {
         health.accept(() -> coin.part(tracker.health()));
         health.accept(() -> coin.part(late.health()));
-        health.accept(() -> coin.part(unpayable.health()));
-        health.accept(() -> coin.part(payouts == null ? unfollowed.health(clock.epochMillis()) : payouts.health()));
+        health.accept(() -> coin.part(unpayable));
+        health.accept(() -> coin.part(payouts == null ? unfollowed.get() : payouts.health()));
     }
 
     /** First no more payments, then nothing follows blocks any more. */

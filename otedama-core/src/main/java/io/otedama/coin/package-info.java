@@ -10,7 +10,7 @@
  *             -> DirectSplits    says whom a coinbase pays itself
  *             -> LateBlocks      records blocks that the journal missed, weighed by PastBooks
  *
- *   at a start      TermsChange, joins of spellings write records; UnpayableAccounts, UnfollowedPayments, AbsentCoins warn
+ *   at a start      TermsChange, joins of spellings write records; BookWarnings name what nobody takes care of
  *   without a pool  OfflineReplay recomputes the books; OfflineBooks goes on writing them
  * </pre>
  *

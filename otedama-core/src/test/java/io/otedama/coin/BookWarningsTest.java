@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.chain.Network;
+import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.testkit.FakeAddresses;
@@ -11,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.junit.jupiter.api.Test;
 
-class UnpayableAccountsTest {
+class BookWarningsTest {
     private final Accounting books = new Accounting(new InMemoryJournal());
     private long sequence;
 
@@ -22,21 +23,23 @@ class UnpayableAccountsTest {
         books.apply(record);
     }
 
+    private ComponentHealth unpayable() {
+        return BookWarnings.unpayableAccounts(books, Network.BITCOIN_REGTEST);
+    }
+
     @Test
     void whoCannotBePaidIsNamedWithWhatHeIsOwed() {
         owe(FakeAddresses.of(1), 5);
-        assertThat(UnpayableAccounts.of(books, Network.BITCOIN_REGTEST).health())
-                .isNull();
+        assertThat(unpayable()).isNull();
         owe("bob", 150_000_000);
-        assertThat(UnpayableAccounts.of(books, Network.BITCOIN_REGTEST))
-                .isEqualTo(new UnpayableAccounts(java.util.List.of("bob (1.50000000)"), 1));
-        for (int i = 1; i <= UnpayableAccounts.MAX_SHOWN; i++) {
+        assertThat(unpayable().detail()).startsWith("1 accounts ").endsWith("for them: bob (1.50000000)");
+        for (int i = 1; i <= BookWarnings.MAX_SHOWN; i++) {
             owe("m" + i, 1);
         }
-        UnpayableAccounts many = UnpayableAccounts.of(books, Network.BITCOIN_REGTEST);
-        assertThat(many.count()).isEqualTo(UnpayableAccounts.MAX_SHOWN + 1);
-        assertThat(many.shown()).hasSize(UnpayableAccounts.MAX_SHOWN);
-        assertThat(many.health().detail())
+        ComponentHealth many = unpayable();
+        assertThat(many.facts()).containsEntry("unpayable", Integer.toString(BookWarnings.MAX_SHOWN + 1));
+        assertThat(many.detail().chars().filter(c -> c == '(')).hasSize(BookWarnings.MAX_SHOWN);
+        assertThat(many.detail())
                 .startsWith("21 accounts are owed money")
                 .contains("bob (1.50000000), m1 ")
                 .endsWith("…");

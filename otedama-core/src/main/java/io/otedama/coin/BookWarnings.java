@@ -1,0 +1,99 @@
+package io.otedama.coin;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.accounting.MergedBooks;
+import io.otedama.chain.Address;
+import io.otedama.chain.Amount;
+import io.otedama.chain.Network;
+import io.otedama.ledger.AccountTable;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.PoolClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a start finds in the books that nobody takes care of, for the log and for health. Each is null when there is nothing to say. */
+public final class BookWarnings {
+    /** So many accounts are named one by one. */
+    static final int MAX_SHOWN = 20;
+
+    /** After so long nodes forget a transaction that is in no block. What a command paid for a stopped pool is final before. */
+    private static final long USUAL_MILLIS = TimeUnit.DAYS.toMillis(14);
+
+    private static final Logger LOG = LoggerFactory.getLogger(BookWarnings.class);
+
+    private BookWarnings() {}
+
+    /**
+     * Accounts that no coinbase and no wallet can pay, because their names are no addresses of the chain: of miners from a time without
+     * payouts, or of a kind that was taken once. What they are owed is carried. No alarm: the pool does what it should, and only the operator
+     * can do more.
+     */
+    static @Nullable ComponentHealth unpayableAccounts(Accounting books, Network network) {
+        List<String> shown = new ArrayList<>();
+        int count = 0;
+        for (int account = AccountTable.FIRST_MINER; account < books.accounts().size(); account++) {
+            long owed = books.ledger().balance(account, Bucket.PAYABLE)
+                    + books.ledger().balance(account, Bucket.IMMATURE);
+            String name = books.accounts().name(account);
+            if (owed > 0 && !Address.isValid(name, network)) {
+                count++;
+                if (count <= MAX_SHOWN) {
+                    shown.add(name + " (" + Amount.toCoins(owed) + ")");
+                }
+            }
+        }
+        String detail = count + " accounts are owed money and are no addresses that can be paid; it is kept for them: "
+                + String.join(", ", shown) + (count > shown.size() ? ", …" : "");
+        return count == 0 ? null : ComponentHealth.up("accounts", detail).with("unpayable", count);
+    }
+
+    /**
+     * Payments under way in a pool without a wallet. Nobody sends them again or learns that they are final, and what they pay is owed by no
+     * coinbase meanwhile. Degraded once the oldest has waited for longer than a payment should take.
+     */
+    static Supplier<@Nullable ComponentHealth> unfollowedPayments(Accounting books, PoolClock clock) {
+        List<Payment> open = books.payments().open().stream()
+                .filter(payment -> !payment.isByHand())
+                .toList();
+        if (open.isEmpty()) {
+            return () -> null;
+        }
+        long sinceMillis = open.stream().mapToLong(Payment::sinceMillis).min().orElseThrow();
+        String detail = "payments under way that no wallet follows: " + open.size()
+                + ". If a node forgets one, nobody sends it again. Name the"
+                + " wallet that made them until they are final, or stop the pool and use payout run";
+        return () -> clock.epochMillis() - sinceMillis > USUAL_MILLIS
+                ? ComponentHealth.degraded("payments", detail)
+                        .because(
+                                "no wallet follows payments that are under way",
+                                "Name the wallet that made them until they are final, or stop the pool and use payout run.")
+                : ComponentHealth.up("payments", detail);
+    }
+
+    /**
+     * A coin that was taken out of the settings: nobody pays what miners are owed there, and only commands show it. Tells the log, too.
+     *
+     * @param coin books that no ring has yet
+     */
+    public static @Nullable ComponentHealth absentCoin(MergedBooks coin) {
+        CoinSummary books = CoinSummary.of(coin.books());
+        long owed = books.miners(Bucket.IMMATURE) + books.miners(Bucket.PAYABLE) + books.miners(Bucket.PAYING);
+        if (owed <= 0) {
+            return null;
+        }
+        String detail = "miners are owed " + Amount.toCoins(owed) + " " + coin.ticker() + ", and " + coin.chain()
+                + " is not mined along any more; ledger show --coin " + coin.ticker() + " has their balances";
+        String remedy =
+                "Put it back under merged until they are paid, or stop the pool and use payout run or payout paid with --coin.";
+        LOG.warn("{}. {}", detail, remedy);
+        return ComponentHealth.degraded("payments " + coin.ticker(), detail)
+                .because("miners are owed a coin that is not mined along any more", remedy);
+    }
+}
