@@ -184,7 +184,9 @@ final class PoolParts {
             solved.onTip(update.template().previousBlock());
             work.onTemplate(update.template());
             own.onTip(update.template().height() - 1, update.reorg());
-            relay.onTemplate(update.template());
+            if (settings.relay != null) {
+                settings.relay.onTemplate(update.template());
+            }
         });
         startMerging(pool, factory, templates);
         templates.start();
@@ -245,7 +247,7 @@ final class PoolParts {
      * Until the last connection is gone a solved block may come; only then submission ends, and with it what records it.
      */
     void close() {
-        SafeClose.close(relay::drain);
+        SafeClose.close(settings.relay == null ? null : settings.relay::onDraining);
         if (ingress != null) {
             ingress.stopAccepting();
         }
@@ -265,7 +267,7 @@ final class PoolParts {
         drainRing(); // a miner that left has no answer, but an expensive hash of its last share may be a block
         SafeClose.close(submission);
         SafeClose.close(merging);
-        SafeClose.close(relay);
+        SafeClose.close(settings.relay);
         if (books != null) {
             books.forEachCoin(SafeClose::close);
         }

@@ -1,11 +1,9 @@
 package io.otedama;
 
 import io.otedama.block.BlockSubmission;
-import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
-import io.otedama.internal.SafeClose;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.security.detect.AlarmKind;
@@ -20,12 +18,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The pool's link to other pools, when it has one. */
-final class PoolRelay implements AutoCloseable {
+/** Starts the pool's link to other pools, when it has one, and answers what that asks of the pool. */
+final class PoolRelay implements RelayHost {
     private final @Nullable BlockRelay relay;
     private final PoolSetup settings;
     private final PoolHealthCheck health;
-    private final Host host;
+    private final AttackWatch alarms;
+    private final @Nullable PayoutTerms terms;
 
     /** What was offered before the node answered; the relay runs since, unless that is nothing. The starting thread's. */
     private Set<Hash256> offered = Set.of();
@@ -34,35 +33,34 @@ final class PoolRelay implements AutoCloseable {
         this.relay = settings.relay;
         this.settings = settings;
         this.health = health;
-        this.host = new Host(settings.config.payout(), health, alarms);
+        this.alarms = alarms;
+        this.terms = settings.config.payout();
     }
 
-    private record Host(@Nullable PayoutTerms terms, PoolHealthCheck health, AttackWatch alarms) implements RelayHost {
-        @Override
-        public boolean takesMiners() {
-            return health.report(PoolState.RUNNING, true).ready();
-        }
+    @Override
+    public boolean takesMiners() {
+        return health.report(PoolState.RUNNING, true).ready();
+    }
 
-        @Override
-        public int miners() {
-            return health.connections();
-        }
+    @Override
+    public int miners() {
+        return health.connections();
+    }
 
-        @Override
-        public String payout() {
-            return terms == null ? "" : terms.scheme();
-        }
+    @Override
+    public String payout() {
+        return terms == null ? "" : terms.scheme();
+    }
 
-        /** All that is taken before miners share. */
-        @Override
-        public int feeBasisPoints() {
-            return terms == null ? 0 : terms.feeBasisPoints() + terms.donationBasisPoints();
-        }
+    /** All that is taken before miners share. */
+    @Override
+    public int feeBasisPoints() {
+        return terms == null ? 0 : terms.feeBasisPoints() + terms.donationBasisPoints();
+    }
 
-        @Override
-        public void alarm(String subject, String detail) {
-            alarms.raise(AlarmKind.CHAIN_DIFFERENCE, subject, detail);
-        }
+    @Override
+    public void alarm(String subject, String detail) {
+        alarms.raise(AlarmKind.CHAIN_DIFFERENCE, subject, detail);
     }
 
     /**
@@ -86,7 +84,7 @@ final class PoolRelay implements AutoCloseable {
 
     void attach(CoinNode node, Network chain, ProofOfWork pow) {
         if (relay != null && offered.isEmpty()) {
-            relay.host(host);
+            relay.host(this);
             relay.attach(node, chain);
             settings.merged.forEach(
                     coin -> relay.attachMerged(coin.node(), coin.chain().minedWith(pow.name())));
@@ -106,22 +104,5 @@ final class PoolRelay implements AutoCloseable {
                 }
             });
         }
-    }
-
-    void onTemplate(BlockTemplate template) {
-        if (relay != null) {
-            relay.onTemplate(template);
-        }
-    }
-
-    void drain() {
-        if (relay != null) {
-            relay.onDraining();
-        }
-    }
-
-    @Override
-    public void close() {
-        SafeClose.close(relay);
     }
 }
