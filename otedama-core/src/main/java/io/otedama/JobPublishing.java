@@ -55,24 +55,18 @@ final class JobPublishing implements JobPublisher {
     /**
      * @param splits whom coinbases pay
      */
-    JobPublishing(
-            JobTable table,
-            SharePipeline pipeline,
-            EventBus events,
-            PoolSetup settings,
-            long multiplier,
-            CoinBooks own,
-            CoinbaseSplitSource splits,
-            MetricsSink metrics) {
+    JobPublishing(RunningPool pool, CoinbaseSplitSource splits) {
+        PoolParts parts = pool.parts();
         this.asksBooks = splits instanceof DirectSplits && !splits.perOwner();
-        this.table = table;
-        this.pipeline = pipeline;
-        this.events = events;
-        this.clock = settings.clock;
-        this.vardiff = settings.vardiff;
-        this.multiplier = multiplier;
-        this.extranonceBytes = settings.extranonce.extranonce1Size() + settings.extranonce.extranonce2Size();
-        this.own = own;
+        this.table = parts.jobs;
+        this.pipeline = pool.books().pipeline();
+        this.events = parts.events;
+        this.clock = parts.settings.clock;
+        this.vardiff = parts.settings.vardiff;
+        this.multiplier = pool.algorithm().shareMultiplier();
+        this.extranonceBytes = parts.settings.extranonce.totalSize();
+        this.own = pool.books().own();
+        MetricsSink metrics = parts.meters.sink();
         this.issued = metrics.counter("jobs.issued", "jobs given to miners");
         this.announced = metrics.latency("job.announce.latency", "from a finished job to all front ends being told");
     }

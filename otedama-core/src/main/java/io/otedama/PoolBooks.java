@@ -35,7 +35,6 @@ import io.otedama.spi.BootRecord;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.LedgerStore;
-import io.otedama.spi.MetricsSink;
 import io.otedama.spi.Owner;
 import io.otedama.spi.QueryStore;
 import io.otedama.spi.RecordView;
@@ -65,6 +64,7 @@ final class PoolBooks implements AutoCloseable {
     private final @Nullable LedgerStore store;
     private final @Nullable SnapshotKeeper snapshots;
     private final EventBus events;
+    private final ErrorHandler errors;
     private final BlockFinders finders;
 
     /** The pool's own first, then those that are mined along, in the order of the settings. */
@@ -75,18 +75,12 @@ final class PoolBooks implements AutoCloseable {
     private final List<ComponentHealth> absentCoins = new ArrayList<>();
     private long boot;
 
-    PoolBooks(
-            PoolSetup settings,
-            Network chain,
-            ProofOfWork pow,
-            WorkerTable workers,
-            EventBus events,
-            MetricsSink metrics,
-            ErrorHandler errors) {
-        this.settings = settings;
+    PoolBooks(PoolParts parts, Network chain, ProofOfWork pow) {
+        this.settings = parts.settings;
         this.chain = chain;
-        this.workers = workers;
-        this.events = events;
+        this.workers = parts.workers;
+        this.events = parts.events;
+        this.errors = parts.errors;
         this.accounting = new Accounting(settings.journal);
         this.filter = new DuplicateFilter(
                 settings.config.pipeline().duplicateCapacity(),
@@ -99,18 +93,18 @@ final class PoolBooks implements AutoCloseable {
                 accounting,
                 filter,
                 settings.clock,
-                metrics,
+                parts.meters.sink(),
                 errors,
                 retention());
         this.store = settings.ledgerStore == null ? null : new HostLedgerStore(settings.ledgerStore);
-        this.snapshots = store == null ? null : keeper(store, errors);
+        this.snapshots = store == null ? null : keeper(store);
         this.finders = new BlockFinders(ring, workers, settings.clock);
-        this.coins = makeCoins(errors);
+        this.coins = makeCoins();
     }
 
-    private List<PoolCoin> makeCoins(ErrorHandler errors) {
+    private List<PoolCoin> makeCoins() {
         List<PoolCoin> all = new ArrayList<>();
-        all.add(coin(settings.ownCoin(chain), accounting, ring, store, this::tellOwn, errors));
+        all.add(coin(settings.ownCoin(chain), accounting, ring, store, this::tellOwn));
         for (MergedCoin coin : settings.merged) {
             String name = coin.chain().name();
             MergedBooks books = new MergedBooks(settings.journal, name, coin.ticker());
@@ -118,18 +112,13 @@ final class PoolBooks implements AutoCloseable {
             CoinBooks.News news = (millis, block, status) -> events.publish(new PoolEvent.MergedBlock(
                     millis, name, block.height(), block.hash(), status.name(), block.coinbaseValue()));
             LedgerStore its = store == null ? null : new CoinSnapshots(store, name);
-            all.add(coin(coin.mined(settings), books.books(), new MergedGate(ring, books), its, news, errors));
+            all.add(coin(coin.mined(settings), books.books(), new MergedGate(ring, books), its, news));
         }
         return List.copyOf(all);
     }
 
     private PoolCoin coin(
-            MinedCoin coin,
-            Accounting books,
-            BooksGate gate,
-            @Nullable LedgerStore itsSnapshots,
-            CoinBooks.News news,
-            ErrorHandler errors) {
+            MinedCoin coin, Accounting books, BooksGate gate, @Nullable LedgerStore itsSnapshots, CoinBooks.News news) {
         PastBooks history = new PastBooks(gate.journal(), itsSnapshots, settings.journal::durableSequence);
         return new PoolCoin(
                 new CoinBooks(coin, books, gate, history, finders, news, settings.clock, errors), settings.clock);
@@ -157,7 +146,7 @@ final class PoolBooks implements AutoCloseable {
     }
 
     /** With a copy for queries the journal stays whole, unless it was told to drop what nobody needs. */
-    private SnapshotKeeper keeper(LedgerStore from, ErrorHandler errors) {
+    private SnapshotKeeper keeper(LedgerStore from) {
         LongConsumer unneeded = new MergedRetention(settings.journal, () -> !merged.isEmpty());
         LongConsumer retain = settings.store == null || settings.journal.dropsOldRecords()
                 ? sequence -> unneeded.accept(Math.min(sequence, neededByStores()))

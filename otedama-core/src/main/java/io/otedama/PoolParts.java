@@ -45,14 +45,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the parts of a pool, starts them and closes them, each in its order. {@link Pool} guards its life cycle. */
+/**
+ * Makes the parts of a pool, starts them and closes them, each in its order; those that a start makes take the lasting ones from here.
+ * {@link Pool} guards its life cycle.
+ */
 final class PoolParts {
     private static final Logger LOG = LoggerFactory.getLogger(Pool.class);
     private static final long DRAIN_MS = 5_000;
 
-    private final PoolSetup settings;
-    private final EventBus events;
-    private final ErrorHandler errors;
+    final PoolSetup settings;
+    final EventBus events;
+    final ErrorHandler errors;
     private final CoinNode node;
     final JobTable jobs = new JobTable();
     final WorkerTable workers;
@@ -105,7 +108,7 @@ final class PoolParts {
         ProofOfWork pow = settings.algorithm(chain);
         byte[] poolScript = settings.payoutScript(chain);
 
-        PoolBooks known = new PoolBooks(settings, chain, pow, workers, events, meters.sink(), errors);
+        PoolBooks known = new PoolBooks(this, chain, pow);
         books = known;
         health.add(known::health);
         known.open();
@@ -164,8 +167,7 @@ final class PoolParts {
         ProofOfWork pow = pool.algorithm();
         SharePipeline ring = pool.books().pipeline();
         factory.keepVersionsOf(network);
-        JobPublishing publishing =
-                new JobPublishing(jobs, ring, events, settings, pow.shareMultiplier(), own, splits, meters.sink());
+        JobPublishing publishing = new JobPublishing(pool, splits);
         TemplateFollower templates =
                 new TemplateFollower(factory, jobs, publishing, settings.follower, settings.clock, errors);
         follower = templates;
