@@ -26,8 +26,6 @@ public final class BestShareBook {
         }
     }
 
-    BestShareBook() {}
-
     void add(RecordView view) {
         record.wrap(view);
         Share newest = new Share(record.difficulty(), record.epochMillis());

@@ -9,7 +9,6 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.ConfigRecord;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -57,13 +56,13 @@ public final class TermsChange {
      */
     static @Nullable ConfigRecord record(Accounting books, @Nullable PayoutTerms terms, Network chain, long nowMillis) {
         if (terms == null) {
-            return books.terms().isEmpty() ? null : record(new PayoutTerms("", Map.of(), 0, 0, ""), "", nowMillis);
+            return books.terms().isEmpty() ? null : record(PayoutTerms.of(""), nowMillis);
         }
         PayoutTerms wanted = checked(books, terms, chain);
         if (books.schemes().hasModernTerms() && books.terms().equals(Optional.of(wanted))) {
             return null;
         }
-        return record(wanted, wanted.parameterText(), nowMillis);
+        return record(wanted, nowMillis);
     }
 
     /**
@@ -84,13 +83,13 @@ public final class TermsChange {
         return wanted;
     }
 
-    private static ConfigRecord record(PayoutTerms terms, String parameters, long nowMillis) {
+    private static ConfigRecord record(PayoutTerms terms, long nowMillis) {
         return new ConfigRecord()
                 .encodeKeeping(
                         LittleEndian.bytes(MAX_RECORD_BYTES),
                         nowMillis,
                         terms.scheme(),
-                        parameters,
+                        terms.parameterText(),
                         terms.feeBasisPoints(),
                         terms.donationBasisPoints(),
                         terms.donationAccount());

@@ -9,6 +9,7 @@ import io.otedama.chain.MerkleTree;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
+import io.otedama.internal.LittleEndian;
 import io.otedama.job.Solution;
 import io.otedama.pow.PowHasher;
 import java.io.ByteArrayOutputStream;
@@ -106,9 +107,7 @@ public final class AuxPowRules {
     private static void writeBranch(ByteArrayOutputStream out, List<Hash256> branch, int index) {
         CompactSize.write(out, branch.size());
         branch.forEach(node -> out.writeBytes(node.toBytes()));
-        for (int shift = 0; shift < Integer.SIZE; shift += 8) {
-            out.write(index >>> shift);
-        }
+        out.writeBytes(LittleEndian.bytes(Integer.BYTES).putInt(index).array());
     }
 
     private static AuxPowRules read(byte[] bytes, int offset) {

@@ -30,8 +30,7 @@ final class ChildBlocks {
     private static final Logger LOG = LoggerFactory.getLogger(ChildBlocks.class);
 
     private final int number;
-    private final String name;
-    private final int chainId;
+    private final MergedChain chain;
     private final @Nullable Path directory;
     private final MergedListener listener;
     private final ErrorHandler errors;
@@ -57,13 +56,13 @@ final class ChildBlocks {
             MetricsSink.Counter refused,
             ErrorHandler errors) {
         this.number = number;
-        this.chainId = chain.chainId();
+        this.chain = chain;
         this.directory = directory;
         this.refused = refused;
-        this.name = chain.name();
+
         this.listener = listener;
-        this.errors = (where, error, fatal) -> errors.onError(name + " " + where, error, fatal);
-        Path its = directory == null ? null : directory.resolve(Integer.toString(chainId));
+        this.errors = (where, error, fatal) -> errors.onError(chain.name() + " " + where, error, fatal);
+        Path its = directory == null ? null : directory.resolve(Integer.toString(chain.chainId()));
         this.sender = BlockSender.ofProofs(submitter(chain.node()), its, this.errors);
     }
 
@@ -133,7 +132,7 @@ final class ChildBlocks {
         sender.resume(claim -> listener.onRecovered(number, claim), block -> true);
         if (directory != null) {
             try {
-                Directories.list(directory, chainId + "-*.auxpow").forEach(this::resumeOlder);
+                Directories.list(directory, chain.chainId() + "-*.auxpow").forEach(this::resumeOlder);
             } catch (IOException e) {
                 sender.onUnreadable(directory, e);
             }
@@ -165,7 +164,12 @@ final class ChildBlocks {
         last = work.height() + " " + answer.outcome().name().toLowerCase(Locale.ROOT) + " " + answer.reason();
         if (answer.outcome() == Outcome.REJECTED) {
             refused.increment();
-            LOG.warn("{} block {} at height {} was refused: {}", name, work.hash(), work.height(), answer.reason());
+            LOG.warn(
+                    "{} block {} at height {} was refused: {}",
+                    chain.name(),
+                    work.hash(),
+                    work.height(),
+                    answer.reason());
         } else {
             untaken.set(0);
         }

@@ -167,10 +167,7 @@ public final class MergedMining implements AutoCloseable {
         ComponentHealth all = up == parts.size()
                 ? ComponentHealth.up("merged", "all chains are mined along")
                 : ComponentHealth.degraded("merged", up + " of " + parts.size() + " chains are mined along");
-        for (ComponentHealth part : parts) {
-            all = all.with(part);
-        }
-        return all;
+        return all.withParts(parts);
     }
 
     /** Gives what is under way a moment to reach the daemons, which stay open. */

@@ -10,8 +10,6 @@ import java.util.Map;
 public final class TroubleTimes {
     private Map<String, Long> since = Map.of();
 
-    public TroubleTimes() {}
-
     /** The same components, with {@link ComponentHealth#SINCE} where they are not up. What is not among them is forgotten. */
     public synchronized List<ComponentHealth> stamp(List<ComponentHealth> components, long nowMillis) {
         Map<String, Long> lasting = new HashMap<>();

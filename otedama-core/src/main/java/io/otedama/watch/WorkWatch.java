@@ -101,17 +101,11 @@ public final class WorkWatch {
             return withCause(ComponentHealth.down(WORK, "no job yet"), node);
         }
         ComponentHealth health = mining(job);
+        String why = reason(jobs, "no node has had good work for long");
         if (portSeconds > 0 && !isFresh(jobs, node.status(), portSeconds)) {
-            health = withCause(
-                    ComponentHealth.down(
-                            WORK, reason(jobs, "no node has had good work for long") + ": miners are sent away"),
-                    node);
+            health = withCause(ComponentHealth.down(WORK, why + ": miners are sent away"), node);
         } else if (!isFresh(jobs, node.status()) || isLeftBehind(jobs, MAX_JOB_SECONDS)) {
-            health = withCause(
-                    ComponentHealth.degraded(
-                            WORK,
-                            reason(jobs, "no node has had good work for long") + ": what is mined may be lost already"),
-                    node);
+            health = withCause(ComponentHealth.degraded(WORK, why + ": what is mined may be lost already"), node);
         }
         return health.with("height", job.height()).with("templateAgeSeconds", templateAgeSeconds());
     }
