@@ -1,5 +1,6 @@
 package io.otedama.internal;
 
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /** What {@link java.util.Arrays} lacks for bytes. */
@@ -26,5 +27,20 @@ public final class ByteArrays {
             value = value << 8 | (bytes[offset + i] & 0xff);
         }
         return value;
+    }
+
+    /**
+     * The next bytes of a buffer.
+     *
+     * @param count as a stranger may have written it, unsigned
+     * @throws BufferUnderflowException when there are fewer
+     */
+    public static byte[] take(ByteBuffer from, long count) {
+        if (Long.compareUnsigned(count, from.remaining()) > 0) {
+            throw new BufferUnderflowException();
+        }
+        byte[] taken = new byte[(int) count];
+        from.get(taken);
+        return taken;
     }
 }

@@ -1,7 +1,12 @@
 package io.otedama.job;
 
 import io.otedama.chain.CompactSize;
+import io.otedama.internal.ByteArrays;
+import io.otedama.spi.CoinbaseSplitSource.Output;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Writes the parts of a transaction: integers little-endian, lengths as compact sizes. One thread. */
 final class CoinbaseBytes extends ByteArrayOutputStream {
@@ -13,6 +18,25 @@ final class CoinbaseBytes extends ByteArrayOutputStream {
     /** Bytes of an output with that script. */
     static int outputSize(byte[] script) {
         return Long.BYTES + CompactSize.size(script.length) + script.length;
+    }
+
+    /** Bytes of these outputs, without their number. */
+    static int size(List<Output> outputs) {
+        return outputs.stream().mapToInt(output -> outputSize(output.script())).sum();
+    }
+
+    /**
+     * Reads their number, then each.
+     *
+     * @throws java.nio.BufferUnderflowException when the bytes end before they do
+     */
+    static List<Output> readOutputs(ByteBuffer in) {
+        List<Output> outputs = new ArrayList<>();
+        for (long left = CompactSize.read(in); left != 0; left--) {
+            long value = in.getLong();
+            outputs.add(new Output(ByteArrays.take(in, CompactSize.read(in)), value));
+        }
+        return outputs;
     }
 
     void writeInt(int value) {

@@ -25,10 +25,7 @@ record CoinbaseFrame(
     /** Bytes of a whole coinbase without witness but for the outputs that pay; at most. */
     int fixedBytes() {
         int ends = prefix.length + extranonceBytes + scriptTail.length + 4 + MAX_COUNT_BYTES + end.length;
-        return ends
-                + demanded.stream()
-                        .mapToInt(output -> CoinbaseBytes.outputSize(output.script()))
-                        .sum();
+        return ends + CoinbaseBytes.size(demanded);
     }
 
     /** Bytes of a whole coinbase that pays nobody but those that it must, and the rest by an output of that size. */

@@ -126,13 +126,9 @@ final class CoinbasePlan {
         static void assertSum(byte[] suffix, int scriptTailBytes, long expected, int endBytes) {
             ByteBuffer in =
                     ByteBuffer.wrap(suffix).order(ByteOrder.LITTLE_ENDIAN).position(scriptTailBytes + SEQUENCE_BYTES);
-            long outputs = CompactSize.read(in);
-            long sum = 0;
-            for (long i = 0; i < outputs; i++) {
-                sum = Math.addExact(sum, in.getLong());
-                int scriptBytes = Math.toIntExact(CompactSize.read(in));
-                in.position(in.position() + scriptBytes);
-            }
+            long sum = CoinbaseBytes.readOutputs(in).stream()
+                    .mapToLong(Output::value)
+                    .reduce(0, Math::addExact);
             if (sum != expected || in.remaining() != endBytes) {
                 throw new IllegalStateException("coinbase pays " + sum + " base units, the template gives " + expected
                         + "; " + in.remaining() + " bytes follow its outputs");

@@ -7,6 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.internal.Coinbases;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
+import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.JobVariant;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -222,25 +223,22 @@ public final class CustomJobs {
         return new JobVariant(ClientClass.NICEHASH, "", CoinbaseSplitSource.POOL_SPLIT, prefix, suffix);
     }
 
-    /** The bytes must be outputs and nothing else. */
-    private Paid read(byte[] outputs) throws CustomWorkException {
-        ByteBuffer in = ByteBuffer.wrap(outputs).order(ByteOrder.LITTLE_ENDIAN);
+    /** The bytes must be outputs and nothing else, with every length in its shortest form: nodes read no other. */
+    private Paid read(byte[] bytes) throws CustomWorkException {
         long toPool = 0;
         long inAll = 0;
         try {
-            long count = CompactSize.read(in);
-            for (long i = 0; i < count; i++) {
-                long value = in.getLong();
-                long length = CompactSize.read(in);
-                require(value >= 0 && length <= in.remaining(), "invalid-coinbase-tx-outputs");
-                byte[] script = new byte[(int) length];
-                in.get(script);
-                inAll = Math.addExact(inAll, value);
-                toPool += Arrays.equals(script, poolScript) ? value : 0;
+            List<Output> outputs =
+                    CoinbaseBytes.readOutputs(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
+            int shortest = CompactSize.size(outputs.size()) + CoinbaseBytes.size(outputs);
+            require(bytes.length == shortest, "invalid-coinbase-tx-outputs");
+            for (Output output : outputs) {
+                require(output.value() >= 0, "invalid-coinbase-tx-outputs");
+                inAll = Math.addExact(inAll, output.value());
+                toPool += Arrays.equals(output.script(), poolScript) ? output.value() : 0;
             }
-            require(!in.hasRemaining(), "invalid-coinbase-tx-outputs");
             return new Paid(toPool, inAll);
-        } catch (BufferUnderflowException | IllegalArgumentException | ArithmeticException e) {
+        } catch (BufferUnderflowException | ArithmeticException e) {
             throw new CustomWorkException("invalid-coinbase-tx-outputs");
         }
     }

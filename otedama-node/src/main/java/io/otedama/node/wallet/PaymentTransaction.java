@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
@@ -40,22 +41,16 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
         ByteBuffer body = RawTransaction.parse(bytes, 0).body();
         List<TxOutPoint> inputs = new ArrayList<>();
         for (long left = CompactSize.read(body); left > 0; left--) {
-            inputs.add(new TxOutPoint(Hash256.ofInternal(take(body, Hash256.BYTES)), body.getInt()));
-            take(body, CompactSize.read(body)); // its script
+            inputs.add(new TxOutPoint(Hash256.ofInternal(ByteArrays.take(body, Hash256.BYTES)), body.getInt()));
+            ByteArrays.take(body, CompactSize.read(body)); // its script
             body.getInt(); // its sequence number
         }
         List<PaymentOutput> outputs = new ArrayList<>();
         for (long left = CompactSize.read(body); left > 0; left--) {
             long amount = body.getLong();
-            outputs.add(new PaymentOutput(take(body, CompactSize.read(body)), amount));
+            outputs.add(new PaymentOutput(ByteArrays.take(body, CompactSize.read(body)), amount));
         }
         return new PaymentTransaction(whole.txid(), inputs, outputs, (int) whole.weight());
-    }
-
-    private static byte[] take(ByteBuffer from, long count) {
-        byte[] taken = new byte[(int) count];
-        from.get(taken);
-        return taken;
     }
 
     /** An unsigned one. */
