@@ -1,12 +1,10 @@
 package io.otedama.payment;
 
 import io.otedama.chain.Hash256;
-import io.otedama.error.PoolException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.ObstacleException.PaymentsHeldException;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.spi.BroadcastResult;
-import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletSend;
 import java.time.Duration;
 import java.util.List;
@@ -74,20 +72,6 @@ final class BroadcastCheck {
         Pass pass = new Pass();
         check();
         return pass;
-    }
-
-    /**
-     * As {@link #open}; when it stays closed, the coins are given back.
-     *
-     * @param locked for the transaction
-     */
-    Pass open(List<TxOutPoint> locked) {
-        try {
-            return open();
-        } catch (PoolException e) {
-            context.wallet().unlock(locked);
-            throw e;
-        }
     }
 
     /** As {@link #open}, when there is nothing to send. Asks no wallet while there are no miners. */

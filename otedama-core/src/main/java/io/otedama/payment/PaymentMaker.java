@@ -194,15 +194,24 @@ final class PaymentMaker {
     }
 
     private void pay(Batch batch, PreparedTransaction transaction, Set<TxOutPoint> taken) {
-        checkCoins(transaction, taken);
-        check(batch, transaction);
-        long id = ledger.lastPaymentId() + 1;
-        if (!ledger.stillOwes(batch)) {
-            wallet.unlock(transaction.inputs());
-            throw new PoolException("balances changed while a payment was prepared; it is planned again");
+        List<TxOutPoint> own =
+                transaction.inputs().stream().filter(i -> !taken.contains(i)).toList();
+        long id;
+        BroadcastCheck.Pass pass;
+        try {
+            check(batch, transaction, own);
+            id = ledger.lastPaymentId() + 1;
+            if (!ledger.stillOwes(batch)) {
+                throw new PoolException("balances changed while a payment was prepared; it is planned again");
+            }
+            pass =
+                    broadcasts
+                            .open(); // asked now that the coins are locked: whoever paid before has sent its
+                                     // transaction
+        } catch (PoolException e) {
+            wallet.unlock(own);
+            throw e;
         }
-        // asked now that the coins are locked: whoever paid before has sent its transaction
-        BroadcastCheck.Pass pass = broadcasts.open(transaction.inputs());
         doubt = new Doubt(id, transaction.inputs());
         Kept kept = ledger.publish(intent(id, batch, transaction));
         if (kept == Kept.UNKNOWN) {
@@ -235,19 +244,16 @@ final class PaymentMaker {
         return transaction.outputs().stream().mapToLong(PaymentOutput::amount).sum();
     }
 
-    /** A wallet that lost its locks after the settlement must not spend a coin of a payment that is under way. */
-    private void checkCoins(PreparedTransaction transaction, Set<TxOutPoint> taken) {
-        List<TxOutPoint> own =
-                transaction.inputs().stream().filter(i -> !taken.contains(i)).toList();
-        if (own.size() < transaction.inputs().size()) {
-            wallet.unlock(own);
+    /**
+     * The wallet is asked to pay exactly this; that it does is looked at before it can cost anything.
+     *
+     * @param own its coins that no payment under way spends: all, unless the wallet lost its locks after the settlement
+     */
+    private void check(Batch batch, PreparedTransaction t, List<TxOutPoint> own) {
+        if (own.size() < t.inputs().size()) {
             throw new PoolException(
                     "the wallet forgot its locks and chose coins of a payment under way; they are locked again");
         }
-    }
-
-    /** The wallet is asked to pay exactly this; that it does is looked at before it can cost anything. */
-    private void check(Batch batch, PreparedTransaction t) {
         List<PaymentOutput> planned = plan(batch).outputs();
         boolean same = t.outputs().size() == planned.size()
                 && t.fee() <= context.policy().maxFee();
@@ -258,7 +264,6 @@ final class PaymentMaker {
                     && owed.amount() <= planned.get(i).amount();
         }
         if (!same || isTooLarge(t)) {
-            wallet.unlock(t.inputs());
             throw new PoolException("the wallet made " + t + ", which is not what was planned or is too large");
         }
     }

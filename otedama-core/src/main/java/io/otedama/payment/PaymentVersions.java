@@ -139,8 +139,19 @@ final class PaymentVersions {
         Set<TxOutPoint> known = PaymentTransactions.inputs(List.of(payment));
         List<TxOutPoint> added =
                 dearer.inputs().stream().filter(i -> !known.contains(i)).toList();
-        check(payment, others, dearer, added);
-        BroadcastCheck.Pass pass = broadcasts.open(added);
+        List<TxOutPoint> free = new ArrayList<>(added);
+        free.removeAll(PaymentTransactions.inputs(others));
+        BroadcastCheck.Pass pass;
+        try {
+            if (free.size() < added.size() || !isVersion(dearer, payment, plan)) {
+                throw new PoolException(
+                        "the wallet made " + dearer + ", which is no dearer version of payment " + payment.id());
+            }
+            pass = broadcasts.open();
+        } catch (PoolException e) {
+            wallet.unlock(free);
+            throw e;
+        }
         Kept kept = ledger.publish(version(payment, dearer.txid(), dearer.raw(), dearer.fee(), dearer.inputs()));
         if (kept == Kept.REFUSED) {
             wallet.unlock(added);
@@ -182,20 +193,11 @@ final class PaymentVersions {
                 context.policy().maxFee());
     }
 
-    private void check(Payment payment, List<Payment> others, PreparedTransaction dearer, List<TxOutPoint> added) {
-        List<Payment> rest = others.stream().filter(p -> p.id() != payment.id()).toList();
-        List<TxOutPoint> free = new ArrayList<>(added);
-        free.removeAll(PaymentTransactions.inputs(rest));
-        boolean fits = PaymentMaker.recordBytes(dearer) <= RecordView.MAX_BYTES;
-        if (free.size() < added.size()
-                || !fits
-                || !dearer.outputs().equals(plan(payment).outputs())
-                || !PaymentTransactions.excludes(dearer.inputs(), payment)
-                || PaymentTransactions.has(payment, dearer.txid())
-                || dearer.fee() > context.policy().maxFee()) {
-            wallet.unlock(free);
-            throw new PoolException(
-                    "the wallet made " + dearer + ", which is no dearer version of payment " + payment.id());
-        }
+    private static boolean isVersion(PreparedTransaction dearer, Payment payment, TransactionPlan plan) {
+        return PaymentMaker.recordBytes(dearer) <= RecordView.MAX_BYTES
+                && dearer.outputs().equals(plan.outputs())
+                && PaymentTransactions.excludes(dearer.inputs(), payment)
+                && !PaymentTransactions.has(payment, dearer.txid())
+                && dearer.fee() <= plan.maxFee();
     }
 }

@@ -2,13 +2,21 @@ package io.otedama.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.accounting.Accounting;
+import io.otedama.chain.Network;
 import io.otedama.chain.SeededRandom;
 import io.otedama.ledger.Bucket;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.FeeRate;
+import io.otedama.spi.JournalSource;
+import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.testkit.FakeWallet;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
@@ -134,6 +142,44 @@ class PayoutFaultsTest {
             rig.wallet.before = call -> {};
             assertThat(rig.round().state()).isEqualTo(State.IDLE);
             assertThat(rig.wallet.transactions()).hasSize(1);
+        }
+    }
+
+    @Test
+    void booksThatDoNotAnswerLeaveNoCoinLocked() throws Exception {
+        try (PayoutRig rig = new PayoutRig(POLICY)) {
+            rig.owe(1, 20_000);
+            long funds = rig.wallet.spendable();
+            BooksGate silentOnceCoinsAreLocked = new BooksGate() {
+                @Override
+                public CompletableFuture<Long> publish(RecordView record) {
+                    return rig.pipeline.publish(record);
+                }
+
+                @Override
+                public <T> CompletableFuture<T> query(Function<Accounting, T> question) {
+                    return rig.wallet.spendable() < funds
+                            ? CompletableFuture.failedFuture(new TimeoutException())
+                            : rig.pipeline.query(question);
+                }
+
+                @Override
+                public JournalSource journal() {
+                    return rig.journal;
+                }
+            };
+            rig.run = new PayoutRun(
+                    silentOnceCoinsAreLocked,
+                    rig.wallet,
+                    POLICY,
+                    Network.BITCOIN_REGTEST,
+                    rig.clock,
+                    (where, error, isFatal) -> {});
+
+            assertThat(rig.dueRound().reason()).contains("the books do not answer");
+
+            assertThat(rig.wallet.transactions()).isEmpty();
+            assertThat(rig.wallet.spendable()).isEqualTo(funds);
         }
     }
 
