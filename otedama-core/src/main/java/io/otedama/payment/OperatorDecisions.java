@@ -218,13 +218,14 @@ final class OperatorDecisions {
         WalletTransaction transaction = wallet.find(send.txid())
                 .orElseThrow(() -> new PoolException("the wallet does not show transaction " + send.txid()));
         makeRoom();
-        giveUpRivals(send, transaction);
+        MinerScripts miners = ledger.minerScripts();
+        Map<List<Integer>, Long> paid = miners.paid(send.outputs());
+        giveUpRivals(transaction, paid);
         Map<Integer, Long> owed = owedThen(send);
         List<Output> outputs = new ArrayList<>();
         Set<Integer> paidBeyond = new HashSet<>();
-        MinerScripts miners = ledger.minerScripts();
         Map<List<Integer>, Long> borne = borne(send, transaction.fee(), miners, owed);
-        miners.paid(send.outputs()).forEach((spellings, sent) -> {
+        paid.forEach((spellings, sent) -> {
             List<Output> debits = debit(spellings, sent, borne.getOrDefault(spellings, 0L), owed);
             outputs.addAll(debits);
             if (debits.stream().anyMatch(output -> output.sent() > output.debited())) {
@@ -236,16 +237,7 @@ final class OperatorDecisions {
                     "transaction " + send.txid() + " may have paid for blocks that are not mature in these"
                             + " books yet: let the pool run, which pays nobody meanwhile, and book it when they are");
         }
-        ledger.keep(
-                PaymentLedger.intent(
-                        send.epochMillis(),
-                        ledger.lastPaymentId() + 1,
-                        send.txid(),
-                        transaction.raw(),
-                        transaction.fee(),
-                        transaction.inputs(),
-                        outputs),
-                "transaction " + send.txid() + " as a payment");
+        ledger.book(send.epochMillis(), transaction, outputs);
         sends.explained(send.txid());
     }
 
@@ -274,10 +266,10 @@ final class OperatorDecisions {
     }
 
     /** A payment whose coins this transaction spent can never confirm: whom it did not pay is owed his amount again. */
-    private void giveUpRivals(WalletSend send, WalletTransaction transaction) {
+    private void giveUpRivals(WalletTransaction transaction, Map<List<Integer>, Long> paid) {
         for (Payment payment : ledger.open()) {
             if (PaymentTransactions.inputs(List.of(payment)).stream().noneMatch(transaction.inputs()::contains)) {
-                giveUpReplaced(payment, send);
+                giveUpReplaced(payment, transaction.txid(), paid);
                 continue;
             }
             boolean isFinal = context.isFinal(transaction.txid(), transaction.inputs());
@@ -290,39 +282,36 @@ final class OperatorDecisions {
         }
     }
 
-    /** Somebody paid by hand what no node has from us. */
-    private void giveUpReplaced(Payment payment, WalletSend send) {
-        if (!pays(send, payment)
+    /**
+     * Somebody paid by hand what no node has from us.
+     *
+     * @param paid base units that this transaction sends, by the accounts of each address
+     */
+    private void giveUpReplaced(Payment payment, Hash256 byHand, Map<List<Integer>, Long> paid) {
+        List<Integer> payees = payment.outputs().stream().map(Output::account).toList();
+        if (paid.keySet().stream().flatMap(List::stream).noneMatch(payees::contains)
                 || context.states(payment).stream()
                         .anyMatch(state -> state.status() != TransactionState.Status.UNKNOWN)) {
             return;
         }
         if (context.isAbandoned(payment)) {
             giveUp(payment);
-        } else if (paysBeyond(send)) {
-            payment.transactions().stream()
-                    .map(Transaction::txid)
-                    .filter(txid -> wallet.find(txid).isPresent())
-                    .forEach(txid -> {
-                        throw new PoolException("transaction " + send.txid() + " pays miners of payment " + payment.id()
-                                + ", which the wallet may send again: tell the daemon first, abandontransaction "
-                                + txid);
-                    });
+        } else if (paysBeyond(paid)) {
+            for (Transaction own : payment.transactions()) {
+                if (wallet.find(own.txid()).isPresent()) {
+                    throw new PoolException("transaction " + byHand + " pays miners of payment " + payment.id()
+                            + ", which the wallet may send again: tell the daemon first, abandontransaction "
+                            + own.txid());
+                }
+            }
             giveUp(payment);
         }
     }
 
-    private boolean pays(WalletSend send, Payment payment) {
-        return ledger.minerScripts().paid(send.outputs()).keySet().stream()
-                .flatMap(List::stream)
-                .anyMatch(account -> payment.outputs().stream().anyMatch(output -> output.account() == account));
-    }
-
     /** Whether somebody gets more than the books owe him beside what is under way. */
-    private boolean paysBeyond(WalletSend send) {
+    private boolean paysBeyond(Map<List<Integer>, Long> paid) {
         Map<Integer, Long> owed = ledger.payable();
-        return ledger.minerScripts().paid(send.outputs()).entrySet().stream()
-                .anyMatch(paid -> sum(owed, paid.getKey()) < paid.getValue());
+        return paid.entrySet().stream().anyMatch(sent -> sum(owed, sent.getKey()) < sent.getValue());
     }
 
     /**

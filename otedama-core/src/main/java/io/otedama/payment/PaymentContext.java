@@ -104,6 +104,14 @@ record PaymentContext(Wallet wallet, @Nullable ChainView chain, PaymentLedger le
         return payment.transactions().stream().anyMatch(t -> wallet.isAbandoned(t.txid()));
     }
 
+    /** What one transaction gives to others, as the wallet's history has it. */
+    List<PaymentOutput> sentBy(Hash256 txid) {
+        return wallet.sentSince(txid::equals).stream()
+                .filter(send -> send.txid().equals(txid))
+                .flatMap(send -> send.outputs().stream())
+                .toList();
+    }
+
     /** How many payees a foreign transaction pays, be it another amount; 0 when the wallet does not know it. */
     long paidBy(Payment payment, Hash256 rival) {
         List<PaymentOutput> paid =

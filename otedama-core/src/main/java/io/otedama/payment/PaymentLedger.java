@@ -25,9 +25,10 @@ import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.PreparedTransaction;
 import io.otedama.spi.RecordView;
-import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.WalletSend;
+import io.otedama.spi.WalletTransaction;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,22 +100,29 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         }
     }
 
-    /**
-     * @param raw as it is broadcast
-     */
-    static PaymentIntentRecord intent(
-            long epochMillis,
-            long id,
-            Hash256 txid,
-            byte[] raw,
-            long fee,
-            List<TxOutPoint> inputs,
-            List<Output> outputs) {
+    /** Of a transaction that the pool is about to send. */
+    PaymentIntentRecord intent(long id, PreparedTransaction t, List<Output> outputs) {
+        WalletTransaction whole = new WalletTransaction(t.txid(), t.raw(), t.inputs(), t.outputs(), t.fee());
+        return intent(clock.epochMillis(), id, whole, outputs);
+    }
+
+    static PaymentIntentRecord intent(long epochMillis, long id, WalletTransaction t, List<Output> outputs) {
         List<Input> spent =
-                inputs.stream().map(i -> new Input(i.txid(), i.index())).toList();
-        int length = PaymentIntentRecord.bytes(inputs.size(), outputs.size(), raw.length);
+                t.inputs().stream().map(i -> new Input(i.txid(), i.index())).toList();
+        int length = PaymentIntentRecord.bytes(spent.size(), outputs.size(), t.raw().length);
         return new PaymentIntentRecord()
-                .encode(LittleEndian.bytes(length), epochMillis, id, txid, fee, spent, outputs, raw);
+                .encode(LittleEndian.bytes(length), epochMillis, id, t.txid(), t.fee(), spent, outputs, t.raw());
+    }
+
+    /**
+     * Writes a transaction that somebody else has sent down as a new payment, and returns its id.
+     *
+     * @throws JournalException when it may not have been kept
+     */
+    long book(long epochMillis, WalletTransaction sent, List<Output> outputs) {
+        long id = lastPaymentId() + 1;
+        keep(intent(epochMillis, id, sent, outputs), "transaction " + sent.txid() + " as a payment");
+        return id;
     }
 
     /** Does nothing when the books say so already. */
@@ -166,11 +174,8 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
      * @throws JournalException when it may not have been kept
      */
     void paidByHand(Hash256 txid, List<Output> outputs) {
-        long id = lastPaymentId() + 1;
-        keep(
-                intent(clock.epochMillis(), id, txid, new byte[0], 0, List.of(), outputs),
-                "transaction " + txid + " as a payment");
-        mark(id, Status.CONFIRMED, 0, txid);
+        WalletTransaction unseen = new WalletTransaction(txid, new byte[0], List.of(), List.of(), 0);
+        mark(book(clock.epochMillis(), unseen, outputs), Status.CONFIRMED, 0, txid);
     }
 
     /** A node refuses every payment to this account. A note that is lost costs one more try. */

@@ -204,10 +204,8 @@ final class PaymentMaker {
             if (!ledger.stillOwes(batch)) {
                 throw new PoolException("balances changed while a payment was prepared; it is planned again");
             }
-            pass =
-                    broadcasts
-                            .open(); // asked now that the coins are locked: whoever paid before has sent its
-                                     // transaction
+            pass = broadcasts.open(); // asked now that the coins are locked: whoever paid before has sent its
+            // transaction
         } catch (PoolException e) {
             wallet.unlock(own);
             throw e;
@@ -275,6 +273,6 @@ final class PaymentMaker {
             outputs.add(new Output(
                     payee.account(), payee.output().amount(), t.outputs().get(i).amount()));
         }
-        return PaymentLedger.intent(context.clock().epochMillis(), id, t.txid(), t.raw(), t.fee(), t.inputs(), outputs);
+        return ledger.intent(id, t, outputs);
     }
 }

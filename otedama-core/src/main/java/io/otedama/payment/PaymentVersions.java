@@ -7,7 +7,6 @@ import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PaymentLedger.Kept;
 import io.otedama.spi.BroadcastResult;
-import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.PreparedTransaction;
@@ -71,26 +70,31 @@ final class PaymentVersions {
             return false;
         }
         ledger.keep(
-                version(payment, rival, other.raw(), other.fee(), other.inputs()),
+                PaymentLedger.intent(context.clock().epochMillis(), payment.id(), other, payment.outputs()),
                 "that payment " + payment.id() + " was replaced");
         return true;
     }
 
-    private PaymentIntentRecord version(Payment payment, Hash256 txid, byte[] raw, long fee, List<TxOutPoint> inputs) {
-        return PaymentLedger.intent(
-                context.clock().epochMillis(), payment.id(), txid, raw, fee, inputs, payment.outputs());
+    private boolean paysTheSame(Payment payment, WalletTransaction other) {
+        List<PaymentOutput> ours = outputs(payment);
+        List<PaymentOutput> beside = new ArrayList<>(other.outputs());
+        return !ours.isEmpty()
+                && ours.stream().allMatch(beside::remove)
+                && ledger.minerScripts().paid(beside).isEmpty();
     }
 
-    private boolean paysTheSame(Payment payment, WalletTransaction other) {
-        List<PaymentOutput> beside = new ArrayList<>(other.outputs());
+    /** What every version of it pays; empty when one of its accounts is no address any more. */
+    private List<PaymentOutput> outputs(Payment payment) {
         List<byte[]> scripts = ledger.scripts(payment);
+        List<PaymentOutput> outputs = new ArrayList<>();
         for (int i = 0; i < scripts.size(); i++) {
-            long sent = payment.outputs().get(i).sent();
-            if (scripts.get(i).length == 0 || !beside.remove(new PaymentOutput(scripts.get(i), sent))) {
-                return false;
+            if (scripts.get(i).length == 0) {
+                return List.of();
             }
+            outputs.add(
+                    new PaymentOutput(scripts.get(i), payment.outputs().get(i).sent()));
         }
-        return ledger.minerScripts().paid(beside).isEmpty();
+        return outputs;
     }
 
     /** A waiting payment's next version, when it has waited long enough for one. */
@@ -152,7 +156,7 @@ final class PaymentVersions {
             wallet.unlock(free);
             throw e;
         }
-        Kept kept = ledger.publish(version(payment, dearer.txid(), dearer.raw(), dearer.fee(), dearer.inputs()));
+        Kept kept = ledger.publish(ledger.intent(payment.id(), dearer, payment.outputs()));
         if (kept == Kept.REFUSED) {
             wallet.unlock(added);
         }
@@ -169,28 +173,19 @@ final class PaymentVersions {
 
     /** What somebody else made and the books count as a payment may pay people whom the dearer version would forget. */
     private void checkOutputs(Hash256 txid, List<PaymentOutput> ours) {
-        if (wallet.sentSince(txid::equals).stream()
-                .anyMatch(send -> send.txid().equals(txid) && !ours.containsAll(send.outputs()))) {
+        if (!ours.containsAll(context.sentBy(txid))) {
             throw new PoolException(
                     "transaction " + txid + " pays others as well; raise it with the wallet's own tools");
         }
     }
 
     private TransactionPlan plan(Payment payment) {
-        List<byte[]> scripts = ledger.scripts(payment);
-        List<PaymentOutput> outputs = new ArrayList<>();
-        for (int i = 0; i < scripts.size(); i++) {
-            if (scripts.get(i).length == 0) {
-                throw new PoolException("payment " + payment.id() + " pays an account that is no address any more");
-            }
-            outputs.add(
-                    new PaymentOutput(scripts.get(i), payment.outputs().get(i).sent()));
+        List<PaymentOutput> outputs = outputs(payment);
+        if (outputs.isEmpty()) {
+            throw new PoolException("payment " + payment.id() + " pays an account that is no address any more");
         }
-        return new TransactionPlan(
-                outputs,
-                context.policy().feeRate(),
-                FeePayer.WALLET,
-                context.policy().maxFee());
+        PaymentPolicy policy = context.policy();
+        return new TransactionPlan(outputs, policy.feeRate(), FeePayer.WALLET, policy.maxFee());
     }
 
     private static boolean isVersion(PreparedTransaction dearer, Payment payment, TransactionPlan plan) {

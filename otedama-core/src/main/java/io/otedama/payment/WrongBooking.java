@@ -50,10 +50,7 @@ record WrongBooking(
         }
         // what leaves Litecoin's extension block is no output of the transaction: only the wallet's history has it
         Map<ByteBuffer, Long> paid = byScript(transaction.outputs());
-        context.wallet().sentSince(transaction.txid()::equals).stream()
-                .filter(send -> send.txid().equals(transaction.txid()))
-                .forEach(send ->
-                        byScript(send.outputs()).forEach((script, units) -> paid.merge(script, units, Math::max)));
+        byScript(context.sentBy(transaction.txid())).forEach((script, units) -> paid.merge(script, units, Math::max));
         return compare(ledger, transaction, state, payments, paid);
     }
 

@@ -12,6 +12,7 @@ import io.otedama.payment.PayoutStatus.State;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.TxOutPoint;
+import io.otedama.spi.WalletTransaction;
 import io.otedama.testkit.FakeAddresses;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,8 @@ class HandPaymentsTest {
         int account = rig.ask(books -> books.accounts().find(ALICE));
         List<Output> outputs = List.of(new Output(account, amount, amount));
         rig.pipeline
-                .publish(PaymentLedger.intent(1, 1, TRANSACTION, new byte[0], 0, List.of(), outputs))
+                .publish(PaymentLedger.intent(
+                        1, 1, new WalletTransaction(TRANSACTION, new byte[0], List.of(), List.of(), 0), outputs))
                 .get();
         rig.reboot();
     }
