@@ -6,6 +6,7 @@ import io.otedama.internal.Apportionment;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
+import io.otedama.payment.FinalPayments.WrongBooking;
 import io.otedama.payment.PaymentLedger.MinerScripts;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
@@ -167,7 +168,7 @@ final class OperatorDecisions {
             if (isMeant(which, wrong.txid())) {
                 requireOwnRival(wrong);
                 sends.forget(wrong.txid());
-                wrong.correct(context);
+                settlement.finals().correct(wrong);
                 done.add(wrong.txid());
             }
         }
@@ -182,7 +183,7 @@ final class OperatorDecisions {
 
     /** A replacement that another wallet has sent would never be booked. */
     private void requireOwnRival(WrongBooking wrong) {
-        Hash256 rival = wrong.state().conflict();
+        Hash256 rival = wrong.place().state().conflict();
         if (rival != null
                 && wrong.wrong().keySet().stream().anyMatch(payment -> context.paidBy(payment, rival) > 0)
                 && unknown().stream().noneMatch(send -> send.txid().equals(rival))
