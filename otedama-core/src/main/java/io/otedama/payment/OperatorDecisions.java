@@ -7,6 +7,7 @@ import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.FinalPayments.WrongBooking;
+import io.otedama.payment.PaymentJournal.Earned;
 import io.otedama.payment.PaymentLedger.MinerScripts;
 import io.otedama.spi.PaymentIntentRecord.Output;
 import io.otedama.spi.PaymentOutput;
@@ -40,7 +41,7 @@ final class OperatorDecisions {
     private final PaymentSettlement settlement;
 
     /** For the order under way. */
-    private @Nullable EarningsByBlock later;
+    private @Nullable List<Earned> earnings;
 
     OperatorDecisions(PaymentContext context, BroadcastCheck broadcasts, PaymentSettlement settlement) {
         this.context = context;
@@ -145,7 +146,7 @@ final class OperatorDecisions {
      * @throws PoolException when one is not unknown, an older one was not explained yet, or older blocks are not mature yet
      */
     int book(List<Hash256> which) {
-        later = null;
+        earnings = null;
         Set<Hash256> done = correct(which);
         List<WalletSend> unknown = unknown();
         List<WalletSend> chosen = choose(unknown, which, done);
@@ -247,11 +248,13 @@ final class OperatorDecisions {
         Map<Integer, Long> owed = new HashMap<>(ledger.payable());
         int newest = sends.newestPaidBlock(send);
         if (ledger.hasMatureBlockAbove(newest)) {
-            EarningsByBlock earnings = later == null ? ledger.earnings() : later;
-            later = earnings;
-            earnings.above(newest)
-                    .forEach((account, units) ->
-                            owed.computeIfPresent(account, (a, all) -> Math.max(0, all - Math.max(0, units))));
+            earnings = earnings == null ? ledger.earnings() : earnings;
+            Map<Integer, Long> later = new HashMap<>();
+            earnings.stream()
+                    .filter(one -> one.height() > newest)
+                    .forEach(one -> later.merge(one.account(), one.units(), Math::addExact));
+            later.forEach((account, units) ->
+                    owed.computeIfPresent(account, (a, all) -> Math.max(0, all - Math.max(0, units))));
         }
         return owed;
     }

@@ -1,6 +1,9 @@
 package io.otedama.payment;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.chain.Hash256;
+import io.otedama.ledger.Bucket;
+import io.otedama.ledger.PostingListener;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JournalCursor;
@@ -11,10 +14,13 @@ import io.otedama.spi.PaymentStatusRecord;
 import io.otedama.spi.PaymentStatusRecord.Status;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Looks payments up in the journal that the books have forgotten because they are over. Any thread; reads for a while. */
@@ -30,13 +36,41 @@ final class PaymentJournal {
     private final PaymentNoteRecord note = new PaymentNoteRecord();
     private final PaymentStatusRecord status = new PaymentStatusRecord();
     private final JobRecord job = new JobRecord();
+    private final BlockRecord block = new BlockRecord();
     private final Set<Hash256> ignored = new HashSet<>();
 
     /** Of payments by hand, by id. */
     private final Map<Long, Set<Integer>> payees = new HashMap<>();
 
+    /** Of the record that {@link #earnings} applies, when a block becomes mature with it; 0 otherwise. */
+    private int matureHeight;
+
     PaymentJournal(JournalSource journal) {
         this.journal = journal;
+    }
+
+    /** Moves on to the next record of which this holds; false when there is none. */
+    private static boolean seek(JournalCursor cursor, Predicate<RecordView> wanted) {
+        while (cursor.next()) {
+            if (wanted.test(cursor.record())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean mayBeginDebts(RecordView record) {
+        return record.type() == RecordType.CONFIG || record.type() == RecordType.CORRECTION;
+    }
+
+    /** Points {@link #job} at it. */
+    private boolean isJob(RecordView record) {
+        return job.wrap(record).type() == RecordType.JOB;
+    }
+
+    /** Points {@link #block} at it. */
+    private boolean isBlock(RecordView record) {
+        return block.wrap(record).type() == RecordType.BLOCK;
     }
 
     /** When its first record was written, milliseconds since 1970. */
@@ -49,13 +83,7 @@ final class PaymentJournal {
     /** When there were payout terms for the first time, or a correction; 0 when there was neither. Without them nobody is owed anything. */
     long firstDebtMillis() {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
-            while (cursor.next()) {
-                RecordView record = cursor.record();
-                if (record.type() == RecordType.CONFIG || record.type() == RecordType.CORRECTION) {
-                    return record.epochMillis();
-                }
-            }
-            return 0;
+            return seek(cursor, PaymentJournal::mayBeginDebts) ? cursor.record().epochMillis() : 0;
         }
     }
 
@@ -67,16 +95,8 @@ final class PaymentJournal {
      */
     int firstDebtHeight() {
         try (JournalCursor cursor = journal.readFrom(journal.firstSequence())) {
-            boolean owes = journal.firstSequence() > 1;
-            while (cursor.next()) {
-                RecordType type = cursor.record().type();
-                owes |= type == RecordType.CONFIG || type == RecordType.CORRECTION;
-                if (owes && type == RecordType.JOB) {
-                    job.wrap(cursor.record());
-                    return job.height();
-                }
-            }
-            return 0;
+            boolean owes = journal.firstSequence() > 1 || seek(cursor, PaymentJournal::mayBeginDebts);
+            return owes && seek(cursor, this::isJob) ? job.height() : 0;
         }
     }
 
@@ -87,18 +107,38 @@ final class PaymentJournal {
      * @return 0 when there is none
      */
     int firstTipHeight() {
-        BlockRecord block = new BlockRecord();
         try (JournalCursor cursor = journal.readWithoutShares(journal.firstSequence())) {
-            while (cursor.next()) {
-                if (cursor.record().type() == RecordType.BLOCK) {
-                    block.wrap(cursor.record());
-                    if (block.confirmations() > 0) {
-                        return block.height() + block.confirmations() - 1;
-                    }
-                }
-            }
-            return 0;
+            boolean isFound = seek(cursor, record -> isBlock(record) && block.confirmations() > 0);
+            return isFound ? block.height() + block.confirmations() - 1 : 0;
         }
+    }
+
+    /**
+     * What accounts have earned with each block. Reads the whole journal, as a start without a snapshot does; one that has lost its first
+     * records tells nothing.
+     *
+     * @param lastSequence a record that is there
+     */
+    List<Earned> earnings(long lastSequence) {
+        List<Earned> all = new ArrayList<>();
+        if (journal.firstSequence() > 1) {
+            return all;
+        }
+        PostingListener postings = (sequence, account, bucket, delta) -> {
+            if (matureHeight > 0 && bucket == Bucket.PAYABLE) {
+                all.add(new Earned(matureHeight, account, delta));
+            }
+        };
+        try (Accounting books = new Accounting(journal, postings);
+                JournalCursor cursor = journal.readFrom(1)) {
+            while (cursor.next() && cursor.record().sequence() <= lastSequence) {
+                boolean matures = isBlock(cursor.record()) && block.status() == BlockRecord.Status.MATURE;
+                matureHeight = matures ? block.height() : 0;
+                books.apply(cursor.record());
+            }
+            all.replaceAll(one -> new Earned(one.height, books.ledger().owner(one.account), one.units));
+        }
+        return all;
     }
 
     /**
@@ -121,8 +161,7 @@ final class PaymentJournal {
         KnownBlock tip = KnownBlock.NONE;
         try (JournalCursor cursor = journal.readFrom(begin)) {
             while (cursor.next() && cursor.record().sequence() < end) {
-                if (cursor.record().type() == RecordType.JOB) {
-                    job.wrap(cursor.record());
+                if (isJob(cursor.record())) {
                     tip = new KnownBlock(job.previousBlock(), job.height() - 1);
                 }
             }
@@ -213,12 +252,8 @@ final class PaymentJournal {
     /** Payments that were booked later carry the time of their transaction: they do not say when they were written. */
     private long millis(long from, long end) {
         try (JournalCursor cursor = journal.readFrom(from)) {
-            while (cursor.next() && cursor.record().sequence() < end) {
-                if (cursor.record().type() != RecordType.PAYMENT_INTENT) {
-                    return cursor.record().epochMillis();
-                }
-            }
-            return Long.MAX_VALUE;
+            boolean isFound = seek(cursor, record -> record.type() != RecordType.PAYMENT_INTENT);
+            return isFound && cursor.record().sequence() < end ? cursor.record().epochMillis() : Long.MAX_VALUE;
         }
     }
 
@@ -254,4 +289,7 @@ final class PaymentJournal {
             return other.height > height ? other : this;
         }
     }
+
+    /** A posting to what an account is owed, by the block of this height. */
+    record Earned(int height, int account, long units) {}
 }

@@ -11,6 +11,7 @@ import io.otedama.ledger.AccountTable;
 import io.otedama.ledger.BlockBook;
 import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
+import io.otedama.payment.PaymentJournal.Earned;
 import io.otedama.payment.PaymentJournal.KnownBlock;
 import io.otedama.payment.PaymentJournal.KnownTransactions;
 import io.otedama.payment.PaymentPlanner.Owed;
@@ -364,8 +365,8 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
     }
 
     /** Reads the journal: may take a while. */
-    EarningsByBlock earnings() {
-        return new EarningsByBlock(pipeline.journal(), ask(Accounting::lastSequence));
+    List<Earned> earnings() {
+        return journal().earnings(ask(Accounting::lastSequence));
     }
 
     /** Miners who are owed something, in the order of their accounts. */
