@@ -20,7 +20,7 @@ import java.util.List;
  * </pre>
  */
 final class BroadcastCheck {
-    /** For so long nothing can have changed: other payers wait for coins that are locked, {@link OtherPayers#PATIENCE}. */
+    /** For so long nothing can have changed: other payers wait for coins that are locked, {@code PaymentMaker.OtherPayers.PATIENCE}. */
     static final Duration VALID = Duration.ofSeconds(8);
 
     private final PaymentContext context;

@@ -155,7 +155,8 @@ final class PayoutRounds {
 
     private void retry(Throwable failure) {
         obstacle = Obstacle.of(failure);
-        status = status.with(State.RETRYING, join(String.valueOf(failure.getMessage()), unapproved));
+        status = status.with(
+                State.RETRYING, join(String.valueOf(failure.getMessage()), unapproved), status.openPayments());
     }
 
     /** Compares wallet and journal at the start and at each run, and until nothing is in the way, whether somebody is to be paid or not. */
@@ -271,7 +272,7 @@ final class PayoutRounds {
     }
 
     private void show(State state, String reason) {
-        status = status.with(state, reason).withOpen(ledger.open().size());
+        status = status.with(state, reason, ledger.open().size());
     }
 
     /** Whom a run would pay now, at the balances of this moment. Waits for the books, asks no wallet. */

@@ -47,17 +47,13 @@ public record PayoutStatus(
         }
     }
 
-    PayoutStatus with(State now, String why) {
-        return new PayoutStatus(now, why, openPayments, completedRuns, lastRunMillis);
+    PayoutStatus with(State now, String why, int open) {
+        return new PayoutStatus(now, why, open, completedRuns, lastRunMillis);
     }
 
     PayoutStatus afterExplaining(int count) {
         String none = "nothing was done: no transaction waits for an explanation" + (reason.isEmpty() ? "" : "; ");
         return new PayoutStatus(
                 state, count == 0 ? none + reason : reason, openPayments, completedRuns, lastRunMillis, count);
-    }
-
-    PayoutStatus withOpen(int payments) {
-        return new PayoutStatus(state, reason, payments, completedRuns, lastRunMillis);
     }
 }
