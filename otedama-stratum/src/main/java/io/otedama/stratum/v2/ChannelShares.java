@@ -18,12 +18,12 @@ final class ChannelShares {
     private final PeerGuard guard;
     private final V2Connection connection;
 
-    ChannelShares(V2Loop loop, V2Outbound out, ChannelTable channels, V2Connection connection) {
+    ChannelShares(V2Connection connection) {
         this.connection = connection;
         this.guard = connection.guard();
-        this.loop = loop;
-        this.out = out;
-        this.channels = channels;
+        this.loop = connection.loop;
+        this.out = connection.out;
+        this.channels = connection.channels;
     }
 
     void submit(SubmittedShare share) {
@@ -54,7 +54,7 @@ final class ChannelShares {
         s.isWholeVersion = true;
         s.worker = channel.worker();
         s.minTime = channel.minTime;
-        if (CustomJobTable.isCustom(s.jobNumber) && !findCustomJob(channel, s)) {
+        if ((s.jobNumber & CustomWorkIntake.ID_BIT) != 0 && !findCustomJob(channel, s)) {
             refuse(channel.id, share.sequenceNumber, ErrorCodes.INVALID_JOB_ID);
             guard.answered(channel.guarded(), ShareVerdict.JOB_NOT_FOUND);
             return;
@@ -71,7 +71,7 @@ final class ChannelShares {
     }
 
     private static boolean findCustomJob(MiningChannel channel, ShareSubmission s) {
-        Job job = channel.customJobs.find(s.jobNumber);
+        Job job = channel.customJobs.get((int) s.jobNumber);
         if (job == null) {
             return false;
         }
@@ -113,24 +113,20 @@ final class ChannelShares {
 
     /** Acknowledges everything: the connection or the channel is about to end. */
     void acknowledgeAll() {
-        channels.all().forEach(this::acknowledgeRest);
-    }
-
-    void acknowledgeRest(MiningChannel channel) {
-        if (!channel.acknowledgement.isEmpty()) {
-            acknowledge(channel);
-        }
+        channels.all().forEach(this::acknowledge);
     }
 
     /** The channel ends: verdicts of what it has under way will not come. */
     void forget(MiningChannel channel) {
-        acknowledgeRest(channel);
+        acknowledge(channel);
         connection.forgetSubmits(channel.inFlight.size());
     }
 
     private void acknowledge(MiningChannel channel) {
-        channel.acknowledgement.write(out.frames(), channel.id);
-        out.seal();
+        if (!channel.acknowledgement.isEmpty()) {
+            channel.acknowledgement.write(out.frames(), channel.id);
+            out.seal();
+        }
     }
 
     private void refuse(long channelId, long sequence, String code) {

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * client leaves a pool that refuses its work.
  */
 final class CustomWorkIntake {
+    /** Ids of custom jobs have this bit, the pool's own never do. */
+    static final long ID_BIT = 0x8000_0000L;
+
     /** How long the pool's node may be behind a miner's. */
     private static final long MAX_WAIT_NS = 5_000_000_000L;
 
@@ -99,8 +102,8 @@ final class CustomWorkIntake {
     private void make(Wish wish, List<MiningChannel> named, CustomJobs factory) {
         try {
             Job job = factory.make(wish.work, wish.declared);
-            long id = CustomJobTable.ID_BIT | made++; // one name on all channels
-            named.forEach(channel -> channel.customJobs.add(id, job));
+            long id = ID_BIT | made++; // one name on all channels
+            named.forEach(channel -> channel.customJobs.put((int) id, job));
             out.send(new SetCustomMiningJobSuccess(wish.message.channelId(), wish.message.requestId(), id));
         } catch (CustomWorkException e) {
             refuse(wish.message, e.errorCode());

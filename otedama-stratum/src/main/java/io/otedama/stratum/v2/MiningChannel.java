@@ -3,6 +3,7 @@ package io.otedama.stratum.v2;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.job.Job;
 import io.otedama.job.WideCoinbase;
 import io.otedama.security.GuardedWorker;
 import io.otedama.session.MinerConnection;
@@ -12,15 +13,20 @@ import io.otedama.share.FixedRoot;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
+import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import java.math.BigDecimal;
 import java.util.Objects;
+import org.agrona.collections.Int2ObjectCache;
 import org.agrona.collections.LongArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /** One channel: a session of the engine with the number that the connection knows it by. Event loop only. */
 final class MiningChannel implements MinerConnection {
+    /** Custom jobs kept; a miner that brings more has left the first ones behind. */
+    private static final int MAX_CUSTOM_JOBS = 16;
+
     final long id;
     final boolean extended;
 
@@ -31,16 +37,15 @@ final class MiningChannel implements MinerConnection {
 
     private boolean wide;
     private @Nullable MinerSession session;
-    private @Nullable Worker worker;
-    private @Nullable GuardedWorker guarded;
+    private PeerGuard.@Nullable Admitted login;
 
     /** When each submit was decoded that has no verdict yet; verdicts come in this order. */
     final LongArrayQueue inFlight = new LongArrayQueue();
 
     final Acknowledgement acknowledgement = new Acknowledgement();
 
-    /** Work that this miner selected. */
-    final CustomJobTable customJobs = new CustomJobTable();
+    /** The last jobs that this miner selected, by their ids. */
+    final Int2ObjectCache<Job> customJobs = new Int2ObjectCache<>(1, MAX_CUSTOM_JOBS, forgotten -> {});
 
     /** Null for an extended channel. */
     final @Nullable FixedRoot fixedRoot;
@@ -70,24 +75,22 @@ final class MiningChannel implements MinerConnection {
     }
 
     /** Takes the session over; once, before anything else. */
-    void open(MinerSession opened, Worker owner, GuardedWorker hand) {
-        guarded = hand;
+    void open(MinerSession opened, PeerGuard.Admitted admitted) {
         session = opened;
-        worker = owner;
+        login = admitted;
     }
 
     MinerSession session() {
         return Objects.requireNonNull(session, "the channel is not open");
     }
 
-    @Nullable
     Worker worker() {
-        return worker;
+        return Objects.requireNonNull(login, "the channel is not open").worker();
     }
 
     /** The guard's hand on the worker. */
     GuardedWorker guarded() {
-        return Objects.requireNonNull(guarded, "the channel is not open");
+        return Objects.requireNonNull(login, "the channel is not open").guarded();
     }
 
     /** Bytes of the extranonce that are the miner's; 0 for a standard channel. */
@@ -138,7 +141,7 @@ final class MiningChannel implements MinerConnection {
 
     @Override
     public void onVerdict(long token, ShareVerdict verdict) {
-        connection.shares().onVerdict(this, token, verdict);
+        connection.shares.onVerdict(this, token, verdict);
     }
 
     @Override

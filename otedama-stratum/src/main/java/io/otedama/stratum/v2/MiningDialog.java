@@ -24,12 +24,11 @@ import io.otedama.stratum.v2.message.SubmittedShare;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** The messages of a miner or a proxy: opens, changes and closes its channels, and passes the others on. Event loop only. */
 final class MiningDialog implements Dialog {
     private static final String POOL_FULL = "pool-takes-no-more-channels";
+    private static final String ADDRESS_FULL = "too-many-channels-from-this-address";
     private static final String WORKER_BANNED = "worker-banned";
     private static final String COINBASE_TOO_LARGE = "coinbase-too-large-for-firmware";
 
@@ -48,21 +47,13 @@ final class MiningDialog implements Dialog {
      * @param userAgent what the client says it is: decides how large its coinbases may be
      * @param ownWork true for a client that selects its work itself
      */
-    MiningDialog(
-            V2Loop loop,
-            V2Outbound out,
-            V2Connection connection,
-            ChannelTable channels,
-            ChannelJobs jobs,
-            ChannelShares shares,
-            String userAgent,
-            boolean ownWork) {
-        this.loop = loop;
-        this.out = out;
+    MiningDialog(V2Connection connection, String userAgent, boolean ownWork) {
         this.connection = connection;
-        this.channels = channels;
-        this.jobs = jobs;
-        this.shares = shares;
+        this.loop = connection.loop;
+        this.out = connection.out;
+        this.channels = connection.channels;
+        this.jobs = connection.jobs;
+        this.shares = connection.shares;
         this.userAgent = userAgent;
         this.ownWork = ownWork;
         this.customWork = new CustomWorkIntake(loop, out, channels);
@@ -113,38 +104,34 @@ final class MiningDialog implements Dialog {
     private void open(OpenStandardMiningChannel wish) {
         if (ownWork) {
             refuse(wish.requestId(), ErrorCodes.STANDARD_CHANNELS_NOT_SUPPORTED_FOR_CUSTOM_WORK);
-            return;
-        }
-        MiningChannel channel =
-                open(wish.requestId(), false, wish.userIdentity(), wish.nominalHashRate(), wish.maxTarget());
-        if (channel != null) {
-            begin(wish.requestId(), channel);
+        } else {
+            open(wish.requestId(), false, wish.userIdentity(), wish.nominalHashRate(), wish.maxTarget(), 0);
         }
     }
 
     private void open(OpenExtendedMiningChannel wish) {
         if (jobs.standardJobsOnly) {
             refuse(wish.requestId(), ErrorCodes.EXTENDED_CHANNELS_NOT_SUPPORTED_FOR_STANDARD_JOBS);
-            return;
+        } else {
+            int least = wish.minExtranonceSize();
+            open(wish.requestId(), true, wish.userIdentity(), wish.nominalHashRate(), wish.maxTarget(), least);
         }
-        MiningChannel channel =
-                open(wish.requestId(), true, wish.userIdentity(), wish.nominalHashRate(), wish.maxTarget());
-        if (channel == null) {
-            return;
+    }
+
+    /** @param least bytes of the extranonce that the client needs */
+    private void open(long requestId, boolean extended, String user, float hashrate, Target maxTarget, int least) {
+        if (!isHashrate(hashrate)) {
+            refuse(requestId, ErrorCodes.INVALID_NOMINAL_HASHRATE);
+        } else if (channels.isFull()) {
+            refuse(requestId, "too-many-channels");
+        } else {
+            MiningChannel channel = new MiningChannel(channels.nextId(), extended, ownWork, connection);
+            channel.easiestTarget = maxTarget;
+            if (admit(requestId, channel, user)) {
+                prepare(channel.session(), hashrate, maxTarget);
+                begin(requestId, channel, least);
+            }
         }
-        if (!hasExtranonce(channel, wish.minExtranonceSize())) {
-            end(channel);
-            loop.terms()
-                    .log()
-                    .info(
-                            "extranonce",
-                            RepeatLog.clean(userAgent) + " at " + connection.remoteAddress() + " wants "
-                                    + wish.minExtranonceSize() + " bytes of extranonce: there is room for "
-                                    + channel.extranonceSize());
-            refuse(wish.requestId(), ErrorCodes.MIN_EXTRANONCE_SIZE_TOO_LARGE);
-            return;
-        }
-        begin(wish.requestId(), channel);
     }
 
     /** As many bytes as the client needs: those of all channels, or more when the coinbase of the present job has room. */
@@ -159,59 +146,39 @@ final class MiningDialog implements Dialog {
         return least <= channel.extranonceSize();
     }
 
-    private @Nullable MiningChannel open(
-            long requestId, boolean extended, String user, float hashrate, Target maxTarget) {
-        if (!isHashrate(hashrate)) {
-            return refuse(requestId, ErrorCodes.INVALID_NOMINAL_HASHRATE);
-        }
-        if (channels.isFull()) {
-            return refuse(requestId, "too-many-channels");
-        }
-
-        MiningChannel channel = new MiningChannel(channels.nextId(), extended, ownWork, connection);
+    /** Gives the channel a place, a session and its worker; else answers the request and is false. */
+    private boolean admit(long requestId, MiningChannel channel, String user) {
         AddressVerdict verdict = loop.gate.enter(connection.address());
         if (verdict != AddressVerdict.ADMITTED) {
-            return refuse(
-                    requestId,
-                    verdict == AddressVerdict.ADDRESS_FULL ? "too-many-channels-from-this-address" : POOL_FULL);
+            refuse(requestId, verdict == AddressVerdict.ADDRESS_FULL ? ADDRESS_FULL : POOL_FULL);
+            return false;
         }
         boolean inTime = loop.terms().guard().admitChannel(connection.address());
-        MinerSession session = inTime ? loop.lane().connect(channel, connection.port()) : null;
+        MinerSession session = inTime ? loop.lane().connect(channel, connection.port) : null;
         if (session == null) {
             loop.gate.leave(connection.address());
-            return refuse(requestId, inTime ? POOL_FULL : "channels-opened-too-fast");
+            refuse(requestId, inTime ? POOL_FULL : "channels-opened-too-fast");
+            return false;
         }
         PeerGuard.Login login = connection.guard().login(session, user, "");
-        if (!(login instanceof PeerGuard.Admitted admitted)) {
-            disconnect(session);
-            return ((PeerGuard.Refused) login).banned()
-                    ? turnAway(requestId, channel, maxTarget)
-                    : refuse(requestId, ErrorCodes.UNKNOWN_USER);
+        if (login instanceof PeerGuard.Admitted admitted) {
+            channel.open(session, admitted);
+            return true;
         }
-        prepare(session, hashrate, maxTarget);
-        channel.open(session, admitted.worker(), admitted.guarded());
-        channel.easiestTarget = maxTarget;
-        return assignFirstJob(requestId, channel);
-    }
-
-    private @Nullable MiningChannel assignFirstJob(long requestId, MiningChannel channel) {
-        V2Job job = loop.currentJob();
-        if (job != null) {
-            if (isTooLarge(job, channel)) {
-                end(channel);
-                return refuse(requestId, COINBASE_TOO_LARGE);
-            }
-            channel.session().assign(job.job());
+        disconnect(session);
+        if (((PeerGuard.Refused) login).banned()) {
+            turnAway(requestId, channel);
+        } else {
+            refuse(requestId, ErrorCodes.UNKNOWN_USER);
         }
-        return channel;
+        return false;
     }
 
     /** Tells the operator when it is: the protocol has a code for it, and no words. */
     private boolean isTooLarge(V2Job job, MiningChannel channel) {
         String reason = channel.refusalOf(job.job());
         if (reason != null) {
-            String worker = Objects.requireNonNull(channel.worker()).name();
-            connection.guard().logRefusal(worker, reason);
+            connection.guard().logRefusal(channel.worker().name(), reason);
         }
         return reason != null;
     }
@@ -238,16 +205,22 @@ final class MiningDialog implements Dialog {
      * Beside other channels, that of a banned worker is opened and closed at once, without a session. Translators leave a pool that refuses
      * a channel, with all their miners; when one is closed, they send that miner away alone.
      */
-    private @Nullable MiningChannel turnAway(long requestId, MiningChannel banned, Target maxTarget) {
+    private void turnAway(long requestId, MiningChannel banned) {
         if (channels.isEmpty()) {
-            return refuse(requestId, WORKER_BANNED);
+            refuse(requestId, WORKER_BANNED);
+            return;
         }
 
         int own = channels.first().session().extranonce1Size();
         byte[] prefix = new byte[banned.extended ? own : own + WideCoinbase.EXTRANONCE2_BYTES];
-        confirm(requestId, banned, maxTarget, WideCoinbase.EXTRANONCE2_BYTES, prefix, ChannelTable.WIDE_GROUP);
+        confirm(
+                requestId,
+                banned,
+                banned.easiestTarget,
+                WideCoinbase.EXTRANONCE2_BYTES,
+                prefix,
+                ChannelTable.WIDE_GROUP);
         out.send(new CloseChannel(banned.id, WORKER_BANNED));
-        return null;
     }
 
     /** Says that a channel is open. */
@@ -260,22 +233,38 @@ final class MiningDialog implements Dialog {
                         : new OpenStandardMiningChannelSuccess(requestId, channel.id, target, prefix, group));
     }
 
-    private void begin(long requestId, MiningChannel channel) {
+    /** Opens an admitted channel with the present job, unless its coinbase or its extranonce does not fit. */
+    private void begin(long requestId, MiningChannel channel, int least) {
+        V2Job job = loop.currentJob();
+        if (job != null) {
+            if (isTooLarge(job, channel)) {
+                end(channel);
+                refuse(requestId, COINBASE_TOO_LARGE);
+                return;
+            }
+            channel.session().assign(job.job());
+        }
+        if (!hasExtranonce(channel, least)) {
+            end(channel);
+            String client = RepeatLog.clean(userAgent) + " at " + connection.remoteAddress();
+            String lack = " wants " + least + " bytes of extranonce: there is room for " + channel.extranonceSize();
+            loop.terms().log().info("extranonce", client + lack);
+            refuse(requestId, ErrorCodes.MIN_EXTRANONCE_SIZE_TOO_LARGE);
+            return;
+        }
         // before there is a job, what the miner asked for: the first job then brings another
         ShareTarget assigned = channel.session().currentTarget();
         Target target = assigned == null ? channel.easiestTarget : assigned.target();
         confirm(requestId, channel, target, channel.extranonceSize(), channel.extranoncePrefix(), channel.group());
         channels.add(channel);
-        V2Job job = loop.currentJob();
         if (job != null) {
             jobs.send(channel, job.job()); // its target was in the answer
             connection.spoke();
         }
     }
 
-    private @Nullable MiningChannel refuse(long requestId, String code) {
+    private void refuse(long requestId, String code) {
         out.send(new OpenMiningChannelError(requestId, code));
-        return null;
     }
 
     private static boolean isHashrate(float hashrate) {

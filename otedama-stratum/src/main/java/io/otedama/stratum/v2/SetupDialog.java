@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 final class SetupDialog implements Dialog {
 
     private final V2Connection connection;
-    private final V2Outbound out;
+
     private final boolean versionRolling;
     private final @Nullable CustomJobs customJobs;
 
-    SetupDialog(V2Connection connection, V2Outbound out, MinerIngress engine) {
+    SetupDialog(V2Connection connection, MinerIngress engine) {
         this.connection = connection;
-        this.out = out;
+
         this.versionRolling = engine.allowsVersionRolling();
         this.customJobs = engine.customJobs();
     }
@@ -53,9 +53,13 @@ final class SetupDialog implements Dialog {
         return true;
     }
 
-    /** All that are not supported must be named, asked for or not, so that the client knows what to leave out. */
-    private static long unsupported(long asked, long known, long possible) {
-        return (asked & ~possible) == 0 ? 0 : (asked | known) & ~possible;
+    /** Refuses the setup unless all flags are. All that are not must be named, asked for or not, so that the client knows what to leave out. */
+    private boolean supports(long asked, long known, long possible) {
+        boolean all = (asked & ~possible) == 0;
+        if (!all) {
+            refuse((asked | known) & ~possible, ErrorCodes.UNSUPPORTED_FEATURE_FLAGS);
+        }
+        return all;
     }
 
     private void mine(SetupConnection setup) {
@@ -63,13 +67,11 @@ final class SetupDialog implements Dialog {
         long possible = SetupFlags.REQUIRES_STANDARD_JOBS
                 | (versionRolling ? SetupFlags.REQUIRES_VERSION_ROLLING : 0)
                 | (customJobs == null ? 0 : SetupFlags.REQUIRES_WORK_SELECTION);
-        long unsupported = unsupported(flags, SetupFlags.ALL_OF_MINING, possible);
-        if (unsupported != 0) {
-            refuse(unsupported, ErrorCodes.UNSUPPORTED_FEATURE_FLAGS);
+        if (!supports(flags, SetupFlags.ALL_OF_MINING, possible)) {
             return;
         }
         boolean ownWork = (flags & SetupFlags.REQUIRES_WORK_SELECTION) != 0;
-        out.send(new SetupConnectionSuccess(
+        connection.out.send(new SetupConnectionSuccess(
                 Protocol.VERSION,
                 (versionRolling ? 0 : SetupFlags.REQUIRES_FIXED_VERSION)
                         | (ownWork ? SetupFlags.REQUIRES_EXTENDED_CHANNELS : 0)));
@@ -80,18 +82,14 @@ final class SetupDialog implements Dialog {
     /** Without a node to judge transactions there is the coinbase-only mode, in which no flag is possible. */
     private void declare(long flags, CustomJobs custom) {
         DeclaredBlocks blocks = custom.declaredBlocks();
-        long possible = blocks == null ? 0 : SetupFlags.DECLARE_TX_DATA;
-        long unsupported = unsupported(flags, SetupFlags.DECLARE_TX_DATA, possible);
-        if (unsupported != 0) {
-            refuse(unsupported, ErrorCodes.UNSUPPORTED_FEATURE_FLAGS);
-            return;
+        if (supports(flags, SetupFlags.DECLARE_TX_DATA, blocks == null ? 0 : SetupFlags.DECLARE_TX_DATA)) {
+            connection.out.send(new SetupConnectionSuccess(Protocol.VERSION, 0));
+            connection.declare(custom, flags == 0 ? null : blocks);
         }
-        out.send(new SetupConnectionSuccess(Protocol.VERSION, 0));
-        connection.declare(custom, flags == 0 ? null : blocks);
     }
 
     private void refuse(long flags, String code) {
-        out.send(new SetupConnectionError(flags, code));
+        connection.out.send(new SetupConnectionError(flags, code));
         connection.drop();
     }
 }

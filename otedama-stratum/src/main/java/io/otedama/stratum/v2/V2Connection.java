@@ -36,15 +36,14 @@ import org.slf4j.LoggerFactory;
 final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     private static final Logger LOG = LoggerFactory.getLogger(V2Connection.class);
 
-    private final V2Loop loop;
-    private final V2Outbound out;
+    final V2Loop loop;
+    final V2Outbound out;
+    final PortDifficulty port;
+    final ChannelTable channels;
+    final ChannelShares shares;
+    final ChannelJobs jobs;
 
-    private final PortDifficulty port;
     private final FrameDecoder decoder;
-    private final ChannelTable channels;
-    private final ChannelShares shares;
-    private final ChannelJobs jobs;
-
     private final MessageReader reader = new MessageReader();
     private Dialog dialog;
     private boolean owesFirstMessage;
@@ -58,17 +57,17 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
         this.out = out;
         this.decoder = new FrameDecoder(in, Sv2Settings.MAX_PAYLOAD_BYTES, loop.buffers, this);
         this.channels = new ChannelTable(loop.settings.maxChannels());
-        this.shares = new ChannelShares(loop, out, channels, this);
+        this.shares = new ChannelShares(this);
         this.jobs = new ChannelJobs(loop, out, channels);
 
         this.owesFirstMessage = in.overheadBytes() > 0; // a handshake was worked on
-        this.dialog = new SetupDialog(this, out, loop.terms().ingress());
+        this.dialog = new SetupDialog(this, loop.terms().ingress());
     }
 
     /** SetupConnection is answered: from now on this is a miner's or a proxy's connection. */
     void mine(String userAgent, boolean standardJobsOnly, boolean ownWork) {
         jobs.standardJobsOnly = standardJobsOnly;
-        dialog = new MiningDialog(loop, out, this, channels, jobs, shares, userAgent, ownWork);
+        dialog = new MiningDialog(this, userAgent, ownWork);
     }
 
     /** SetupConnection is answered: from now on this peer declares jobs; without {@code blocks} coinbases alone. */
@@ -90,10 +89,6 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
                 settle();
             }
         });
-    }
-
-    ChannelShares shares() {
-        return shares;
     }
 
     // ---- reading
@@ -172,11 +167,6 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     }
 
     // ---- the engine
-
-    /** What the port of this connection says about difficulty. */
-    PortDifficulty port() {
-        return port;
-    }
 
     /** SetupConnection is enough: a proxy opens its first channel when its first miner comes. */
     @Override
