@@ -1,10 +1,18 @@
 package io.otedama.stratum;
 
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.otedama.security.AddressRange;
+import io.otedama.security.AddressVerdict;
+import io.otedama.security.GuardVerdict;
 import io.otedama.security.ReloadingKeys;
+import io.otedama.session.MinerIngress;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.stratum.loop.MinerService;
 import io.otedama.stratum.loop.ServerTerms;
+import io.otedama.stratum.transport.ConnectionGate;
+import io.otedama.stratum.transport.NewcomerLimit;
+import io.otedama.stratum.transport.ProxyGate;
 import io.otedama.stratum.transport.TlsHandshakes;
 import io.otedama.stratum.v1.V1Service;
 import io.otedama.stratum.v2.NoiseHandshakes;
@@ -24,38 +32,77 @@ import org.jspecify.annotations.Nullable;
  */
 record ProtocolStack(
         ServerTerms terms,
+        ProxyGate proxies,
+        NewcomerLimit newcomers,
         V1Service v1,
         @Nullable V2 v2,
-        @Nullable TlsHandshakes tls) implements AutoCloseable {
+        @Nullable TlsHandshakes tls)
+        implements AutoCloseable {
 
     /** Stratum V2. */
     record V2(Sv2Settings settings, V2Service service, NoiseHandshakes noise) {}
 
     /** Opens the services and starts them. */
     static ProtocolStack open(
-            StratumConfig config, ServerTerms terms, List<EventLoop> loops, @Nullable ReloadingKeys keys) {
+            StratumConfig config, MinerIngress engine, List<EventLoop> loops, @Nullable ReloadingKeys keys) {
+        ConnectionGate gate = new ConnectionGate(config.limits(), networks(config.exemptNetworks()));
+        ServerTerms terms = ServerTerms.of(config.limits(), engine, gate);
+        int millis = config.limits().handshakeMillis();
+        int headerMillis = Math.min(ProxyGate.HEADER_MILLIS, millis);
+        ProxyGate proxies =
+                new ProxyGate(networks(config.proxies()), ProxyGate.MAX_WAITING, headerMillis, engine.metrics());
         TlsHandshakes tls = keys == null
                 ? null
-                : new TlsHandshakes(
-                        config.name(),
-                        keys,
-                        TlsHandshakes.MAX_UNDER_WAY,
-                        terms.limits().handshakeMillis(),
-                        terms.ingress().metrics());
+                : new TlsHandshakes(config.name(), keys, TlsHandshakes.MAX_UNDER_WAY, millis, engine.metrics());
         V1Service v1 = new V1Service(terms, loops);
         v1.start();
-        Sv2Config sv2 = config.sv2();
-        if (sv2 == null) {
-            return new ProtocolStack(terms, v1, null, tls);
-        }
+        V2 v2 = config.sv2() == null ? null : openV2(config.name(), config.sv2(), terms, loops);
+        return new ProtocolStack(terms, proxies, new NewcomerLimit(loops), v1, v2, tls);
+    }
+
+    private static V2 openV2(String name, Sv2Config sv2, ServerTerms terms, List<EventLoop> loops) {
         V2Service service = new V2Service(terms, sv2.settings(), loops);
         service.start();
-        NoiseHandshakes noise = new NoiseHandshakes(
-                config.name(),
-                new ServerIdentity(sv2.authority(), ServerIdentity.DEFAULT_VALIDITY, terms.clock(), new SecureRandom()),
-                sv2.settings(),
-                terms.clock());
-        return new ProtocolStack(terms, v1, new V2(sv2.settings(), service, noise), tls);
+        ServerIdentity identity =
+                new ServerIdentity(sv2.authority(), ServerIdentity.DEFAULT_VALIDITY, terms.clock(), new SecureRandom());
+        return new V2(sv2.settings(), service, new NoiseHandshakes(name, identity, sv2.settings(), terms.clock()));
+    }
+
+    private static List<AddressRange> networks(List<String> cidr) {
+        return cidr.stream().map(AddressRange::parse).toList();
+    }
+
+    /**
+     * Takes an accepted connection, on its event loop. Nothing is read of it before the {@link NewcomerLimit} says so.
+     *
+     * <pre>
+     *   accepted -- from a configured proxy --&gt; ProxyGate --\
+     *            -- from anybody else -------------------------&gt; guard and gate, by the client's own address --&gt; ProtocolDetection
+     * </pre>
+     */
+    void accept(StratumPort port, Channel channel, InetAddress from) {
+        if (proxies.isProxy(from)) {
+            proxies.await(channel, from, (same, client) -> admit(port, same, client));
+        } else {
+            admit(port, channel, from);
+        }
+        newcomers.enter(channel);
+    }
+
+    /**
+     * Lets a connection in, or closes it. Whatever serves it says {@code leave} to the gate when it ends.
+     *
+     * @param address of the client itself, also behind a proxy: what it is counted by
+     */
+    private void admit(StratumPort port, Channel channel, InetAddress address) {
+        GuardVerdict guarded = terms.guard().admit(address);
+        Enum<?> verdict = guarded == GuardVerdict.ADMITTED ? terms.gate().enter(address) : guarded;
+        if (verdict == AddressVerdict.ADMITTED) {
+            channel.pipeline().addLast(new ProtocolDetection(this, port, channel, address));
+        } else {
+            terms.metrics().refused.increment();
+            ConnectionGate.refuse(channel, address, verdict.name(), terms.log());
+        }
     }
 
     /** Stratum V2 in the clear is for this machine, and for networks of which the operator says that they are safe. */

@@ -1,26 +1,15 @@
 package io.otedama.stratum;
 
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler.Sharable;
-import io.netty.channel.ChannelInitializer;
 import io.otedama.internal.Libraries;
 import io.otedama.internal.SafeClose;
-import io.otedama.security.AddressRange;
-import io.otedama.security.AddressVerdict;
-import io.otedama.security.GuardVerdict;
 import io.otedama.security.TlsKeeper;
 import io.otedama.session.FrontEnd;
 import io.otedama.session.MinerIngress;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.stratum.loop.MinerService;
-import io.otedama.stratum.loop.ServerTerms;
-import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.transport.EventLoops;
-import io.otedama.stratum.transport.NewcomerLimit;
-import io.otedama.stratum.transport.ProxyGate;
 import io.otedama.stratum.transport.TcpListener;
 import io.otedama.stratum.v2.noise.AuthorityKey;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,17 +45,14 @@ public final class StratumServer implements FrontEnd {
     /**
      * What exists while the server runs.
      *
-     * @param doors those of the configured ports, then that of Stratum V2 if it has one of its own
+     * @param bound with their real numbers: the configured ports, then that of Stratum V2 if it has one of its own
      */
     private record Running(
             EventLoops loops,
             ProtocolStack stack,
             @Nullable TlsKeeper certificate,
             TcpListener listener,
-            List<Door> doors) {}
-
-    /** An address with its real port, and what takes its connections. */
-    private record Door(InetSocketAddress address, PortAcceptor acceptor) {}
+            List<StratumPort> bound) {}
 
     @Override
     public String name() {
@@ -96,11 +82,9 @@ public final class StratumServer implements FrontEnd {
         TlsKeeper certificate = null;
         try {
             certificate = config.tls() == null ? null : TlsKeeper.open(config.tls(), engine.clock(), "stratum.tls");
-            ConnectionGate gate = new ConnectionGate(config.limits(), networks(config.exemptNetworks()));
-            ServerTerms terms = ServerTerms.of(config.limits(), engine, gate);
             stack = ProtocolStack.open(
-                    config, terms, loops.loops(), certificate == null ? null : certificate.keyManager());
-            running = listen(loops, terms, stack, certificate);
+                    config, engine, loops.loops(), certificate == null ? null : certificate.keyManager());
+            running = listen(loops, stack, certificate);
             if (certificate != null) {
                 certificate.start();
             }
@@ -113,31 +97,23 @@ public final class StratumServer implements FrontEnd {
         }
     }
 
-    private static List<AddressRange> networks(List<String> cidr) {
-        return cidr.stream().map(AddressRange::parse).toList();
-    }
-
-    private Running listen(EventLoops loops, ServerTerms terms, ProtocolStack stack, @Nullable TlsKeeper certificate) {
+    private Running listen(EventLoops loops, ProtocolStack stack, @Nullable TlsKeeper certificate) {
         TcpListener.SocketOptions options =
-                new TcpListener.SocketOptions(config.acceptThreads(), config.backlog(), config.sendBufferBytes());
+                new TcpListener.SocketOptions("stratum.listen", config.backlog(), config.sendBufferBytes());
         TcpListener listener = new TcpListener(loops, config.limits(), options);
 
-        ProxyGate proxies = new ProxyGate(
-                networks(config.proxies()),
-                ProxyGate.MAX_WAITING,
-                Math.min(ProxyGate.HEADER_MILLIS, config.limits().handshakeMillis()),
-                terms.ingress().metrics());
-        NewcomerLimit newcomers = new NewcomerLimit(loops.loops());
         List<StratumPort> ports = new ArrayList<>(config.ports());
         if (config.sv2() != null && config.sv2().listen() != null) {
             ports.add(StratumPort.of(config.sv2().listen()));
         }
-        List<Door> doors = new ArrayList<>();
-        for (StratumPort port : ports) {
-            PortAcceptor acceptor = new PortAcceptor(proxies, stack, port, newcomers);
-            doors.add(new Door(listener.bind(port.listen(), acceptor), acceptor));
-        }
-        return new Running(loops, stack, certificate, listener, doors);
+        ports.replaceAll(port -> open(listener, stack, port));
+        return new Running(loops, stack, certificate, listener, ports);
+    }
+
+    /** The same port with the address that is in use. */
+    private static StratumPort open(TcpListener listener, ProtocolStack stack, StratumPort port) {
+        InetSocketAddress address = listener.bind(port.listen(), (channel, from) -> stack.accept(port, channel, from));
+        return new StratumPort(address, port.tls(), port.protocols(), port.difficulty());
     }
 
     /**
@@ -159,9 +135,9 @@ public final class StratumServer implements FrontEnd {
     }
 
     private List<InetSocketAddress> addresses(Running now) {
-        return now.doors().stream()
+        return now.bound().stream()
                 .limit(config.ports().size())
-                .map(Door::address)
+                .map(StratumPort::listen)
                 .toList();
     }
 
@@ -171,8 +147,8 @@ public final class StratumServer implements FrontEnd {
      * @throws IllegalStateException when the server does not run, or speaks Stratum V1 alone
      */
     public InetSocketAddress sv2Address() {
-        int door = sv2().listen() == null ? 0 : config.ports().size();
-        return running().doors().get(door).address();
+        int place = sv2().listen() == null ? 0 : config.ports().size();
+        return running().bound().get(place).listen();
     }
 
     /**
@@ -231,7 +207,7 @@ public final class StratumServer implements FrontEnd {
     public synchronized void resume() {
         Running now = running;
         if (now != null && !draining && suspended) {
-            now.doors().forEach(door -> now.listener().bind(door.address(), door.acceptor()));
+            now.bound().forEach(port -> open(now.listener(), now.stack(), port));
             suspended = false;
         }
     }
@@ -287,71 +263,5 @@ public final class StratumServer implements FrontEnd {
         }
         ComponentHealth health = now.stack().facts(state.with("connections", open));
         return now.certificate() == null ? health : now.certificate().joinedTo(health);
-    }
-
-    /**
-     * Takes accepted connections of one port, each on its own event loop.
-     *
-     * <pre>
-     *   accepted -- from a configured proxy --&gt; ProxyGate --\
-     *            -- from anybody else -------------------------&gt; guard and gate, by the client's own address --&gt; ProtocolDetection
-     * </pre>
-     *
-     * <p>Nothing is read of it before the {@link NewcomerLimit} says so.
-     */
-    @Sharable
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
-    private static final class PortAcceptor extends ChannelInitializer<Channel> {
-        private final ProxyGate proxies;
-        private final ProtocolStack stack;
-        private final StratumPort port;
-        private final NewcomerLimit newcomers;
-
-        PortAcceptor(ProxyGate proxies, ProtocolStack stack, StratumPort port, NewcomerLimit newcomers) {
-            this.proxies = proxies;
-            this.stack = stack;
-            this.port = port;
-            this.newcomers = newcomers;
-        }
-
-        @Override
-        protected void initChannel(Channel channel) {
-            if (!(channel.remoteAddress() instanceof InetSocketAddress from) || from.getAddress() == null) {
-                channel.close(); // gone already
-                return;
-            }
-            if (proxies.isProxy(from.getAddress())) {
-                proxies.await(channel, from.getAddress(), this::admit);
-            } else {
-                admit(channel, from.getAddress());
-            }
-            newcomers.enter(channel);
-        }
-
-        /**
-         * Lets a connection in, or closes it. Whatever serves it says {@code leave} to the gate when it ends.
-         *
-         * @param address of the client itself, also behind a proxy: what it is counted by
-         */
-        private void admit(Channel channel, InetAddress address) {
-            GuardVerdict guarded = stack.terms().guard().admit(address);
-            if (guarded != GuardVerdict.ADMITTED) {
-                refuse(channel, address, guarded.name());
-                return;
-            }
-            AddressVerdict verdict = stack.terms().gate().enter(address);
-            if (verdict == AddressVerdict.ADMITTED) {
-                channel.pipeline().addLast(new ProtocolDetection(stack, port, channel, address));
-            } else {
-                refuse(channel, address, verdict.name());
-            }
-        }
-
-        private void refuse(Channel channel, InetAddress address, String reason) {
-            stack.terms().metrics().refused.increment();
-            String from = address.getHostAddress();
-            stack.terms().log().warn(from + reason, "refused a connection from " + from + ": " + reason);
-            channel.close();
-        }
     }
 }

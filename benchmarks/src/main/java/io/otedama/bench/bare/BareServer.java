@@ -1,7 +1,6 @@
 package io.otedama.bench.bare;
 
 import io.netty.channel.EventLoop;
-import io.otedama.bench.miner.MinerLoops;
 import io.otedama.stratum.transport.EventLoops;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.transport.TcpListener;
@@ -29,14 +28,14 @@ final class BareServer implements AutoCloseable {
     BareServer(BareConfig config) {
         this.config = config;
         loops = new EventLoops("bare", ACCEPT_THREADS, config.loops(), true);
-        listener = new TcpListener(
-                loops, StratumLimits.defaults(), new TcpListener.SocketOptions(ACCEPT_THREADS, BACKLOG, 0));
+        listener =
+                new TcpListener(loops, StratumLimits.defaults(), new TcpListener.SocketOptions("listen", BACKLOG, 0));
         BareJob first = new BareJob(nextJob.incrementAndGet(), config);
         loops.loops().forEach(loop -> states.put(loop, new BareLoop(config, first)));
-        address = listener.bind(config.listen(), MinerLoops.initializer(channel -> {
+        address = listener.bind(config.listen(), (channel, from) -> {
             BareLoop loop = Objects.requireNonNull(states.get(channel.eventLoop()));
             channel.pipeline().addLast(new BareConnection(loop, channel, nextExtranonce1.incrementAndGet()));
-        }));
+        });
         long everyNs = config.jobEvery().toNanos();
         if (everyNs > 0) {
             var unused = loops.loops().get(0).scheduleAtFixedRate(this::newJob, everyNs, everyNs, TimeUnit.NANOSECONDS);

@@ -19,7 +19,6 @@ import io.otedama.stratum.transport.LineSink;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v1.NotifyEncoder;
 import io.otedama.stratum.v1.V1Replies;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One machine that speaks Stratum V1, and its channel at a pool. Event loop of the machine. */
@@ -31,11 +30,10 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     private static final int MAX_USER_CHARS = 255;
 
     private final Channel channel;
-    private final ProxyTally tally;
-    private final BiFunction<String, Downstream, Uplink> toUplink;
+    private final ProxyTerms terms;
     private final MachineShares shares;
     private final StrikeCounter strikes;
-    private final int maxMachines;
+
     private final LineDecoder decoder;
     private final ConnectionTimes times;
     private Machine machine = Machine.UNKNOWN;
@@ -50,30 +48,21 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     private boolean hasPlace;
 
-    /**
-     * @param toUplink opens a channel for a user
-     */
-    Downstream(
-            Channel channel,
-            ProxyConfig config,
-            StratumLimits limits,
-            ProxyTally tally,
-            BiFunction<String, Downstream, Uplink> toUplink) {
+    Downstream(Channel channel, ProxyTerms terms) {
+        StratumLimits limits = terms.limits();
         this.channel = channel;
-        this.maxMachines = config.maxMachines();
+        this.terms = terms;
         this.strikes = PeerGuard.newStrikeCounter(limits, System.nanoTime());
         this.decoder = new LineDecoder(
                 limits.maxLineBytes(), limits.maxPendingInboundBytes(), new byte[limits.maxLineBytes()]);
         this.times = new ConnectionTimes(limits, System.nanoTime());
-        this.tally = tally;
-        this.toUplink = toUplink;
-        this.shares = new MachineShares(config, channel.eventLoop(), tally);
+        this.shares = new MachineShares(terms, channel.eventLoop());
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         channel.config().setWriteBufferWaterMark(MAX_UNSENT);
-        tally.machines.incrementAndGet();
+        terms.tally().machines.incrementAndGet();
     }
 
     /** Each second. */
@@ -86,9 +75,9 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
-        tally.machines.decrementAndGet();
+        terms.tally().machines.decrementAndGet();
         if (hasPlace) {
-            tally.givePlaceBack();
+            terms.tally().places.release();
         }
         decoder.release();
         shares.send();
@@ -215,14 +204,14 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         } else if (authorized) {
             reply(request, V1Replies.TRUE);
         } else if (!takesPlace()) {
-            refuse(request, "the proxy has " + maxMachines + " machines already");
+            refuse(request, "the proxy has " + terms.config().maxMachines() + " machines already");
         } else {
             answerLogin(V1Replies.error(V1Replies.OTHER, "asked again"));
             authorizing = request;
             if (known == null) {
                 PasswordOptions wishes = PasswordOptions.parse(request.text(0), request.text(1));
                 machine = machine.wishing(wishes);
-                Uplink made = toUplink.apply(user, this);
+                Uplink made = new Uplink(terms, user, this);
                 uplink = made;
                 remark = Machine.unclear(wishes, request.text(1), said -> made.tell(said, said));
                 made.start(machine);
@@ -235,7 +224,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
     }
 
     private boolean takesPlace() {
-        hasPlace = hasPlace || tally.takePlace(maxMachines);
+        hasPlace = hasPlace || terms.tally().places.tryAcquire();
         return hasPlace;
     }
 

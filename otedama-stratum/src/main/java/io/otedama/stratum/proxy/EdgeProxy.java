@@ -1,26 +1,20 @@
 package io.otedama.stratum.proxy;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.Libraries;
 import io.otedama.security.AddressVerdict;
 import io.otedama.security.RepeatLog;
 import io.otedama.stratum.transport.ConnectionGate;
+import io.otedama.stratum.transport.EventLoops;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.transport.TcpListener;
+import io.otedama.stratum.transport.TcpListener.SocketOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -41,18 +35,17 @@ public final class EdgeProxy implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofMinutes(1);
 
     private static final Duration LOOK_BACK = Duration.ofMinutes(5);
-    private static final long CLOSE_SECONDS = 5;
 
     private final ProxyConfig config;
     private final StratumLimits limits;
     private final ConnectionGate gate;
     private final Duration silence;
     private final Duration lookBack;
-    private final ProxyTally tally = new ProxyTally();
-    private final RepeatLog log = new RepeatLog(LOG);
+    private final ProxyTally tally;
     private final ChannelGroup machines = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private @Nullable EventLoopGroup group;
-    private @Nullable Channel listening;
+    private @Nullable Running running;
+
+    private record Running(EventLoops loops, TcpListener listener, InetSocketAddress address) {}
 
     public EdgeProxy(ProxyConfig config) {
         this(config, limits(config), SILENCE, LOOK_BACK);
@@ -78,6 +71,7 @@ public final class EdgeProxy implements AutoCloseable {
         this.config = config;
         this.limits = limits;
         this.gate = new ConnectionGate(limits, List.of());
+        this.tally = new ProxyTally(config.maxMachines());
         this.silence = silence;
         this.lookBack = lookBack;
     }
@@ -88,59 +82,27 @@ public final class EdgeProxy implements AutoCloseable {
      * @throws ConfigurationException when the address cannot be used; nothing runs then
      */
     public synchronized void start() {
-        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
-                Runtime.getRuntime().availableProcessors(),
-                new DefaultThreadFactory("edge-proxy", true),
-                NioIoHandler.newFactory());
-        ChannelFuture bound = new ServerBootstrap()
-                .group(loops)
-                .channel(NioServerSocketChannel.class)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childOption(ChannelOption.RECVBUF_ALLOCATOR, TcpListener.readSizes())
-                .childHandler(new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel machine) {
-                        accept(machine, loops);
-                    }
-                })
-                .bind(config.listen())
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
-            throw new ConfigurationException(
-                    "proxy.listen",
-                    "cannot listen on " + config.listen() + ": " + bound.cause().getMessage(),
-                    "Choose a free address");
+        EventLoops loops = new EventLoops("edge-proxy", 0, Runtime.getRuntime().availableProcessors(), false);
+        ProxyTerms terms = new ProxyTerms(config, limits, loops.workers(), tally, new RepeatLog(LOG), lookBack);
+        TcpListener listener = new TcpListener(loops, limits, new SocketOptions("proxy.listen", NetUtil.SOMAXCONN, 0));
+        try {
+            InetSocketAddress address = listener.bind(config.listen(), (machine, from) -> accept(terms, machine, from));
+            running = new Running(loops, listener, address);
+        } catch (ConfigurationException e) {
+            loops.close();
+            throw e;
         }
-        group = loops;
-        listening = bound.channel();
         LOG.info("proxy for {} listens on {}", config.upstreams(), localAddress());
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
-    private void accept(Channel machine, EventLoopGroup loops) {
-        if (!(machine.remoteAddress() instanceof InetSocketAddress from)) {
-            machine.close(); // gone already
-            return;
-        }
-        InetAddress address = from.getAddress();
+    private void accept(ProxyTerms terms, Channel machine, InetAddress address) {
         AddressVerdict verdict = gate.enter(address);
         if (verdict != AddressVerdict.ADMITTED) {
-            log.warn(
-                    address.getHostAddress() + verdict,
-                    "refused a connection from " + address.getHostAddress() + ": " + verdict);
-            machine.close();
+            ConnectionGate.refuse(machine, address, verdict.name(), terms.log());
             return;
         }
         machines.add(machine);
-        Downstream downstream = new Downstream(
-                machine,
-                config,
-                limits,
-                tally,
-                (user, events) -> new Uplink(config, loops, user, events, log, lookBack));
+        Downstream downstream = new Downstream(machine, terms);
         ScheduledFuture<?> ticks = machine.eventLoop().scheduleWithFixedDelay(downstream::tick, 1, 1, TimeUnit.SECONDS);
         machine.closeFuture().addListener(closed -> {
             ticks.cancel(false);
@@ -157,11 +119,10 @@ public final class EdgeProxy implements AutoCloseable {
      * @throws IllegalStateException when the proxy does not run
      */
     public synchronized InetSocketAddress localAddress() {
-        Channel now = listening;
-        if (now == null) {
+        if (running == null) {
             throw new IllegalStateException("the proxy does not run");
         }
-        return (InetSocketAddress) now.localAddress();
+        return running.address();
     }
 
     public ProxyCounts counts() {
@@ -170,14 +131,12 @@ public final class EdgeProxy implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        Channel now = listening;
-        EventLoopGroup loops = group;
-        if (now == null || loops == null) {
-            return;
+        Running now = running;
+        if (now != null) {
+            running = null;
+            now.listener().close();
+            machines.close().awaitUninterruptibly();
+            now.loops().close();
         }
-        listening = null;
-        now.close().awaitUninterruptibly();
-        machines.close().awaitUninterruptibly();
-        loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

@@ -45,10 +45,10 @@ final class MachineShares {
     private boolean sendsSoon;
     private boolean withoutTransactions; // the last job
 
-    MachineShares(ProxyConfig config, EventLoop loop, ProxyTally tally) {
-        this.config = config;
+    MachineShares(ProxyTerms terms, EventLoop loop) {
+        this.config = terms.config();
         this.loop = loop;
-        this.tally = tally;
+        this.tally = terms.tally();
         this.hasher = config.algorithm().newHasher();
     }
 

@@ -2,6 +2,7 @@ package io.otedama.stratum.proxy;
 
 import io.otedama.stratum.client.SubmitListener;
 import io.otedama.stratum.client.SubmitOutcome;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
@@ -13,22 +14,16 @@ final class ProxyTally implements SubmitListener {
 
     final AtomicInteger machines = new AtomicInteger();
     final LongAdder wrong = new LongAdder();
-    private final AtomicInteger places = new AtomicInteger();
+
+    /** For machines that have logged in. */
+    final Semaphore places;
+
     private final LongAdder accepted = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private final LongAdder lost = new LongAdder();
 
-    /** A machine logs in; false when there are so many already. */
-    boolean takePlace(int most) {
-        if (places.incrementAndGet() <= most) {
-            return true;
-        }
-        givePlaceBack();
-        return false;
-    }
-
-    void givePlaceBack() {
-        places.decrementAndGet();
+    ProxyTally(int maxMachines) {
+        places = new Semaphore(maxMachines);
     }
 
     @Override

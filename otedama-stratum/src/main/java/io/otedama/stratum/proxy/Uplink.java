@@ -1,6 +1,5 @@
 package io.otedama.stratum.proxy;
 
-import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.otedama.chain.Target;
 import io.otedama.internal.Backoff;
@@ -46,12 +45,11 @@ final class Uplink {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
     private static final int JITTER_PERCENT = 50;
 
+    private final ProxyTerms terms;
     private final ProxyConfig config;
-    private final EventLoopGroup group;
     private final String user;
     private final Downstream downstream;
-    private final RepeatLog log;
-    private final Duration lookBack;
+
     private final Backoff pauses =
             new Backoff(Duration.ofMillis(FIRST_PAUSE_MS), LONGEST_PAUSE, JITTER_PERCENT, new SplittableRandom());
 
@@ -67,22 +65,11 @@ final class Uplink {
     private volatile long openLine;
     private long lines;
 
-    /**
-     * @param lookBack about how often earlier pools are tried
-     */
-    Uplink(
-            ProxyConfig config,
-            EventLoopGroup group,
-            String user,
-            Downstream downstream,
-            RepeatLog log,
-            Duration lookBack) {
-        this.config = config;
-        this.group = group;
+    Uplink(ProxyTerms terms, String user, Downstream downstream) {
+        this.terms = terms;
+        this.config = terms.config();
         this.user = user;
         this.downstream = downstream;
-        this.log = log;
-        this.lookBack = lookBack;
     }
 
     synchronized void start(Machine said) {
@@ -125,7 +112,7 @@ final class Uplink {
     }
 
     void tell(String kind, String words) {
-        log.info(user + kind, RepeatLog.clean(user) + " " + words);
+        terms.log().info(user + kind, RepeatLog.clean(user) + " " + words);
     }
 
     // ---- which pool
@@ -147,7 +134,7 @@ final class Uplink {
         Sv2Client client = Sv2Client.builder()
                 .server(pool.host(), pool.port())
                 .authority(pool.authority())
-                .group(group)
+                .group(terms.loops())
                 .user(user)
                 .extended(EXTRANONCE_BYTES)
                 .versionMask(Sv2ClientBuilder.BIP323_MASK)
@@ -188,7 +175,7 @@ final class Uplink {
     @SuppressWarnings("FutureReturnValueIgnored") // it looks whether the machine still mines there
     private void lookBackLater(long line) {
         if (place > 0) {
-            long half = lookBack.toMillis() / 2;
+            long half = terms.lookBack().toMillis() / 2;
             later(() -> lookBack(line), half + ThreadLocalRandom.current().nextLong(2 * half));
         }
     }
@@ -301,7 +288,7 @@ final class Uplink {
     /** Null when the proxy is being closed. */
     private @Nullable ScheduledFuture<?> later(Runnable task, long millis) {
         try {
-            return group.next().schedule(task, millis, TimeUnit.MILLISECONDS);
+            return terms.loops().next().schedule(task, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             return null;
         }

@@ -1,8 +1,10 @@
 package io.otedama.stratum.transport;
 
+import io.netty.channel.Channel;
 import io.otedama.security.AddressCounter;
 import io.otedama.security.AddressRange;
 import io.otedama.security.AddressVerdict;
+import io.otedama.security.RepeatLog;
 import java.net.InetAddress;
 import java.util.List;
 
@@ -33,6 +35,14 @@ public final class ConnectionGate {
     /** Counts a connection that opens, unless a limit is met. */
     public AddressVerdict enter(InetAddress address) {
         return counterOf(address).acquire(address);
+    }
+
+    /** Closes a connection that is not admitted, and tells the operator. */
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
+    public static void refuse(Channel channel, InetAddress address, String reason, RepeatLog log) {
+        String from = address.getHostAddress();
+        log.warn(from + reason, "refused a connection from " + from + ": " + reason);
+        channel.close();
     }
 
     /** An admitted connection ended. */

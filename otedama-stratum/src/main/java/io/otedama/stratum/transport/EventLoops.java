@@ -43,12 +43,14 @@ public final class EventLoops implements AutoCloseable {
     private static final long MAX_TASKS_MS = 2;
 
     private final boolean epoll;
+    private final int listeners;
     private final EventLoopGroup acceptors;
     private final EventLoopGroup workers;
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
     /**
      * @param name prefix of the thread names
+     * @param acceptThreads 0: the loops accept, too
      * @param preferNative false to use NIO even where epoll works
      */
     public EventLoops(String name, int acceptThreads, int loops, boolean preferNative) {
@@ -57,9 +59,11 @@ public final class EventLoops implements AutoCloseable {
                 && Libraries.has(EventLoops.class, "io.netty.channel.epoll.EpollIoHandler")
                 && Epoll.isAvailable();
         // without SO_REUSEPORT there is one listening socket, which one thread serves
-        int listeners = epoll ? acceptThreads : 1;
-        this.acceptors = new MultiThreadIoEventLoopGroup(listeners, threads(name + "-accept"), io());
+        this.listeners = epoll ? acceptThreads : 1;
         this.workers = new FairLoops(loops, threads(name + "-loop"), io());
+        this.acceptors = acceptThreads == 0
+                ? workers
+                : new MultiThreadIoEventLoopGroup(listeners, threads(name + "-accept"), io());
     }
 
     /** Unless told otherwise, a loop takes connections in for a second before it looks at what miners have sent. */
@@ -92,11 +96,16 @@ public final class EventLoops implements AutoCloseable {
         return epoll;
     }
 
+    /** Listening sockets of one address. */
+    int listeners() {
+        return listeners;
+    }
+
     EventLoopGroup acceptors() {
         return acceptors;
     }
 
-    EventLoopGroup workers() {
+    public EventLoopGroup workers() {
         return workers;
     }
 

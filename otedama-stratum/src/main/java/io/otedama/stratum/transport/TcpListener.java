@@ -6,15 +6,18 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.otedama.error.ConfigurationException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * The listening sockets of one address. With epoll there is one per accept thread, sharing the port, so that a storm of
@@ -32,11 +35,11 @@ public final class TcpListener implements AutoCloseable {
     /**
      * What the sockets are given.
      *
-     * @param acceptThreads listening sockets where the port can be shared
+     * @param key of the setting that names the address, for mistakes
      * @param backlog connections that wait to be accepted
      * @param sendBufferBytes the kernel's send buffer per connection, 0 for the system's choice
      */
-    public record SocketOptions(int acceptThreads, int backlog, int sendBufferBytes) {}
+    public record SocketOptions(String key, int backlog, int sendBufferBytes) {}
 
     public TcpListener(EventLoops loops, StratumLimits limits, SocketOptions options) {
         this.loops = loops;
@@ -45,18 +48,18 @@ public final class TcpListener implements AutoCloseable {
     }
 
     /**
-     * Listens; each accepted connection gets {@code initializer} on its event loop.
+     * Listens; {@code acceptor} gets each connection and where it comes from, on its event loop.
      *
      * @return the address in use, with the real port when 0 was asked for
      * @throws ConfigurationException when the address cannot be used; nothing listens then
      */
-    public InetSocketAddress bind(InetSocketAddress address, ChannelHandler initializer) {
-        int count = loops.isEpoll() ? options.acceptThreads() : 1;
+    public InetSocketAddress bind(InetSocketAddress address, BiConsumer<Channel, InetAddress> acceptor) {
+        int count = loops.listeners();
         try {
             if (count > 1 && address.getPort() != 0) {
                 requireFree(address);
             }
-            ServerBootstrap bootstrap = bootstrap(initializer, count > 1);
+            ServerBootstrap bootstrap = bootstrap(initializer(acceptor), count > 1);
             InetSocketAddress local = bindOnce(bootstrap, address);
             for (int i = 1; i < count; i++) {
                 bindOnce(bootstrap, local);
@@ -65,8 +68,22 @@ public final class TcpListener implements AutoCloseable {
         } catch (IOException e) {
             close();
             throw new ConfigurationException(
-                    "stratum.listen", "cannot listen on " + address + ": " + e.getMessage(), "Choose a free address");
+                    options.key(), "cannot listen on " + address + ": " + e.getMessage(), "Choose a free address");
         }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection that never was
+    private static ChannelHandler initializer(BiConsumer<Channel, InetAddress> acceptor) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                if (channel.remoteAddress() instanceof InetSocketAddress from && from.getAddress() != null) {
+                    acceptor.accept(channel, from.getAddress());
+                } else {
+                    channel.close(); // gone already
+                }
+            }
+        };
     }
 
     /** Sharing a port would hide that another process of this user has it: two pools would split the miners. */
@@ -88,6 +105,9 @@ public final class TcpListener implements AutoCloseable {
     }
 
     private ServerBootstrap bootstrap(ChannelHandler initializer, boolean sharedPort) {
+        // no more than the limits of what may wait allow for
+        AdaptiveRecvByteBufAllocator readSizes =
+                new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, FIRST_READ_BYTES, StratumLimits.MAX_READ_BYTES);
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loops.acceptors(), loops.workers())
                 .channel(loops.serverChannel())
@@ -96,7 +116,7 @@ public final class TcpListener implements AutoCloseable {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .childOption(ChannelOption.RECVBUF_ALLOCATOR, readSizes())
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR, readSizes)
                 .childOption(
                         ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(limits.holdOutboundBytes() / 2, limits.holdOutboundBytes() - 1))
@@ -108,11 +128,6 @@ public final class TcpListener implements AutoCloseable {
             bootstrap.childOption(ChannelOption.SO_SNDBUF, options.sendBufferBytes());
         }
         return bootstrap;
-    }
-
-    /** No more than the limits of what may wait allow for. */
-    public static AdaptiveRecvByteBufAllocator readSizes() {
-        return new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, FIRST_READ_BYTES, StratumLimits.MAX_READ_BYTES);
     }
 
     /** Accepts no more; connections that exist are left alone. Harmless when repeated. */

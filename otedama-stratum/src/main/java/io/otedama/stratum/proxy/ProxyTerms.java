@@ -1,0 +1,21 @@
+package io.otedama.stratum.proxy;
+
+import io.netty.channel.EventLoopGroup;
+import io.otedama.security.RepeatLog;
+import io.otedama.stratum.transport.StratumLimits;
+import java.time.Duration;
+
+/**
+ * What all machines of a running proxy share.
+ *
+ * @param limits of connections
+ * @param loops serve machines and pools alike
+ * @param lookBack about how often pools are tried that come before the one that has a machine
+ */
+record ProxyTerms(
+        ProxyConfig config,
+        StratumLimits limits,
+        EventLoopGroup loops,
+        ProxyTally tally,
+        RepeatLog log,
+        Duration lookBack) {}
