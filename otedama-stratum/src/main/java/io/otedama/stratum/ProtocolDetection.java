@@ -1,6 +1,7 @@
 package io.otedama.stratum;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -12,9 +13,9 @@ import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.stratum.StratumPort.Protocol;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.TlsHandshakes;
-import io.otedama.stratum.v2.NoiseHandshakes;
 import io.otedama.stratum.v2.frame.FrameCipher;
 import io.otedama.stratum.v2.frame.PlainCipher;
+import io.otedama.stratum.v2.noise.NoiseKeys;
 import io.otedama.stratum.v2.noise.NoiseResponder;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A connection ends for one reason, which is counted once. The guard hears of a handshake that was worked on
  * and then left, or the work could be had for nothing again and again; not of whoever connects and says nothing of that kind.
  */
-final class ProtocolDetection extends ChannelInboundHandlerAdapter implements NoiseHandshakes.Result {
+final class ProtocolDetection extends ChannelInboundHandlerAdapter {
     private final ProtocolStack stack;
     private final StratumPort port;
     private final Channel channel;
@@ -49,7 +50,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
 
     private boolean encrypted;
     private @Nullable ByteBuf first;
-    private @Nullable ChannelHandlerContext context;
+
     private @Nullable ScheduledFuture<?> timeout;
 
     /** The protocol has it, and tells the gate when it ends; never before that is sure. */
@@ -69,13 +70,10 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        context = ctx;
-        int millis = terms.limits().handshakeMillis();
-        timeout = channel.eventLoop().schedule(this::tooLate, millis, TimeUnit.MILLISECONDS);
-    }
 
-    private void tooLate() {
-        refuse(terms.metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE);
+        int millis = terms.limits().handshakeMillis();
+        Runnable tooLate = () -> refuse(terms.metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE);
+        timeout = channel.eventLoop().schedule(tooLate, millis, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -134,12 +132,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
         ByteBuf all = first == null ? bytes : gather(first, bytes);
         first = all;
         FirstBytes kind = FirstBytes.of(all, !encrypted, v2 != null);
-        if (kind == FirstBytes.TLS && !mayEncrypt()) {
-            mismatch(); // bfgminer asks for TLS at each connect, and goes on without
-            return;
-        }
         if (kind == FirstBytes.TLS) {
-            first = null;
             encrypt(ctx, all);
             return;
         }
@@ -150,7 +143,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
         switch (kind) {
             case V1 -> first();
             case V2_PLAIN -> plain();
-            case V2_NOISE -> noise(all);
+            case V2_NOISE -> noise(ctx, all);
             case PROXY_HEADER -> {
                 String from = address.getHostAddress();
                 terms.log()
@@ -165,21 +158,20 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
         deliver(ctx);
     }
 
-    private boolean mayEncrypt() {
-        return port.tls() != TlsUse.OFF && stack.tls() != null;
-    }
-
     /** From here on what comes is decrypted first. */
     private void encrypt(ChannelHandlerContext ctx, ByteBuf hello) {
         TlsHandshakes tls = stack.tls();
-        boolean inTime = terms.guard().admitHandshake(address);
-        SslHandler handler = tls == null || !inTime ? null : tls.handler(channel.alloc());
+        if (tls == null || port.tls() == TlsUse.OFF) {
+            mismatch(); // bfgminer asks for TLS at each connect, and goes on without
+            return;
+        }
+        SslHandler handler = terms.guard().admitHandshake(address) ? tls.handler(channel.alloc()) : null;
         if (handler == null) {
-            hello.release();
             refuse(terms.metrics().refused, null);
             return;
         }
         encrypted = true;
+        first = null;
         handler.handshakeFuture().addListener(end -> {
             if (end.cause()
                     instanceof IOException) { // TLS says so, or the connection ended; else it is the server's fault
@@ -218,7 +210,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
         }
     }
 
-    private void noise(ByteBuf all) {
+    private void noise(ChannelHandlerContext ctx, ByteBuf all) {
         if (shaking || all.readableBytes() > NoiseResponder.ACT1_BYTES) {
             failed(); // nothing may follow before the second act is out
         } else if (all.readableBytes() == NoiseResponder.ACT1_BYTES) {
@@ -226,7 +218,7 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
             byte[] act = new byte[NoiseResponder.ACT1_BYTES];
             all.readBytes(act);
             boolean inTime = terms.guard().admitHandshake(address);
-            if (v2 == null || !inTime || !v2.noise().submit(act, channel, this)) {
+            if (v2 == null || !inTime || !v2.noise().submit(act, channel, answer -> agreed(ctx, answer))) {
                 refuse(terms.metrics().refused, null);
             }
         }
@@ -234,20 +226,19 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
 
     // ---- the handshake
 
-    @Override
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection
-    public void agreed(byte[] secondAct, FrameCipher in, FrameCipher out) {
-        ChannelHandlerContext ctx = context;
-        if (v2 == null || ctx == null || refused) {
+    private void agreed(ChannelHandlerContext ctx, NoiseResponder.Answer answer) {
+        if (v2 == null || refused) {
             return;
         }
         if (ctx.isRemoved() || !channel.isActive()) {
             abandoned();
             return;
         }
-        channel.writeAndFlush(channel.alloc().buffer(secondAct.length).writeBytes(secondAct));
+        channel.writeAndFlush(Unpooled.wrappedBuffer(answer.act2()));
+        NoiseKeys keys = answer.keys();
         try {
-            v2.service().serve(channel, address, port.difficulty(), in, out);
+            v2.service().serve(channel, address, port.difficulty(), keys.receiving(), keys.sending());
         } catch (RuntimeException e) { // from the handshake's task, and not from the pipeline
             exceptionCaught(ctx, e);
             return;
@@ -256,19 +247,13 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
         deliver(ctx);
     }
 
-    @Override
-    public void failed() {
+    private void failed() {
         refuse(terms.metrics().malformed, Misbehaviour.FAILED_HANDSHAKE);
     }
 
     /** What it speaks is not spoken here: a mistake in its settings more often than malice, and no step on the guard's ladder. */
     private void mismatch() {
         refuse(terms.metrics().malformed, null);
-    }
-
-    @Override
-    public void unable() {
-        close();
     }
 
     // ---- what follows
@@ -279,13 +264,11 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter implements No
             return;
         }
         ByteBuf bytes = first;
-        first = null;
         if (bytes != null && bytes.isReadable()) {
+            first = null;
             ctx.fireChannelRead(bytes);
             ctx.fireChannelReadComplete();
-        } else if (bytes != null) {
-            bytes.release();
         }
-        ctx.pipeline().remove(this);
+        ctx.pipeline().remove(this); // releases what has been used up
     }
 }

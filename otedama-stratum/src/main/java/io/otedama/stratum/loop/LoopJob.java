@@ -1,29 +1,43 @@
 package io.otedama.stratum.loop;
 
+import io.netty.util.AbstractReferenceCounted;
 import io.otedama.session.MinerSession;
 import io.otedama.spi.MiningJob;
 
-/** A job as one protocol sends it, shared by all connections. Any thread that holds a reference. */
-public interface LoopJob {
-    MiningJob job();
+/**
+ * A job on its way to all connections of one protocol. Each loop that uses it holds a counted reference, for what a protocol has
+ * encoded beforehand. Any thread that holds one.
+ */
+public class LoopJob extends AbstractReferenceCounted {
+    private final MiningJob job;
 
-    /** One more user of what was encoded beforehand, if anything was. */
-    default void hold() {}
-
-    /** One user less. */
-    default void letGo() {}
-
-    /** False for a job that only those want whose difficulty is about to change. */
-    default boolean isForEverybody() {
-        return job().purpose() != MiningJob.Purpose.REDIFFICULTY;
+    public LoopJob(MiningJob job) {
+        this.job = job;
     }
 
-    default boolean isNewBlock() {
-        return job().purpose() == MiningJob.Purpose.NEW_BLOCK;
+    public final MiningJob job() {
+        return job;
+    }
+
+    @Override
+    protected void deallocate() {}
+
+    @Override
+    public final LoopJob touch(Object hint) {
+        return this;
+    }
+
+    /** False for a job that only those want whose difficulty is about to change. */
+    public final boolean isForEverybody() {
+        return job.purpose() != MiningJob.Purpose.REDIFFICULTY;
+    }
+
+    public final boolean isNewBlock() {
+        return job.purpose() == MiningJob.Purpose.NEW_BLOCK;
     }
 
     /** @param lastJob number of the last job that the session was sent */
-    default boolean isWantedBy(MinerSession session, long lastJob) {
-        return job().number() > lastJob && (isForEverybody() || session.hasPendingDifficulty());
+    public final boolean isWantedBy(MinerSession session, long lastJob) {
+        return job.number() > lastJob && (isForEverybody() || session.hasPendingDifficulty());
     }
 }

@@ -212,7 +212,7 @@ public abstract class MinerLoop<J extends LoopJob> {
             deliver(job);
             written.run();
         })) {
-            job.letGo();
+            job.release();
         }
     }
 
@@ -220,7 +220,7 @@ public abstract class MinerLoop<J extends LoopJob> {
         J before = current;
         boolean outdated = before != null && before.job().number() >= job.job().number();
         if (closed || (outdated && job.isForEverybody())) {
-            job.letGo();
+            job.release();
             return;
         }
         if (job.isForEverybody()) {
@@ -229,9 +229,9 @@ public abstract class MinerLoop<J extends LoopJob> {
         beginTurn();
         forEachConnection(connection -> connection.onJob(job));
         if (!job.isForEverybody()) {
-            job.letGo();
+            job.release();
         } else if (before != null) {
-            before.letGo();
+            before.release();
         }
     }
 
@@ -278,7 +278,7 @@ public abstract class MinerLoop<J extends LoopJob> {
         }
         forEachConnection(LoopConnection::close);
         if (current != null) {
-            current.letGo();
+            current.release();
             current = null;
         }
         closeLane(done);

@@ -94,10 +94,10 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
         Runnable written = measureFanOut(job);
         J encoded = encode(job);
         for (L loop : loops.values()) {
-            encoded.hold();
+            encoded.retain();
             loop.offer(encoded, written);
         }
-        encoded.letGo();
+        encoded.release();
     }
 
     /** Measures from now until each loop has run the result, which says that it has written the job. */

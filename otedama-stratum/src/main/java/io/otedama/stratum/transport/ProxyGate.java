@@ -2,7 +2,7 @@ package io.otedama.stratum.transport;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.haproxy.HAProxyCommand;
 import io.netty.handler.codec.haproxy.HAProxyMessage;
 import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
@@ -10,7 +10,6 @@ import io.netty.handler.codec.haproxy.HAProxyProxiedProtocol;
 import io.netty.handler.codec.haproxy.HAProxyProxiedProtocol.AddressFamily;
 import io.netty.handler.codec.haproxy.HAProxyProxiedProtocol.TransportProtocol;
 import io.netty.util.NetUtil;
-import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.otedama.security.AddressRange;
 import io.otedama.security.RepeatLog;
@@ -69,12 +68,7 @@ public final class ProxyGate {
 
     /** True for an address that must send the header. */
     public boolean isProxy(InetAddress address) {
-        for (AddressRange proxy : proxies) {
-            if (proxy.contains(address)) {
-                return true;
-            }
-        }
-        return false;
+        return proxies.stream().anyMatch(proxy -> proxy.contains(address));
     }
 
     /**
@@ -115,7 +109,7 @@ public final class ProxyGate {
     }
 
     /** One connection until its header is read. */
-    private final class HeaderWait extends ChannelInboundHandlerAdapter {
+    private final class HeaderWait extends SimpleChannelInboundHandler<HAProxyMessage> {
         private final InetAddress proxy;
         private final BiConsumer<Channel, InetAddress> known;
         private @Nullable ScheduledFuture<?> timeout;
@@ -140,17 +134,8 @@ public final class ProxyGate {
         }
 
         @Override
-        public void channelRead(ChannelHandlerContext ctx, Object message) {
-            if (!(message instanceof HAProxyMessage header)) {
-                ReferenceCountUtil.release(message);
-                return;
-            }
-            InetAddress source;
-            try {
-                source = source(header, proxy);
-            } finally {
-                header.release();
-            }
+        protected void channelRead0(ChannelHandlerContext ctx, HAProxyMessage header) {
+            InetAddress source = source(header, proxy);
             if (source == null) {
                 refuse(ctx, "no TCP connection");
             } else {

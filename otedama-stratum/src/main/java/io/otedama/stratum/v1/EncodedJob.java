@@ -2,8 +2,6 @@ package io.otedama.stratum.v1;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.util.AbstractReferenceCounted;
-import io.netty.util.ReferenceCounted;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
 import io.otedama.stratum.loop.LoopJob;
@@ -16,11 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * when first needed. Counted references: the loops that still use it and nobody else keep the buffers. Any thread that holds
  * a reference.
  */
-final class EncodedJob extends AbstractReferenceCounted implements LoopJob {
+final class EncodedJob extends LoopJob {
     /** Lines kept; one more variant is encoded for each of its connections. */
     static final int MAX_LINES = 1 << 15;
 
-    private final MiningJob job;
     private final ByteBufAllocator allocator;
     private final int maxLines;
     private final Map<JobVariant, ByteBuf> plain = new ConcurrentHashMap<>();
@@ -31,28 +28,13 @@ final class EncodedJob extends AbstractReferenceCounted implements LoopJob {
     }
 
     EncodedJob(MiningJob job, ByteBufAllocator allocator, int maxLines) {
-        this.job = job;
+        super(job);
         this.allocator = allocator;
         this.maxLines = maxLines;
         boolean newBlock = job.purpose() == MiningJob.Purpose.NEW_BLOCK;
         for (JobVariant variant : job.variants()) {
             line(variant, newBlock).release();
         }
-    }
-
-    @Override
-    public MiningJob job() {
-        return job;
-    }
-
-    @Override
-    public void hold() {
-        retain();
-    }
-
-    @Override
-    public void letGo() {
-        release();
     }
 
     /** One more view of the line, to be written to a socket, which releases it. */
@@ -69,7 +51,7 @@ final class EncodedJob extends AbstractReferenceCounted implements LoopJob {
     }
 
     private ByteBuf encode(JobVariant variant, boolean isClean) {
-        byte[] line = NotifyEncoder.job(job, variant, isClean);
+        byte[] line = NotifyEncoder.job(job(), variant, isClean);
         return allocator.directBuffer(line.length, line.length).writeBytes(line);
     }
 
@@ -77,10 +59,5 @@ final class EncodedJob extends AbstractReferenceCounted implements LoopJob {
     protected void deallocate() {
         plain.values().forEach(ByteBuf::release);
         clean.values().forEach(ByteBuf::release);
-    }
-
-    @Override
-    public ReferenceCounted touch(Object hint) {
-        return this;
     }
 }

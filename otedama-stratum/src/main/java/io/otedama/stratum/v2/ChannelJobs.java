@@ -5,6 +5,7 @@ import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
+import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
@@ -54,7 +55,7 @@ final class ChannelJobs {
         }
     }
 
-    boolean isWanted(V2Job job) {
+    boolean isWanted(LoopJob job) {
         for (MiningChannel channel : channels.all()) {
             if (!channel.passesOver(job)) {
                 return true;
@@ -70,7 +71,7 @@ final class ChannelJobs {
         }
     }
 
-    void send(V2Job job) {
+    void send(LoopJob job) {
         if (isForGroup(job)) {
             sendToGroup(job.job());
             return;
@@ -98,14 +99,13 @@ final class ChannelJobs {
             out.seal();
             return;
         }
-        FrameWriter frames = out.frames();
+
         boolean future = isNewBlockFor(channel, job);
-        JobVariant variant = channel.variantOf(job);
         if (channel.extended) {
-            writeExtended(channel.id, job, variant, minNtime(channel, job), rolls(channel));
+            writeExtended(channel.id, channel, job, minNtime(channel, job));
         } else {
-            Hash256 root = loop.merkleRoot(job, variant, channel.extranoncePrefix());
-            new NewMiningJob(channel.id, V2Job.id(job), minNtime(channel, job), job.version(), root).encode(frames);
+            Hash256 root = loop.merkleRoot(job, channel.variantOf(job), channel.extranoncePrefix());
+            new NewMiningJob(channel.id, jobId(job), minNtime(channel, job), job.version(), root).encode(out.frames());
         }
         if (future) {
             writePrevHash(channel.id, job);
@@ -120,17 +120,20 @@ final class ChannelJobs {
         return told == null || !job.previousBlock().equals(told) || job.bits() != channel.bits;
     }
 
-    private static boolean rolls(MiningChannel channel) {
-        return channel.session().versionMask() != 0;
+    /** The number by which miners name it. */
+    private static long jobId(MiningJob job) {
+        return job.number() & 0xffffffffL;
     }
 
-    private void writeExtended(long id, MiningJob job, JobVariant variant, long minNtime, boolean rolling) {
+    /** @param id of the channel, or of its group */
+    private void writeExtended(long id, MiningChannel channel, MiningJob job, long minNtime) {
+        JobVariant variant = channel.variantOf(job);
         new NewExtendedMiningJob(
                         id,
-                        V2Job.id(job),
+                        jobId(job),
                         minNtime,
                         job.version(),
-                        rolling,
+                        channel.rolls(),
                         job.merkleBranch(),
                         variant.coinbasePrefix(),
                         variant.coinbaseSuffix())
@@ -145,7 +148,7 @@ final class ChannelJobs {
     }
 
     private void writePrevHash(long id, MiningJob job) {
-        new SetNewPrevHash(id, V2Job.id(job), job.previousBlock(), job.curTime(), job.bits()).encode(out.frames());
+        new SetNewPrevHash(id, jobId(job), job.previousBlock(), job.curTime(), job.bits()).encode(out.frames());
     }
 
     private static void told(MiningChannel channel, MiningJob job, boolean future) {
@@ -161,7 +164,7 @@ final class ChannelJobs {
 
     // ---- the group
 
-    private boolean isForGroup(V2Job job) {
+    private boolean isForGroup(LoopJob job) {
         if (standardJobsOnly || channels.size() < 2 || !job.isForEverybody()) {
             return false;
         }
@@ -188,7 +191,7 @@ final class ChannelJobs {
             assign(channel, job);
         }
         boolean future = isNewBlockFor(first, job);
-        writeExtended(ChannelTable.GROUP, job, first.variantOf(job), minNtime, rolls(first));
+        writeExtended(ChannelTable.GROUP, first, job, minNtime);
         if (future) {
             writePrevHash(ChannelTable.GROUP, job);
         }

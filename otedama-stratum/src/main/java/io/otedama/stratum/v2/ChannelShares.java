@@ -96,7 +96,7 @@ final class ChannelShares {
                 acknowledge(channel);
             }
         } else {
-            refuse(channel.id, sequence, errorCode(verdict, channel.session().versionMask() != 0));
+            refuse(channel.id, sequence, errorCode(verdict, channel.rolls()));
         }
         guard.answered(channel.guarded(), verdict); // may end the channel
     }

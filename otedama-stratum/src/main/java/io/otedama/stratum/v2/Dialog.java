@@ -1,6 +1,7 @@
 package io.otedama.stratum.v2;
 
 import io.otedama.security.GuardedWorker;
+import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.message.MessageReader;
 
@@ -37,7 +38,7 @@ interface Dialog {
      *
      * @return true when there were any
      */
-    default boolean dismissFrom(V2Job job) {
+    default boolean dismissFrom(LoopJob job) {
         return false;
     }
 

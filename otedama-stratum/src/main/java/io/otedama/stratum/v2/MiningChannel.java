@@ -13,6 +13,7 @@ import io.otedama.share.FixedRoot;
 import io.otedama.share.ShareVerdict;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
+import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
@@ -101,6 +102,11 @@ final class MiningChannel implements MinerConnection {
         return extended ? session().extranonce2Size() : 0;
     }
 
+    /** Whether its miner may roll the version. */
+    boolean rolls() {
+        return session().versionMask() != 0;
+    }
+
     /** All channels of a group have extranonces of one length. */
     long group() {
         return wide ? ChannelTable.WIDE_GROUP : ChannelTable.GROUP;
@@ -135,7 +141,7 @@ final class MiningChannel implements MinerConnection {
     }
 
     /** True when the job must not be sent to this channel, or need not. */
-    boolean passesOver(V2Job offered) {
+    boolean passesOver(LoopJob offered) {
         return !offered.isWantedBy(session(), lastJob);
     }
 

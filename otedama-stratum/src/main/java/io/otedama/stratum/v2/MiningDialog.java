@@ -7,6 +7,7 @@ import io.otedama.security.AddressVerdict;
 import io.otedama.security.GuardedWorker;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.MinerSession;
+import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.message.ErrorCodes;
@@ -136,7 +137,7 @@ final class MiningDialog implements Dialog {
 
     /** As many bytes as the client needs: those of all channels, or more when the coinbase of the present job has room. */
     private boolean hasExtranonce(MiningChannel channel, int least) {
-        V2Job job = loop.currentJob();
+        LoopJob job = loop.currentJob();
         int usual = channel.extranonceSize();
         if (least > usual
                 && least <= WideCoinbase.EXTRANONCE2_BYTES
@@ -175,7 +176,7 @@ final class MiningDialog implements Dialog {
     }
 
     /** Tells the operator when it is: the protocol has a code for it, and no words. */
-    private boolean isTooLarge(V2Job job, MiningChannel channel) {
+    private boolean isTooLarge(LoopJob job, MiningChannel channel) {
         String reason = channel.refusalOf(job.job());
         if (reason != null) {
             connection.guard().logRefusal(channel.worker().name(), reason);
@@ -184,7 +185,7 @@ final class MiningDialog implements Dialog {
     }
 
     @Override
-    public boolean dismissFrom(V2Job job) {
+    public boolean dismissFrom(LoopJob job) {
         List<MiningChannel> unable = channels.all().stream()
                 .filter(channel -> !channel.passesOver(job) && isTooLarge(job, channel))
                 .toList();
@@ -235,7 +236,7 @@ final class MiningDialog implements Dialog {
 
     /** Opens an admitted channel with the present job, unless its coinbase or its extranonce does not fit. */
     private void begin(long requestId, MiningChannel channel, int least) {
-        V2Job job = loop.currentJob();
+        LoopJob job = loop.currentJob();
         if (job != null) {
             if (isTooLarge(job, channel)) {
                 end(channel);

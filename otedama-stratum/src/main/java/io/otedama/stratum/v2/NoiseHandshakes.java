@@ -5,13 +5,14 @@ import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.PoolClock;
-import io.otedama.stratum.v2.frame.FrameCipher;
 import io.otedama.stratum.v2.noise.HandshakeException;
 import io.otedama.stratum.v2.noise.NoiseResponder;
+import io.otedama.stratum.v2.noise.NoiseResponder.Answer;
 import io.otedama.stratum.v2.noise.ServerIdentity;
 import java.security.SecureRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,22 +34,6 @@ public final class NoiseHandshakes implements AutoCloseable {
     private final TokenBucket pace; // the desk's thread only
     private final ThreadPoolExecutor desk;
 
-    /** Hears how a handshake ended, on the event loop of its channel. */
-    public interface Result {
-        /**
-         * @param secondAct to be sent before anything else
-         * @param in opens what the peer seals
-         * @param out seals what the peer opens
-         */
-        void agreed(byte[] secondAct, FrameCipher in, FrameCipher out);
-
-        /** What the peer sent is no handshake. */
-        void failed();
-
-        /** The server cannot shake hands; the peer is not to blame. */
-        void unable();
-    }
-
     public NoiseHandshakes(String name, ServerIdentity identity, Sv2Settings settings, PoolClock clock) {
         this.responder = new NoiseResponder(identity, new SecureRandom());
         this.clock = clock;
@@ -62,49 +47,39 @@ public final class NoiseHandshakes implements AutoCloseable {
      * Queues a handshake. Any event loop.
      *
      * @param firstAct 64 bytes, owned by the desk from now on
+     * @param agreed gets the answer, on the event loop; when the server cannot shake hands, the connection is closed instead
      * @return false when too many wait: the connection should be closed
      */
-    public boolean submit(byte[] firstAct, Channel channel, Result result) {
-        return Threads.offer(desk, () -> answer(firstAct, channel, result));
+    public boolean submit(byte[] firstAct, Channel channel, Consumer<Answer> agreed) {
+        return Threads.offer(desk, () -> answer(firstAct, channel, agreed));
     }
 
-    private void answer(byte[] firstAct, Channel channel, Result result) {
+    private void answer(byte[] firstAct, Channel channel, Consumer<Answer> agreed) {
         while (channel.isActive() && !desk.isShutdown()) {
             if (pace.tryTake(1, clock.nanoTime())) {
-                shakeHands(firstAct, channel, result);
+                shakeHands(firstAct, channel, agreed);
                 return;
             }
             LockSupport.parkNanos(this, pace.waitNs(1, clock.nanoTime()));
         }
     }
 
-    private void shakeHands(byte[] firstAct, Channel channel, Result result) {
+    @SuppressWarnings("FutureReturnValueIgnored") // the pipeline hears of the end
+    private void shakeHands(byte[] firstAct, Channel channel, Consumer<Answer> agreed) {
         try {
-            NoiseResponder.Answer answer = responder.respond(firstAct);
-            onLoop(
-                    channel,
-                    () -> result.agreed(
-                            answer.act2(),
-                            answer.keys().receiving(),
-                            answer.keys().sending()));
+            Answer answer = responder.respond(firstAct);
+            if (!Threads.offer(channel.eventLoop(), () -> agreed.accept(answer))) {
+                LOG.debug("the loop of {} has ended", channel);
+            }
         } catch (LinkageError e) {
             log.error(
                     "library",
                     "no Stratum V2 handshake can succeed: a library is missing or does not fit this machine",
                     e);
-            onLoop(channel, result::unable);
-        } catch (RuntimeException e) {
+            channel.close();
+        } catch (HandshakeException | RuntimeException e) { // any 64 bytes are a key: the peer is not to blame
             log.error("handshake", "a handshake could not be worked on", e);
-            onLoop(channel, result::unable);
-        } catch (HandshakeException e) {
-            LOG.debug("handshake failed", e);
-            onLoop(channel, result::failed);
-        }
-    }
-
-    private static void onLoop(Channel channel, Runnable task) {
-        if (!Threads.offer(channel.eventLoop(), task)) {
-            LOG.debug("the loop of {} has ended", channel);
+            channel.close();
         }
     }
 

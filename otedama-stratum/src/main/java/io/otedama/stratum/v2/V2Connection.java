@@ -9,6 +9,7 @@ import io.otedama.security.GuardedWorker;
 import io.otedama.security.Misbehaviour;
 import io.otedama.session.PortDifficulty;
 import io.otedama.stratum.loop.LoopConnection;
+import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.v2.frame.FrameCipher;
 import io.otedama.stratum.v2.frame.FrameDecoder;
 import io.otedama.stratum.v2.frame.FrameException;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *   read -&gt; FrameDecoder -&gt; onFrame -&gt; SetupDialog, then MiningDialog
  * </pre>
  */
-final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
+final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     private static final Logger LOG = LoggerFactory.getLogger(V2Connection.class);
 
     final V2Loop loop;
@@ -202,7 +203,7 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     // ---- writing
 
     @Override
-    protected boolean offer(V2Job job) {
+    protected boolean offer(LoopJob job) {
         if (job.isNewBlock()) {
             shares.acknowledgeAll(); // the miner that found the block hears so
         }
@@ -213,13 +214,13 @@ final class V2Connection extends LoopConnection<V2Job> implements FrameSink {
     }
 
     @Override
-    protected boolean wants(V2Job job) {
+    protected boolean wants(LoopJob job) {
         return jobs.isWanted(job);
     }
 
     /** Each channel knows by itself whether the block is new to it. */
     @Override
-    protected void writeJob(V2Job job, boolean newBlock) {
+    protected void writeJob(LoopJob job, boolean newBlock) {
         jobs.send(job);
     }
 

@@ -6,6 +6,7 @@ import io.otedama.chain.Sha256d;
 import io.otedama.session.ShareSubmission;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
+import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.loop.MinerLoop;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.ConnectionGate;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** One event loop that speaks Stratum V2, with what its connections reuse from message to message. */
-final class V2Loop extends MinerLoop<V2Job> {
+final class V2Loop extends MinerLoop<LoopJob> {
     final Sv2Settings settings;
     final JobTokens tokens;
     final DeclarationWorkers declarations;

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.otedama.session.PortDifficulty;
 import io.otedama.spi.MiningJob;
+import io.otedama.stratum.loop.LoopJob;
 import io.otedama.stratum.loop.MinerService;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.v2.frame.FrameCipher;
@@ -11,16 +12,17 @@ import java.net.InetAddress;
 import java.util.List;
 
 /** Stratum V2 on a set of event loops. */
-public final class V2Service extends MinerService<V2Job, V2Loop> {
+public final class V2Service extends MinerService<LoopJob, V2Loop> {
 
     /** Opens a lane into the engine for each loop. */
     public V2Service(ServerTerms terms, Sv2Settings settings, List<EventLoop> eventLoops) {
         super("v2", terms, eventLoops, V2Loop.factory(terms, settings));
     }
 
+    /** Nothing is encoded beforehand: each connection seals its own copy anyway. */
     @Override
-    protected V2Job encode(MiningJob job) {
-        return new V2Job(job);
+    protected LoopJob encode(MiningJob job) {
+        return new LoopJob(job);
     }
 
     /**

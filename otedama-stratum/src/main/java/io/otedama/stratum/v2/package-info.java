@@ -9,7 +9,7 @@
  *                                  |-- MiningDialog: channels open, change and close
  *                                  \-- ChannelShares: SubmitShares* -&gt; ShareSubmission -&gt; IngressLane.submit
  *   ReplyQueue -&gt; MiningChannel (one session each) -&gt; Acknowledgement -&gt; V2Outbound -&gt; one flush per turn
- *   job thread -&gt; V2Job -&gt; V2Loop -&gt; ChannelJobs: one message per channel, or one for a group -&gt; V2Outbound
+ *   job thread -&gt; LoopJob -&gt; V2Loop -&gt; ChannelJobs: one message per channel, or one for a group -&gt; V2Outbound
  * </pre>
  *
  * <p>A channel is a session of the engine, with an extranonce1 from the same allocator that Stratum V1 connections use:
