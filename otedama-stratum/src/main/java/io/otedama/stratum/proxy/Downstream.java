@@ -206,7 +206,7 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
         } else if (!takesPlace()) {
             refuse(request, "the proxy has " + terms.config().maxMachines() + " machines already");
         } else {
-            answerLogin(V1Replies.error(V1Replies.OTHER, "asked again"));
+            answerLogin(V1Replies.other("asked again"));
             authorizing = request;
             if (known == null) {
                 PasswordOptions wishes = PasswordOptions.parse(request.text(0), request.text(1));

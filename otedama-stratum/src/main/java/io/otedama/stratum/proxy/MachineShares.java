@@ -124,15 +124,10 @@ final class MachineShares {
         boolean rolled = !request.params().path(5).asText("").isEmpty();
         Integer bits = rolled ? request.word(5) : Integer.valueOf(0);
         if (extranonce2 == null || time == null || nonce == null || bits == null) {
-            return wrong(
-                    request,
-                    V1Replies.error(
-                            V1Replies.OTHER, "extranonce2, ntime, nonce and version bits are 8 hex digits each"));
+            return wrong(request, V1Replies.other("extranonce2, ntime, nonce and version bits are 8 hex digits each"));
         }
         if (!uplink.isOpen(job.line())) {
-            return wrong(
-                    request,
-                    V1Replies.error(V1Replies.OTHER, "the connection to the pool is being made anew, go on mining"));
+            return wrong(request, V1Replies.other("the connection to the pool is being made anew, go on mining"));
         }
         if ((bits & ~(agreed() & job.upstream().versionMask())) != 0) {
             return wrong(request, V1Replies.verdict(ShareVerdict.BAD_VERSION_BITS));

@@ -3,14 +3,17 @@ package io.otedama.stratum.v1;
 import io.otedama.security.GuardedWorker;
 import io.otedama.session.Worker;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The workers that one connection authorized, found by the bytes of their name. Event loop only. */
 final class AuthorizedWorkers {
-    private byte[][] names = new byte[0][];
-    private Worker[] workers = new Worker[0];
-    private GuardedWorker[] guarded = new GuardedWorker[0];
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Entry(byte[] name, Worker worker, GuardedWorker guarded) {}
+
+    private final List<Entry> entries = new ArrayList<>(1);
     private int last;
 
     /**
@@ -19,24 +22,19 @@ final class AuthorizedWorkers {
      * @param user as the miner sent it: shares name it so, whatever the pool calls the worker
      */
     void add(String user, Worker worker, GuardedWorker hand) {
-        byte[] name = user.getBytes(StandardCharsets.UTF_8);
-        names = Arrays.copyOf(names, names.length + 1);
-        workers = Arrays.copyOf(workers, names.length);
-        guarded = Arrays.copyOf(guarded, names.length);
-        names[names.length - 1] = name;
-        workers[names.length - 1] = worker;
-        guarded[names.length - 1] = hand;
+        entries.add(new Entry(user.getBytes(StandardCharsets.UTF_8), worker, hand));
     }
 
     /** The worker of that name, null when it is not authorized here. The last one found is tried first. */
     @Nullable
     Worker find(byte[] bytes, int from, int to) {
-        for (int i = 0; i < names.length; i++) {
-            int candidate = last + i < names.length ? last + i : last + i - names.length;
-            byte[] name = names[candidate];
+        int count = entries.size();
+        for (int i = 0; i < count; i++) {
+            int candidate = last + i < count ? last + i : last + i - count;
+            byte[] name = entries.get(candidate).name;
             if (Arrays.equals(name, 0, name.length, bytes, from, to)) {
                 last = candidate;
-                return workers[candidate];
+                return entries.get(candidate).worker;
             }
         }
         return null;
@@ -49,7 +47,7 @@ final class AuthorizedWorkers {
 
     /** The guard's hand on the worker of that place. */
     GuardedWorker guarded(int place) {
-        return guarded[place];
+        return entries.get(place).guarded;
     }
 
     boolean knows(String name) {
@@ -58,6 +56,6 @@ final class AuthorizedWorkers {
     }
 
     int count() {
-        return names.length;
+        return entries.size();
     }
 }

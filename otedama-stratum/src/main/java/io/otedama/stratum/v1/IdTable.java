@@ -1,6 +1,8 @@
 package io.otedama.stratum.v1;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.collections.IntArrayList;
 
 /**
  * Turns request ids into the 64-bit tokens that travel with a share, and back. Plain integers are their own token; odd
@@ -16,14 +18,15 @@ import java.util.Arrays;
 final class IdTable {
     static final long NO_ID = Long.MIN_VALUE;
     private static final long FIRST_SLOT = NO_ID + 1;
-    private static final byte[] NOT_USED_YET = new byte[0];
+
+    private static final class Slot {
+        private byte[] id = {};
+        private int length;
+    }
 
     private final int maxSlots;
-    private byte[][] ids = new byte[0][];
-    private int[] lengths = new int[0];
-    private int[] free = new int[0];
-    private int freeCount;
-    private int used;
+    private final List<Slot> slots = new ArrayList<>();
+    private final IntArrayList free = new IntArrayList();
 
     /**
      * @param maxSlots odd ids at one time
@@ -33,7 +36,7 @@ final class IdTable {
     }
 
     boolean isFull() {
-        return used >= maxSlots;
+        return slots.size() - free.size() >= maxSlots;
     }
 
     /** The token of an id; must be given back with {@link #release} when it was answered. */
@@ -51,55 +54,39 @@ final class IdTable {
      * @return the position after it
      */
     int write(long token, byte[] target, int at) {
-        int slot = slot(token);
-        if (slot >= 0) {
-            System.arraycopy(ids[slot], 0, target, at, lengths[slot]);
-            return at + lengths[slot];
+        if (!isKept(token)) {
+            return Ascii.decimal(token, target, at);
         }
-        return Ascii.decimal(token, target, at);
+        Slot slot = slots.get((int) (token - FIRST_SLOT));
+        System.arraycopy(slot.id, 0, target, at, slot.length);
+        return at + slot.length;
     }
 
     void release(long token) {
-        int slot = slot(token);
-        if (slot >= 0) {
-            free[freeCount++] = slot;
-            used--;
+        if (isKept(token)) {
+            free.addInt((int) (token - FIRST_SLOT));
         }
     }
 
-    private int slot(long token) {
-        long slot = token - FIRST_SLOT;
-        return slot >= 0 && slot < ids.length ? (int) slot : -1;
+    private boolean isKept(long token) {
+        return token >= FIRST_SLOT && token < FIRST_SLOT + slots.size();
     }
 
     private long keep(byte[] line, int from, int to) {
         if (isFull()) {
             throw new IllegalStateException("id table is full");
         }
-        if (freeCount == 0) {
-            grow();
+        if (free.isEmpty()) {
+            free.addInt(slots.size());
+            slots.add(new Slot());
         }
-        int slot = free[--freeCount];
-        used++;
-        byte[] id = ids[slot];
-        if (id.length < to - from) {
-            id = new byte[to - from];
-            ids[slot] = id;
+        int place = free.popInt();
+        Slot slot = slots.get(place);
+        slot.length = to - from;
+        if (slot.id.length < slot.length) {
+            slot.id = new byte[slot.length];
         }
-        System.arraycopy(line, from, id, 0, to - from);
-        lengths[slot] = to - from;
-        return FIRST_SLOT + slot;
-    }
-
-    private void grow() {
-        int before = ids.length;
-        int after = Math.min(maxSlots, Math.max(2, before * 2));
-        ids = Arrays.copyOf(ids, after);
-        lengths = Arrays.copyOf(lengths, after);
-        free = Arrays.copyOf(free, after);
-        for (int slot = before; slot < after; slot++) {
-            ids[slot] = NOT_USED_YET;
-            free[freeCount++] = slot;
-        }
+        System.arraycopy(line, from, slot.id, 0, slot.length);
+        return FIRST_SLOT + place;
     }
 }

@@ -24,9 +24,6 @@ final class RequestId {
 
     void clear() {
         kind = Kind.NONE;
-        value = 0;
-        from = 0;
-        to = 0;
     }
 
     /** Takes the id at [from, to) of the line, which is a JSON number or string. */

@@ -1,8 +1,20 @@
 package io.otedama.stratum.v1;
 
+import io.otedama.session.ShareSubmission;
+import org.jspecify.annotations.Nullable;
+
 /**
- * The parameters of one {@code mining.submit} as places in a byte array: worker, job id, extranonce2, ntime, nonce and
- * perhaps version bits. Reused; one per event loop.
+ * The parameters of one {@code mining.submit} as places in a byte array, and their meaning; the fast and the general way in both end
+ * here. Reused; one per event loop. Strict about form, but for what firmware is known to send:
+ *
+ * <pre>
+ *   worker        as it was authorized
+ *   job id        lower-case hex without leading zeros, as it was sent; anything else is no job of ours (-1)
+ *   extranonce2   hex of either case, 1 to 8 whole bytes (the engine checks the exact size); leading blanks are zeros
+ *   ntime         exactly 8 hex digits of either case
+ *   nonce         the same, or without its leading zeros
+ *   version bits  exactly 8 hex digits of either case, or empty or missing: not rolled
+ * </pre>
  */
 final class SubmitFields {
     static final int WORKER = 0;
@@ -15,9 +27,18 @@ final class SubmitFields {
     static final int MIN = 5;
     static final int MAX = 6;
 
-    byte[] bytes = new byte[0];
-    final int[] from = new int[MAX];
-    final int[] to = new int[MAX];
+    private static final int UINT32_DIGITS = 8;
+    private static final int MAX_EXTRANONCE2_BYTES = 8;
+    private static final int MAX_JOB_DIGITS = 15;
+
+    private static final byte[] BAD_EXTRANONCE2 = V1Replies.other("extranonce2 must be 1 to 8 bytes of hex");
+    private static final byte[] BAD_NTIME = V1Replies.other("ntime must be 8 hex digits");
+    private static final byte[] BAD_NONCE = V1Replies.other("nonce must be 1 to 8 hex digits");
+    private static final byte[] BAD_VERSION = V1Replies.other("version bits must be 8 hex digits");
+
+    private final int[] from = new int[MAX];
+    private final int[] to = new int[MAX];
+    private byte[] bytes = new byte[0];
     int count;
 
     void clear(byte[] source) {
@@ -31,7 +52,75 @@ final class SubmitFields {
         count++;
     }
 
-    int length(int field) {
+    /**
+     * Fills {@code out}, all but the token; allocates nothing.
+     *
+     * @return the answer to a submit whose form is wrong; else null
+     */
+    byte @Nullable [] read(AuthorizedWorkers workers, ShareSubmission out) {
+        out.worker = workers.find(bytes, from[WORKER], to[WORKER]);
+        out.jobNumber = jobNumber();
+        int extranonceDigits = length(EXTRANONCE2);
+        while (length(EXTRANONCE2) > 1 && bytes[from[EXTRANONCE2]] == ' ') {
+            from[EXTRANONCE2]++;
+        }
+        if (extranonceDigits > 2 * MAX_EXTRANONCE2_BYTES
+                || extranonceDigits % 2 != 0
+                || !isHex(EXTRANONCE2, 1, extranonceDigits)) {
+            return BAD_EXTRANONCE2;
+        }
+        if (!isHex(NTIME, UINT32_DIGITS, UINT32_DIGITS)) {
+            return BAD_NTIME;
+        }
+        if (!isHex(NONCE, 1, UINT32_DIGITS)) {
+            return BAD_NONCE;
+        }
+        out.hasVersionBits = count > VERSION && length(VERSION) > 0;
+        if (out.hasVersionBits && !isHex(VERSION, UINT32_DIGITS, UINT32_DIGITS)) {
+            return BAD_VERSION;
+        }
+        out.extranonce2 = hex(EXTRANONCE2);
+        out.extranonce2Size = extranonceDigits / 2;
+        out.ntime = (int) hex(NTIME);
+        out.nonce = (int) hex(NONCE);
+        out.versionBits = out.hasVersionBits ? (int) hex(VERSION) : 0;
+        return null;
+    }
+
+    private long jobNumber() {
+        int digits = length(JOB);
+        if (digits < 1 || digits > MAX_JOB_DIGITS || (bytes[from[JOB]] == '0' && digits > 1)) {
+            return -1;
+        }
+        long number = 0;
+        for (int i = from[JOB]; i < to[JOB]; i++) {
+            int digit = Ascii.hexDigit(bytes[i]);
+            boolean upperCase = bytes[i] >= 'A' && bytes[i] <= 'F';
+            if (digit < 0 || upperCase) {
+                return -1;
+            }
+            number = number << 4 | digit;
+        }
+        return number;
+    }
+
+    private boolean isHex(int field, int leastDigits, int mostDigits) {
+        boolean fits = length(field) >= leastDigits && length(field) <= mostDigits;
+        for (int i = from[field]; fits && i < to[field]; i++) {
+            fits = Ascii.hexDigit(bytes[i]) >= 0;
+        }
+        return fits;
+    }
+
+    private long hex(int field) {
+        long value = 0;
+        for (int i = from[field]; i < to[field]; i++) {
+            value = value << 4 | Ascii.hexDigit(bytes[i]);
+        }
+        return value;
+    }
+
+    private int length(int field) {
         return to[field] - from[field];
     }
 }

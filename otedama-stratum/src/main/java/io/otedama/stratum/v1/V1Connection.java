@@ -113,7 +113,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     }
 
     private void malformed(long token, String problem) {
-        byte[] reply = V1Replies.error(V1Replies.OTHER, problem);
+        byte[] reply = V1Replies.other(problem);
         if (token == IdTable.NO_ID) {
             out.replyWithoutId(reply);
         } else {
@@ -210,7 +210,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
 
     private void configure(MinerSession opened, JsonNode params, long token) {
         if (!params.path(0).isArray()) {
-            out.reply(token, V1Replies.error(V1Replies.OTHER, "configure needs a list of extensions"));
+            out.reply(token, V1Replies.other("configure needs a list of extensions"));
             guard().strike();
             return;
         }
@@ -270,7 +270,7 @@ final class V1Connection extends LoopConnection<EncodedJob> implements LineSink,
     private void suggest(MinerSession opened, JsonNode value, long token) {
         Difficulty suggested = V1Request.difficulty(value);
         if (suggested == null) {
-            out.reply(token, V1Replies.error(V1Replies.OTHER, "difficulty must be a number greater than 0"));
+            out.reply(token, V1Replies.other("difficulty must be a number greater than 0"));
             guard().strike();
             return;
         }

@@ -2,7 +2,6 @@ package io.otedama.stratum.v1;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.otedama.share.ShareVerdict;
-import io.otedama.stratum.v1.SubmitReader.Problem;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -13,7 +12,7 @@ import java.util.Objects;
  */
 public final class V1Replies {
     /** Error codes of Stratum V1. */
-    public static final int OTHER = 20;
+    private static final int OTHER = 20;
 
     public static final int UNAUTHORIZED = 24;
     static final int METHOD_NOT_FOUND = -3;
@@ -24,17 +23,16 @@ public final class V1Replies {
     static final byte[] EMPTY_LIST = result("[]");
 
     /** An empty list would be taken for a lie about a block with transactions: bfgminer compares it with the merkle branch. */
-    static final byte[] NOT_LISTED = error(OTHER, "transactions are not listed");
+    static final byte[] NOT_LISTED = other("transactions are not listed");
 
     public static final byte[] PONG = result("\"pong\"");
     public static final byte[] NO_SUCH_METHOD = error(METHOD_NOT_FOUND, "method not found");
-    static final byte[] POOL_FULL = error(OTHER, "pool takes no more connections");
+    static final byte[] POOL_FULL = other("pool takes no more connections");
 
     /** Longest reason that a refused worker is told. */
     static final int MAX_REASON_CHARS = 256;
 
     private static final Map<ShareVerdict, byte[]> VERDICTS = verdicts();
-    private static final Map<Problem, byte[]> PROBLEMS = problems();
 
     private V1Replies() {}
 
@@ -48,6 +46,11 @@ public final class V1Replies {
     public static byte[] error(int code, String message) {
         String quoted = Ascii.json(TextNode.valueOf(message));
         return Ascii.bytes(",\"result\":null,\"error\":[" + code + "," + quoted + ",null]}\n");
+    }
+
+    /** An error that has no code of its own. */
+    public static byte[] other(String message) {
+        return error(OTHER, message);
     }
 
     /** The answer to {@code mining.subscribe}; the extranonce1 names the subscriptions too. */
@@ -67,23 +70,10 @@ public final class V1Replies {
         return Objects.requireNonNull(VERDICTS.get(verdict));
     }
 
-    /** The answer to a submit that is no share; the same array each time. */
-    static byte[] problem(Problem problem) {
-        return Objects.requireNonNull(PROBLEMS.get(problem));
-    }
-
     private static Map<ShareVerdict, byte[]> verdicts() {
         Map<ShareVerdict, byte[]> replies = new EnumMap<>(ShareVerdict.class);
         for (ShareVerdict verdict : ShareVerdict.values()) {
             replies.put(verdict, verdict.isAccepted() ? TRUE : error(verdict.code(), verdict.message()));
-        }
-        return replies;
-    }
-
-    private static Map<Problem, byte[]> problems() {
-        Map<Problem, byte[]> replies = new EnumMap<>(Problem.class);
-        for (Problem problem : Problem.values()) {
-            replies.put(problem, error(OTHER, problem.message));
         }
         return replies;
     }

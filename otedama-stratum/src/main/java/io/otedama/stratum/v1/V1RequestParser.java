@@ -95,9 +95,7 @@ final class V1RequestParser {
             return V1Request.malformed(problem);
         }
         if (method == null || method.isEmpty()) {
-            return answer
-                    ? new V1Request("", MissingNode.getInstance(), null)
-                    : V1Request.malformed("method is missing");
+            return new V1Request("", params, answer ? null : "method is missing");
         }
         return new V1Request(method, params, null);
     }
@@ -142,7 +140,7 @@ final class V1RequestParser {
     }
 
     /**
-     * The parameters of a submit in the form that {@link SubmitReader} takes.
+     * The parameters of a submit in the form that {@link SubmitFields#read} takes.
      *
      * @return null when they are right, else what is wrong
      */

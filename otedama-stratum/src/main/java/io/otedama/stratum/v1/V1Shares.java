@@ -16,7 +16,7 @@ final class V1Shares {
 
     private final V1Loop loop;
     private final V1Outbound out;
-    private final IdTable ids;
+
     private final AuthorizedWorkers workers;
 
     /** Submits without a verdict yet, which come in this order: of each the time when it was decoded, then its worker's place. */
@@ -30,7 +30,7 @@ final class V1Shares {
         this.guard = connection.guard();
         this.loop = loop;
         this.out = out;
-        this.ids = out.ids();
+
         this.workers = workers;
     }
 
@@ -42,10 +42,10 @@ final class V1Shares {
     void submit(@Nullable MinerSession session, long token) {
 
         ShareSubmission submission = loop.submission;
-        SubmitReader.Problem problem = SubmitReader.read(loop.fields, workers, submission);
-        if (problem != SubmitReader.Problem.NONE) {
-            out.reply(token, V1Replies.problem(problem));
-            ids.release(token);
+        byte[] problem = loop.fields.read(workers, submission);
+        if (problem != null) {
+            out.reply(token, problem);
+            out.ids().release(token);
             guard.strike();
         } else if (session == null) {
             answer(token, ShareVerdict.NOT_SUBSCRIBED);
@@ -100,7 +100,7 @@ final class V1Shares {
 
     private void answer(long token, ShareVerdict verdict) {
         out.reply(token, V1Replies.verdict(verdict));
-        ids.release(token);
+        out.ids().release(token);
         loop.terms().metrics().answered(verdict);
     }
 }

@@ -5,7 +5,7 @@
  * <pre>
  *   socket -&gt; V1Connection -&gt; LineDecoder -&gt; line
  *                                  |-- SubmitScanner ----\
- *                                  |-- V1RequestParser ---+-&gt; SubmitReader -&gt; ShareSubmission -&gt; IngressLane.submit
+ *                                  |-- V1RequestParser ---+-&gt; SubmitFields -&gt; ShareSubmission -&gt; IngressLane.submit
  *                                  \-- V1Connection itself: configure, subscribe, authorize, …
  *   ReplyQueue -&gt; V1Shares -&gt; V1Replies (constant bytes) -&gt; V1Outbound -&gt; one flush per turn
  *   job thread -&gt; EncodedJob (once per variant) -&gt; V1Loop -&gt; V1Connection.writeJob -&gt; V1Outbound

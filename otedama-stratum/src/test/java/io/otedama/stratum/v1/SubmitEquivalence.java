@@ -76,7 +76,7 @@ final class SubmitEquivalence {
 
     private String read(SubmitFields fields) {
         ShareSubmission s = new ShareSubmission();
-        SubmitReader.Problem problem = SubmitReader.read(fields, workers, s);
+        String problem = Arrays.toString(fields.read(workers, s));
         return problem + " "
                 + Arrays.asList(
                         s.worker,
