@@ -111,11 +111,10 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         if (expected != null && !expected.equals(proved) && !links.isMember(expected)) {
             part(); // somebody has named a wrong address for it
         } else if (expected != null && !expected.equals(proved)) {
-            links.log()
-                    .warn(
-                            "not " + expected,
-                            channel.remoteAddress() + " has the key " + proved + ", not " + expected
-                                    + ": correct the list of members if the pool has a new one");
+            links.log.warn(
+                    "not " + expected,
+                    channel.remoteAddress() + " has the key " + proved + ", not " + expected
+                            + ": correct the list of members if the pool has a new one");
             end = "another pool answers there, with the key " + proved;
             refuse("it has the key " + proved + ", not " + expected + " as in the list of members");
         } else if (!links.isMember(proved) && links.strangers().admits(channel, isDialled())) {
@@ -123,14 +122,14 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             channel.pipeline().replace(this, null, new StrangerHandler(links, proved, channel, isDialled()));
         } else if (!links.isMember(proved)) {
             String why = "its key " + proved + " is no member's";
-            links.log().info("stranger " + proved, "refused " + channel.remoteAddress() + ": " + why);
+            links.log.info("stranger " + proved, "refused " + channel.remoteAddress() + ": " + why);
             refuse(why);
         } else {
             key = proved;
             links.onProved(channel);
             LinkPipeline.trust(channel.pipeline());
-            links.handshakes().trust(channel.remoteAddress().getAddress());
-            send(links.greeting().hello(links.nonce()));
+            links.handshakes.trust(channel.remoteAddress().getAddress(), System.nanoTime());
+            send(links.greeting.hello(links.nonce));
         }
     }
 
@@ -153,7 +152,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         LinkMessage message = MessageCodec.read(open ? Packed.unpack(frame) : frame);
         if (replaced) {
             if (message instanceof Pong pong && pong.id() == ~pingId) {
-                links.openLinks().onTwins(this);
+                links.onTwins(this);
             }
         } else if (message instanceof Remark remark) {
             hear(remark);
@@ -170,20 +169,20 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         } else if (message instanceof LookupMessage lookup) {
             links.strangers().hear(key, channel, lookup);
         } else if (message != null && !(message instanceof Pong)) {
-            links.listener().onMessage(this, message);
+            links.listener.onMessage(this, message);
         }
     }
 
     private void greeted(Hello other) {
         hello = other;
-        String objection = links.greeting().objection(other);
+        String objection = links.greeting.objection(other);
         if (objection != null) {
             close(objection);
-        } else if (links.openLinks().admit(this)) {
+        } else if (links.takeIn(this)) {
             open = true;
             end = "the connection has ended";
             LOG.info("linked with pool {} ({})", member().shortText(), RepeatLog.clean(other.software()));
-            links.listener().onOpen(this);
+            links.listener.onOpen(this);
             links.strangers().onOpen(member());
         } else {
             part(); // the other link of the same two pools stays
@@ -194,7 +193,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         end = (open ? "it says of this pool: " : "it refuses the link: ") + RepeatLog.clean(remark.text());
         told = true;
         links.troubles().warn(member(), end);
-        links.log().warn(key + end, "pool " + member().shortText() + ": " + end);
+        links.log.warn(key + end, "pool " + member().shortText() + ": " + end);
     }
 
     /** Tells the other pool's operator something, if it can hear it. */
@@ -237,12 +236,12 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     public void channelInactive(ChannelHandlerContext context) {
         if (open) {
             open = false;
-            links.openLinks().remove(this);
+            links.remove(this);
             if (links.to(member()) == null) { // else a better one has taken its place
                 links.troubles().note(member(), end);
                 LOG.info("no link with pool {} any more", member().shortText());
             }
-            links.listener().onClosed(this);
+            links.listener.onClosed(this);
         } else if (expected != null && links.isMember(expected)) {
             links.troubles().note(expected, end);
         } else if (key != null && told) {
@@ -279,7 +278,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         if (channel.isActive()) {
             end = reason;
             Object who = key == null ? channel.remoteAddress() : key.shortText();
-            links.log().info((key == null ? "" : key) + reason, "dropping pool " + who + ": " + reason);
+            links.log.info((key == null ? "" : key) + reason, "dropping pool " + who + ": " + reason);
             if (channel.isWritable()) {
                 remark(reason);
             }

@@ -58,7 +58,7 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
                 .setKeepAlive(true)
                 .setWriteBufferWaterMark(
                         new WriteBufferWaterMark(LinkHandler.MAX_WAITING_BYTES / 2, LinkHandler.MAX_WAITING_BYTES));
-        SslHandler tls = new SslHandler(links.tls(dialled != null));
+        SslHandler tls = new SslHandler(links.identity.engine(dialled != null));
         tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MS);
         channel.pipeline().addLast(tls);
         addFrames(channel.pipeline());

@@ -30,7 +30,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -41,20 +40,35 @@ public final class Links implements AutoCloseable {
     private static final long FIRST_PAUSE_MS = 500;
     private static final long LONGEST_PAUSE_MS = 30_000;
 
-    private final TlsIdentity identity;
+    /** Longer than until a pool dials again. */
+    private static final long TWINS_NS = TimeUnit.MINUTES.toNanos(2);
+
+    // what all connections share
+    final TlsIdentity identity;
+    final Greeting greeting;
+    final LinkListener listener;
+    final HandshakeBudget handshakes = new HandshakeBudget(System.nanoTime());
+
+    /** For what strangers cause, and members again and again. */
+    final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(Links.class));
+
+    /** Of this run of the pool. */
+    final long nonce = ThreadLocalRandom.current().nextLong();
+
     private final Map<MemberKey, Member> members = new ConcurrentHashMap<>();
-    private final Greeting greeting;
-    private final LinkListener listener;
-    private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(Links.class));
     private final LinkFailures troubles = new LinkFailures();
-    private final OpenLinks open;
+
+    /** One for each member that can be talked to. Any thread reads, the event loop writes. */
+    private final Map<MemberKey, LinkHandler> open = new ConcurrentHashMap<>();
+
+    /** When a key was last seen to be that of two pools. */
+    private final Map<MemberKey, Long> twins = new ConcurrentHashMap<>();
+
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("otedama-federation-link", true), NioIoHandler.newFactory());
     private final ChannelGroup channels = new DefaultChannelGroup(loops.next());
-    private final long nonce = ThreadLocalRandom.current().nextLong();
 
     private final StrangerLinks strangers = new StrangerLinks(this);
-    private final HandshakeBudget handshakes = new HandshakeBudget(System.nanoTime());
 
     /** Connections that have not proved a key yet, in the order in which they came. Event loop. */
     private final Set<Channel> unknown = new LinkedHashSet<>();
@@ -89,7 +103,7 @@ public final class Links implements AutoCloseable {
             Function<Member, InetSocketAddress> lookUp) {
         this.lookUp = lookUp;
         this.identity = identity;
-        this.open = new OpenLinks(identity.key(), troubles, log);
+
         members.forEach(member -> this.members.put(member.key(), member));
         this.greeting = greeting;
         this.listener = listener;
@@ -133,7 +147,7 @@ public final class Links implements AutoCloseable {
 
     /** Those that can be talked to now. */
     public List<Link> open() {
-        return open.all();
+        return List.copyOf(open.values());
     }
 
     /** To a member, or null when there is none now. */
@@ -263,8 +277,53 @@ public final class Links implements AutoCloseable {
         unknown.remove(channel);
     }
 
-    SSLEngine tls(boolean dialled) {
-        return identity.engine(dialled);
+    /**
+     * Of two links between the same two pools both keep the one that the lower key has dialled; of two in the same direction the
+     * newer one, as the older may be dead without anybody's knowing. So it is after a restart, unless the older one still answers:
+     * then two pools have one key, and the first to be found out stays away.
+     */
+    boolean takeIn(LinkHandler link) {
+        MemberKey key = link.member();
+        LinkHandler other = open.get(key);
+        if (other == null) {
+            open.put(key, link);
+            return true;
+        }
+        if (link.process() == 0 || other.process() == 0 || link.process() == other.process()) {
+            boolean preferred = link.isDialled() == identity.key().compareTo(key) < 0;
+            if (other.isDialled() != link.isDialled() && !preferred) {
+                return false;
+            }
+            open.put(key, link);
+            other.giveWay();
+            return true;
+        }
+        Long seenNs = twins.get(key);
+        if (seenNs != null && System.nanoTime() - seenNs < TWINS_NS) {
+            onTwins(link);
+            return false;
+        }
+        open.put(key, link);
+        other.giveWayUnlessItAnswers();
+        return true;
+    }
+
+    /** Two pools that run at this moment have the same key. All three are told. */
+    void onTwins(LinkHandler second) {
+        MemberKey key = second.member();
+        String text = "two pools use the key " + key + ": give one of them a key of its own";
+        twins.put(key, System.nanoTime());
+        troubles.warn(key, text);
+        log.warn("twins " + key, text);
+        LinkHandler first = open.get(key);
+        if (first != null) {
+            first.remark(text);
+        }
+        second.close(text);
+    }
+
+    void remove(LinkHandler link) {
+        open.remove(link.member(), link);
     }
 
     /** Questions for addresses, from and to whomever. */
@@ -272,34 +331,8 @@ public final class Links implements AutoCloseable {
         return strangers;
     }
 
-    HandshakeBudget handshakes() {
-        return handshakes;
-    }
-
     boolean isMember(MemberKey key) {
         return members.containsKey(key);
-    }
-
-    Greeting greeting() {
-        return greeting;
-    }
-
-    /** For what strangers cause, and members again and again. */
-    RepeatLog log() {
-        return log;
-    }
-
-    LinkListener listener() {
-        return listener;
-    }
-
-    /** Of this run of the pool. */
-    long nonce() {
-        return nonce;
-    }
-
-    OpenLinks openLinks() {
-        return open;
     }
 
     @Override
@@ -330,16 +363,15 @@ public final class Links implements AutoCloseable {
 
         private final TokenBucket all;
         private final Map<Long, TokenBucket> subnets = RecentMap.byUse(MAX_SUBNETS);
-        private final Map<InetAddress, Boolean> members = RecentMap.byUse(MAX_MEMBERS);
-        private final Map<InetAddress, TokenBucket> ofMembers = RecentMap.byUse(MAX_MEMBERS);
+        private final Map<InetAddress, TokenBucket> members = RecentMap.byUse(MAX_MEMBERS);
 
         HandshakeBudget(long nowNs) {
             all = new TokenBucket(BURST, PER_SECOND, nowNs);
         }
 
         /** A member has proved its key from there. */
-        void trust(InetAddress address) {
-            members.put(address, true);
+        void trust(InetAddress address, long nowNs) {
+            members.computeIfAbsent(address, key -> new TokenBucket(BURST, PER_SECOND, nowNs));
         }
 
         /** Whether a member has come from there. */
@@ -348,10 +380,9 @@ public final class Links implements AutoCloseable {
         }
 
         boolean admits(InetAddress from, long nowNs) {
-            if (isTrusted(from)) {
-                return ofMembers
-                        .computeIfAbsent(from, key -> new TokenBucket(BURST, PER_SECOND, nowNs))
-                        .tryTake(1, nowNs);
+            TokenBucket own = members.get(from);
+            if (own != null) {
+                return own.tryTake(1, nowNs);
             }
             return subnets.computeIfAbsent(
                                     Contact.subnet(from),

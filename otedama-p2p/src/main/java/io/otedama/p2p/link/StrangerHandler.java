@@ -56,7 +56,7 @@ final class StrangerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         links.strangers().add(this);
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_WAITING_BYTES / 2, MAX_WAITING_BYTES));
         if (dialled) {
-            send(links.greeting().visit());
+            send(links.greeting.visit());
         }
         var unused = context.executor().schedule(this::close, LIFE_S, TimeUnit.SECONDS);
     }
@@ -91,10 +91,8 @@ final class StrangerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         } else if (greeted && message instanceof LookupMessage lookup) {
             links.strangers().hearStranger(key, channel, lookup);
         } else if (message instanceof Hello hello && !dialled) {
-            links.log()
-                    .info(
-                            "stranger " + key,
-                            "refused " + channel.remoteAddress() + ": its key " + key + " is no member's");
+            links.log.info(
+                    "stranger " + key, "refused " + channel.remoteAddress() + ": its key " + key + " is no member's");
             if (hello.version() >= Greeting.REMARKS) {
                 send(new Remark("its key " + key + " is no member's"));
             }
@@ -105,13 +103,13 @@ final class StrangerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void greet(Visit visit) {
-        if (greeted || links.greeting().objection(visit) != null) {
+        if (greeted || links.greeting.objection(visit) != null) {
             close();
             return;
         }
         greeted = true;
         if (!dialled) {
-            send(links.greeting().visit());
+            send(links.greeting.visit());
         }
         links.strangers().onGreeted(this);
     }

@@ -3,7 +3,6 @@
  *
  * <pre>
  *   Links   listens, dials again and again, keeps one Link for each member  -&gt;  LinkListener
- *     OpenLinks      one for each member, and who has the same key as another
  *     TlsIdentity    the pool's key as a certificate
  *     LinkPipeline   TLS and frames of a connection
  *     SharedFlush    what is sent together goes out together

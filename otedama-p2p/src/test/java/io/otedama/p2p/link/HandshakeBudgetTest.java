@@ -28,7 +28,7 @@ class HandshakeBudgetTest {
         assertThat(admitted).isEqualTo(HandshakeBudget.BURST);
         InetAddress member = address(20, 0, 0, 9);
         assertThat(budget.admits(member, 0)).isFalse();
-        budget.trust(member);
+        budget.trust(member, 0);
         for (int i = 0; i < HandshakeBudget.BURST; i++) {
             assertThat(budget.admits(member, 0)).isTrue();
         }
