@@ -119,7 +119,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
             refuse("it has the key " + proved + ", not " + expected + " as in the list of members");
         } else if (!links.isMember(proved) && links.strangers().admits(channel, isDialled())) {
             links.onProved(channel);
-            channel.pipeline().replace(this, null, new StrangerHandler(links, proved, channel, isDialled()));
+            channel.pipeline().replace(this, null, links.strangers().handler(proved, channel, isDialled()));
         } else if (!links.isMember(proved)) {
             String why = "its key " + proved + " is no member's";
             links.log.info("stranger " + proved, "refused " + channel.remoteAddress() + ": " + why);
@@ -159,7 +159,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         } else if (message instanceof Hello other && !open) {
             greeted(other);
         } else if (message instanceof Visit && !open && links.strangers().admits(channel, false)) {
-            StrangerHandler visitor = new StrangerHandler(links, key, channel, false);
+            StrangerLinks.StrangerHandler visitor = links.strangers().handler(key, channel, false);
             channel.pipeline().replace(this, null, visitor); // this pool lists it, but not the other way round
             visitor.hear(message);
         } else if (!open) {
@@ -167,7 +167,7 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
         } else if (message instanceof Ping ping) {
             send(new Pong(ping.id()));
         } else if (message instanceof LookupMessage lookup) {
-            links.strangers().hear(key, channel, lookup);
+            links.strangers().pass(key, channel, lookup);
         } else if (message != null && !(message instanceof Pong)) {
             links.listener.onMessage(this, message);
         }

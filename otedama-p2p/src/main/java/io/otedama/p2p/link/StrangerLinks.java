@@ -1,8 +1,18 @@
 package io.otedama.p2p.link;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LinkMessage.Hello;
+import io.otedama.p2p.wire.LinkMessage.Remark;
 import io.otedama.p2p.wire.LookupMessage;
+import io.otedama.p2p.wire.LookupMessage.Visit;
+import io.otedama.p2p.wire.MessageCodec;
 import io.otedama.security.TokenBucket;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -11,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +56,7 @@ public final class StrangerLinks {
     private final TokenBucket calls = new TokenBucket(CALLS_BURST, CALLS_PER_SECOND, System.nanoTime());
     private final TokenBucket questions = new TokenBucket(QUESTIONS_BURST, QUESTIONS_PER_SECOND, System.nanoTime());
     private final Set<StrangerHandler> all = new HashSet<>();
-    private final Map<MemberKey, StrangerHandler> greeted = new HashMap<>();
+    private final Map<MemberKey, StrangerHandler> answering = new HashMap<>();
 
     /** The latest question for each pool that is being called. */
     private final Map<Contact, LookupMessage> waiting = new LinkedHashMap<>();
@@ -96,7 +107,7 @@ public final class StrangerLinks {
 
     private boolean deliver(MemberKey to, LookupMessage message) {
         Link member = links.to(to);
-        StrangerHandler stranger = greeted.get(to);
+        StrangerHandler stranger = answering.get(to);
         if (member != null) {
             member.send(message);
         } else if (stranger != null) {
@@ -117,10 +128,10 @@ public final class StrangerLinks {
         }
         long subnet = subnet(channel);
         List<StrangerHandler> visitors =
-                all.stream().filter(link -> !link.isDialled()).toList();
+                all.stream().filter(link -> !link.dialled).toList();
         return visitors.size() < MAX_VISITORS
                 && visitors.stream()
-                                .filter(link -> subnet(link.channel()) == subnet)
+                                .filter(link -> subnet(link.channel) == subnet)
                                 .count()
                         < SUBNET_VISITORS;
     }
@@ -129,42 +140,142 @@ public final class StrangerLinks {
         return Contact.subnet(((InetSocketAddress) channel.remoteAddress()).getAddress());
     }
 
-    void add(StrangerHandler link) {
-        all.add(link);
-    }
-
-    void onGreeted(StrangerHandler link) {
-        greeted.put(link.key(), link);
-        onOpen(link.key());
-    }
-
-    void remove(StrangerHandler link) {
-        all.remove(link);
-        greeted.remove(link.key(), link);
+    /** For a connection whose key is proved, in place of the handler for members. */
+    StrangerHandler handler(MemberKey key, Channel channel, boolean dialled) {
+        return new StrangerHandler(key, channel, dialled);
     }
 
     int size() {
         return all.size();
     }
 
-    void hear(MemberKey from, Channel channel, LookupMessage message) {
+    void pass(MemberKey from, Channel channel, LookupMessage message) {
         BiConsumer<Contact, LookupMessage> hears = listener;
         if (hears != null && channel.remoteAddress() instanceof InetSocketAddress address) {
             hears.accept(new Contact(from, address.getAddress().getHostAddress(), 0), message);
         }
     }
 
-    /** As {@link #hear}, but strangers share what there is for them, and answer only what they were asked. */
-    void hearStranger(MemberKey from, Channel channel, LookupMessage message) {
-        if (message instanceof LookupMessage.Found && !isAwaited(from)) {
-            var unused = channel.close();
-        } else if (message instanceof LookupMessage.Found || questions.tryTake(1, System.nanoTime())) {
-            hear(from, channel, message);
-        }
-    }
-
     /** Two pools may have called each other: then the answer can come over the other link. */
     private boolean isAwaited(MemberKey from) {
-        return all.stream().anyMatch(link -> link.key().equals(from) && link.takeAnswer());
+        return all.stream().anyMatch(link -> link.key.equals(from) && link.takeAnswer());
+    }
+
+    /**
+     * A link between pools of which one does not list the other, for lookup messages. It ends when nobody has asked for some seconds, and
+     * soon anyway.
+     */
+    final class StrangerHandler extends SimpleChannelInboundHandler<ByteBuf> {
+        /** The longest that such a link lasts. */
+        static final int LIFE_S = 60;
+
+        /** What may wait for a stranger that reads slowly, some ten answers. */
+        private static final int MAX_WAITING_BYTES = 64 * 1024;
+
+        private final MemberKey key;
+        private final Channel channel;
+        private final boolean dialled;
+        private boolean greeted;
+        private int unanswered;
+
+        private StrangerHandler(MemberKey key, Channel channel, boolean dialled) {
+
+            this.key = key;
+            this.channel = channel;
+            this.dialled = dialled;
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) {
+            all.add(this);
+            channel.config()
+                    .setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_WAITING_BYTES / 2, MAX_WAITING_BYTES));
+            if (dialled) {
+                send(links.greeting.visit());
+            }
+            var unused = context.executor().schedule(this::close, LIFE_S, TimeUnit.SECONDS);
+        }
+
+        private void close() {
+            var unused = channel.close();
+        }
+
+        void send(LinkMessage message) {
+            unanswered += message instanceof LookupMessage.Find ? 1 : 0;
+            var unused = channel.isWritable() ? channel.writeAndFlush(message, channel.voidPromise()) : channel.close();
+        }
+
+        /** Whether it was asked something and has not answered; once for each question. */
+        boolean takeAnswer() {
+            boolean awaited = unanswered > 0;
+            unanswered -= awaited ? 1 : 0;
+            return awaited;
+        }
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
+            LinkMessage message = channel.isActive() ? MessageCodec.read(frame) : null;
+            if (message != null) {
+                hear(message);
+            }
+        }
+
+        void hear(LinkMessage message) {
+            if (message instanceof Visit visit) {
+                greet(visit);
+            } else if (greeted && message instanceof LookupMessage lookup) {
+                onLookup(lookup);
+            } else if (message instanceof Hello hello && !dialled) {
+                String why = "its key " + key + " is no member's";
+                links.log.info("stranger " + key, "refused " + channel.remoteAddress() + ": " + why);
+                if (hello.version() >= Greeting.REMARKS) {
+                    send(new Remark(why));
+                }
+                close();
+            } else if (!(message
+                    instanceof Hello)) { // of a pool that lists this one, and is told that it is only visited
+                close();
+            }
+        }
+
+        /** Strangers share what there is for them, and answer only what they were asked. */
+        private void onLookup(LookupMessage message) {
+            if (message instanceof LookupMessage.Found && !isAwaited(key)) {
+                close();
+            } else if (message instanceof LookupMessage.Found || questions.tryTake(1, System.nanoTime())) {
+                pass(key, channel, message);
+            }
+        }
+
+        private void greet(Visit visit) {
+            if (greeted || links.greeting.objection(visit) != null) {
+                close();
+                return;
+            }
+            greeted = true;
+            if (!dialled) {
+                send(links.greeting.visit());
+            }
+            answering.put(key, this);
+            onOpen(key);
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (event instanceof IdleStateEvent) {
+                close();
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            all.remove(this);
+            answering.remove(key, this);
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            close();
+        }
     }
 }
