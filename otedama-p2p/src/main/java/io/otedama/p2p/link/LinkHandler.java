@@ -98,13 +98,9 @@ final class LinkHandler extends SimpleChannelInboundHandler<ByteBuf> implements 
     private void greet() {
         MemberKey proved;
         try {
-            proved = MemberKey.of(channel.pipeline()
-                    .get(SslHandler.class)
-                    .engine()
-                    .getSession()
-                    .getPeerCertificates()[0]
-                    .getPublicKey());
-        } catch (SSLPeerUnverifiedException | IllegalArgumentException e) {
+            proved = MemberKey.of(
+                    channel.pipeline().get(SslHandler.class).engine().getSession());
+        } catch (SSLPeerUnverifiedException e) {
             close("it has shown no key");
             return;
         }

@@ -42,8 +42,8 @@ public final class MemberCall {
         MemberKey key;
         try {
             socket.startHandshake();
-            key = MemberKey.of(socket.getSession().getPeerCertificates()[0].getPublicKey());
-        } catch (IOException | IllegalArgumentException e) {
+            key = MemberKey.of(socket.getSession());
+        } catch (IOException e) {
             return "wrong port: " + LinkHandler.NO_POOL;
         }
         if (!key.equals(member.key())) {

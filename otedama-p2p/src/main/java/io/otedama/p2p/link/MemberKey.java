@@ -1,10 +1,11 @@
 package io.otedama.p2p.link;
 
 import io.otedama.chain.Hex;
-import java.security.PublicKey;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
 /**
  * The public Ed25519 key by which a pool is known to others.
@@ -29,13 +30,15 @@ public record MemberKey(String text) implements Comparable<MemberKey> {
     }
 
     /**
-     * @throws IllegalArgumentException when the key is of another kind
+     * That which the other side of a connection has proved.
+     *
+     * @throws SSLPeerUnverifiedException when it has shown none, or one of another kind
      */
-    static MemberKey of(PublicKey key) {
-        byte[] encoded = key.getEncoded();
+    static MemberKey of(SSLSession session) throws SSLPeerUnverifiedException {
+        byte[] encoded = session.getPeerCertificates()[0].getPublicKey().getEncoded();
         if (encoded.length != X509_PREFIX.length + BYTES
                 || !Arrays.equals(encoded, 0, X509_PREFIX.length, X509_PREFIX, 0, X509_PREFIX.length)) {
-            throw new IllegalArgumentException("not an Ed25519 key");
+            throw new SSLPeerUnverifiedException("not an Ed25519 key");
         }
         return new MemberKey(Hex.encode(encoded, X509_PREFIX.length, encoded.length));
     }

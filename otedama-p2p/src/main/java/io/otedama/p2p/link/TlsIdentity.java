@@ -16,8 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyPair;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.Certificate;
@@ -26,7 +26,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.EdECPrivateKeySpec;
 import java.security.spec.NamedParameterSpec;
-import java.security.spec.X509EncodedKeySpec;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Optional;
@@ -49,7 +48,6 @@ import org.bouncycastle.asn1.x509.TBSCertificate;
 import org.bouncycastle.asn1.x509.Time;
 import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
-import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,13 +69,15 @@ public final class TlsIdentity implements Signer {
     private final Ed25519PrivateKeyParameters secret;
     private final @Nullable Path file;
 
-    private TlsIdentity(byte[] seed, @Nullable Path file) {
+    private TlsIdentity(Ed25519PrivateKeyParameters secret, @Nullable Path file) {
+        this.secret = secret;
         this.file = file;
-        secret = new Ed25519PrivateKeyParameters(seed, 0);
+        byte[] open = secret.generatePublicKey().getEncoded();
+        key = new MemberKey(Hex.encode(open));
         try {
-            KeyPair pair = pair(seed);
-            key = MemberKey.of(pair.getPublic());
-            context = context(pair);
+            PrivateKey signs = KeyFactory.getInstance(ED25519)
+                    .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, secret.getEncoded()));
+            context = context(signs, certificate(open, signs));
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("this Java cannot use an Ed25519 key for TLS", e);
         }
@@ -85,7 +85,7 @@ public final class TlsIdentity implements Signer {
 
     /** A new key that nobody keeps. */
     public static TlsIdentity create() {
-        return new TlsIdentity(newSeed(), null);
+        return new TlsIdentity(newSecret(), null);
     }
 
     /**
@@ -95,14 +95,14 @@ public final class TlsIdentity implements Signer {
      */
     public static TlsIdentity of(Path file) throws IOException {
         if (!Files.exists(file)) {
-            write(file, Hex.encode(newSeed()) + "\n");
+            write(file, Hex.encode(newSecret().getEncoded()) + "\n");
         }
         String text = SavedText.decode(read(file)).trim();
         if (!text.matches("[0-9a-fA-F]{64}")) {
             throw new IOException(file + " is no key file: it has 64 hex digits. Put back its copy, or move it away;"
                     + " the pool then makes another key, which all members have to be told");
         }
-        return new TlsIdentity(Hex.decode(text), file);
+        return new TlsIdentity(new Ed25519PrivateKeyParameters(Hex.decode(text)), file);
     }
 
     private static void write(Path file, String text) throws IOException {
@@ -122,22 +122,11 @@ public final class TlsIdentity implements Signer {
         }
     }
 
-    private static byte[] newSeed() {
-        byte[] seed = new byte[Ed25519PrivateKeyParameters.KEY_SIZE];
-        new SecureRandom().nextBytes(seed);
-        return seed;
+    private static Ed25519PrivateKeyParameters newSecret() {
+        return new Ed25519PrivateKeyParameters(new SecureRandom());
     }
 
-    private static KeyPair pair(byte[] seed) throws GeneralSecurityException, IOException {
-        SubjectPublicKeyInfo open = SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(
-                new Ed25519PrivateKeyParameters(seed, 0).generatePublicKey());
-        KeyFactory factory = KeyFactory.getInstance(ED25519);
-        return new KeyPair(
-                factory.generatePublic(new X509EncodedKeySpec(open.getEncoded())),
-                factory.generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed)));
-    }
-
-    private static X509Certificate certificate(KeyPair pair) throws GeneralSecurityException, IOException {
+    private static Certificate certificate(byte[] open, PrivateKey signs) throws GeneralSecurityException, IOException {
         X500Name name = new X500Name("CN=otedama");
         V3TBSCertificateGenerator generator = new V3TBSCertificateGenerator();
         generator.setSerialNumber(new ASN1Integer(BigInteger.ONE));
@@ -146,24 +135,23 @@ public final class TlsIdentity implements Signer {
         generator.setSignature(ALGORITHM);
         generator.setStartDate(new Time(Date.from(Instant.EPOCH)));
         generator.setEndDate(new Time(Date.from(LAST_DAY)));
-        generator.setSubjectPublicKeyInfo(
-                SubjectPublicKeyInfo.getInstance(pair.getPublic().getEncoded()));
+        generator.setSubjectPublicKeyInfo(new SubjectPublicKeyInfo(ALGORITHM, open));
         TBSCertificate body = generator.generateTBSCertificate();
         Signature signature = Signature.getInstance(ED25519);
-        signature.initSign(pair.getPrivate());
+        signature.initSign(signs);
         signature.update(body.getEncoded());
         byte[] whole =
                 new DERSequence(new ASN1Encodable[] {body, ALGORITHM, new DERBitString(signature.sign())}).getEncoded();
-        return (X509Certificate)
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
+        return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
     }
 
-    private static SSLContext context(KeyPair pair) throws GeneralSecurityException, IOException {
+    private static SSLContext context(PrivateKey signs, Certificate certificate)
+            throws GeneralSecurityException, IOException {
         char[] none = new char[0];
         KeyStore store =
                 KeyStore.getInstance("JKS"); // only in memory: PKCS12 hashes a password thousands of times for it
         store.load(null, null);
-        store.setKeyEntry("pool", pair.getPrivate(), none, new Certificate[] {certificate(pair)});
+        store.setKeyEntry("pool", signs, none, new Certificate[] {certificate});
         KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
         keys.init(store, none);
         SSLContext context = SSLContext.getInstance("TLSv1.3");
