@@ -59,7 +59,7 @@ public final class AddressBook {
             if (record.isSigned()) {
                 records.add(record);
             }
-        } catch (IllegalArgumentException | IndexOutOfBoundsException | CorruptedFrameException e) {
+        } catch (IllegalArgumentException | CorruptedFrameException e) {
             LOG.debug("{}", "a line is no record", e);
         }
     }

@@ -55,7 +55,7 @@ public final class MemberCall {
             byte[] frame = new byte[Math.max(0, Math.min(in.readInt(), StrangerLinks.MAX_FRAME_BYTES))];
             in.readFully(frame);
             first = MessageCodec.read(Unpooled.wrappedBuffer(frame));
-        } catch (IOException | CorruptedFrameException | IndexOutOfBoundsException e) { // it greets members only
+        } catch (IOException | CorruptedFrameException e) { // it greets members only
             first = null;
         }
         if (!(first instanceof Hello hello)) {

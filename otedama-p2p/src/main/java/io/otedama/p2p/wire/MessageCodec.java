@@ -107,13 +107,13 @@ public final class MessageCodec {
         if (message instanceof Find m) {
             out.writeByte(FIND).writeLong(m.id()).writeBytes(m.target().toBytes());
             if (m.own() != null) {
-                m.own().write(out);
+                out.writeBytes(m.own().toBytes());
             }
         } else if (message instanceof Found m) {
             out.writeByte(FOUND).writeLong(m.id());
             write(m.seen(), out);
             out.writeByte(m.records().size());
-            m.records().forEach(record -> record.write(out));
+            m.records().forEach(record -> out.writeBytes(record.toBytes()));
         } else if (message instanceof Visit m) {
             out.writeByte(VISIT).writeShort(m.version()).writeBytes(m.genesis().toBytes());
             write(m.federation(), out);
@@ -122,7 +122,7 @@ public final class MessageCodec {
 
     private static void write(GossipMessage message, ByteBuf out) {
         if (message instanceof News m) {
-            m.record().write(out.writeByte(NEWS));
+            out.writeByte(NEWS).writeBytes(m.record().toBytes());
         } else if (message instanceof Have m) {
             write(m.ids(), out.writeByte(HAVE));
         } else if (message instanceof Want m) {

@@ -1,16 +1,16 @@
 package io.otedama.p2p.wire;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hex;
+import io.otedama.internal.ByteArrays;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
-import org.bouncycastle.crypto.signers.Ed25519Signer;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,29 +32,18 @@ public final class SignedRecord {
     public static final int MAX_BODY_BYTES = 1_024;
 
     private static final int KEY_BYTES = 32;
+    private static final int BODY_AT = KEY_BYTES + 1 + Short.BYTES;
     private static final int SIGNATURE_BYTES = 64;
 
     /** The same key signs TLS handshakes, which begin otherwise. */
     private static final byte[] PREFIX = "otedama record".getBytes(StandardCharsets.US_ASCII);
 
-    private enum Proof {
-        UNTRIED,
-        GOOD,
-        BAD
-    }
-
-    private final byte[] key;
-    private final int kind;
-    private final byte[] body;
-    private final byte[] signature;
-    private volatile Proof proof = Proof.UNTRIED; // takes a tenth of a millisecond, so only when asked
+    private final byte[] bytes;
+    private volatile @Nullable Boolean signed; // takes a tenth of a millisecond, so only when asked
     private volatile @Nullable Object meaning;
 
-    private SignedRecord(byte[] key, int kind, byte[] body, byte[] signature) {
-        this.key = key;
-        this.kind = kind;
-        this.body = body;
-        this.signature = signature;
+    private SignedRecord(byte[] bytes) {
+        this.bytes = bytes;
     }
 
     /**
@@ -66,33 +55,36 @@ public final class SignedRecord {
         if (body.length > MAX_BODY_BYTES) {
             throw new IllegalArgumentException("a record of " + body.length + " bytes");
         }
-        Ed25519Signer signer = new Ed25519Signer();
-        signer.init(true, secret);
-        feed(signer, kind, body);
-        return new SignedRecord(
-                secret.generatePublicKey().getEncoded(), kind, body.clone(), signer.generateSignature());
+        byte[] bytes = ByteBuffer.allocate(BODY_AT + body.length + SIGNATURE_BYTES)
+                .put(secret.generatePublicKey().getEncoded())
+                .put((byte) kind)
+                .putShort((short) body.length)
+                .put(body)
+                .array();
+        byte[] text = text(kind, body);
+        secret.sign(Ed25519.Algorithm.Ed25519, null, text, 0, text.length, bytes, BODY_AT + body.length);
+        return new SignedRecord(bytes);
     }
 
-    private static void feed(Ed25519Signer signer, int kind, byte[] body) {
-        signer.update(PREFIX, 0, PREFIX.length);
-        signer.update((byte) kind);
-        signer.update(body, 0, body.length);
+    /** What is signed. */
+    private static byte[] text(int kind, byte[] body) {
+        return ByteArrays.concat(PREFIX, new byte[] {(byte) kind}, body);
     }
 
     /** Whether the key has signed it. Nothing is to be believed, kept or passed on before. */
     public boolean isSigned() {
-        if (proof == Proof.UNTRIED) {
-            proof = verify() ? Proof.GOOD : Proof.BAD;
+        if (signed == null) {
+            signed = verify();
         }
-        return proof == Proof.GOOD;
+        return signed;
     }
 
     private boolean verify() {
+        byte[] text = text(kind(), body());
+        int signatureAt = bytes.length - SIGNATURE_BYTES;
         try {
-            Ed25519Signer signer = new Ed25519Signer();
-            signer.init(false, new Ed25519PublicKeyParameters(key, 0));
-            feed(signer, kind, body);
-            return signer.verifySignature(signature);
+            return new Ed25519PublicKeyParameters(bytes, 0)
+                    .verify(Ed25519.Algorithm.Ed25519, null, text, 0, text.length, bytes, signatureAt);
         } catch (IllegalArgumentException e) {
             return false; // no point of the curve
         }
@@ -100,16 +92,16 @@ public final class SignedRecord {
 
     /** The signer's, 64 hex digits. */
     public String key() {
-        return Hex.encode(key);
+        return Hex.encode(bytes, 0, KEY_BYTES);
     }
 
     public int kind() {
-        return kind;
+        return bytes[KEY_BYTES] & 0xff;
     }
 
-    /** Shared, not to be modified. */
+    /** A copy. */
     public byte[] body() {
-        return body;
+        return Arrays.copyOfRange(bytes, BODY_AT, bytes.length - SIGNATURE_BYTES);
     }
 
     /**
@@ -127,52 +119,35 @@ public final class SignedRecord {
         return (T) known;
     }
 
-    /** Appends it as drawn above. */
-    public void write(ByteBuf out) {
-        out.writeBytes(key)
-                .writeByte(kind)
-                .writeShort(body.length)
-                .writeBytes(body)
-                .writeBytes(signature);
-    }
-
-    /** As drawn above. */
+    /** As drawn above. Shared, not to be modified. */
     public byte[] toBytes() {
-        ByteBuf out = Unpooled.buffer();
-        write(out);
-        return ByteBufUtil.getBytes(out);
+        return bytes;
     }
 
     /**
-     * @throws CorruptedFrameException when it is none; whether it is signed is another question
-     * @throws IndexOutOfBoundsException when it ends too early
+     * @throws CorruptedFrameException when it is none, or ends too early; whether it is signed is another question
      */
     public static SignedRecord read(ByteBuf in) {
-        byte[] key = MessageCodec.exactly(in, KEY_BYTES);
-        int kind = in.readUnsignedByte();
-        int length = in.readUnsignedShort();
+        byte[] head = MessageCodec.exactly(in, BODY_AT);
+        int length = (int) ByteArrays.bigEndian(head, BODY_AT - Short.BYTES, Short.BYTES);
         if (length > MAX_BODY_BYTES) {
             throw new CorruptedFrameException("a record of " + length + " bytes");
         }
-        return new SignedRecord(key, kind, MessageCodec.exactly(in, length), MessageCodec.exactly(in, SIGNATURE_BYTES));
+        return new SignedRecord(ByteArrays.concat(head, MessageCodec.exactly(in, length + SIGNATURE_BYTES)));
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof SignedRecord record
-                && kind == record.kind
-                && Arrays.equals(signature, record.signature)
-                && Arrays.equals(key, record.key)
-                && Arrays.equals(body, record.body);
+        return other instanceof SignedRecord record && Arrays.equals(bytes, record.bytes);
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(signature);
+        return Arrays.hashCode(bytes);
     }
 
     @Override
     public String toString() {
-        return "record " + kind + " of " + key();
+        return "record " + kind() + " of " + key();
     }
 }

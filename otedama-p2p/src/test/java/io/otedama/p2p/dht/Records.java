@@ -9,8 +9,7 @@ final class Records {
     private Records() {}
 
     static SignedRecord withOtherSignature(SignedRecord record) {
-        ByteBuf bytes = Unpooled.buffer();
-        record.write(bytes);
+        ByteBuf bytes = Unpooled.copiedBuffer(record.toBytes());
         int last = bytes.readableBytes() - 1;
         bytes.setByte(last - 40, bytes.getByte(last - 40) ^ 1);
         return SignedRecord.read(bytes);

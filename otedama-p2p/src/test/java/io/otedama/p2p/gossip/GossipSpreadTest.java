@@ -107,8 +107,9 @@ class GossipSpreadTest {
         }
 
         private News forged() {
-            ByteBuf bytes = Unpooled.buffer();
-            pool.sign(SignedRecord.SERVICE, anything(pool.random()).toBytes()).write(bytes);
+            ByteBuf bytes = Unpooled.copiedBuffer(
+                    pool.sign(SignedRecord.SERVICE, anything(pool.random()).toBytes())
+                            .toBytes());
             int last = bytes.writerIndex() - 1;
             bytes.setByte(last, bytes.getByte(last) ^ 1);
             return new News(SignedRecord.read(bytes));

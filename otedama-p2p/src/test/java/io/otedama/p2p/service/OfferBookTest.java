@@ -163,8 +163,8 @@ class OfferBookTest {
     }
 
     private SignedRecord forged(ServiceOffer offer) {
-        ByteBuf bytes = Unpooled.buffer();
-        other.sign(SignedRecord.SERVICE, offer.toBody()).write(bytes);
+        ByteBuf bytes = Unpooled.copiedBuffer(
+                other.sign(SignedRecord.SERVICE, offer.toBody()).toBytes());
         bytes.setByte(40, bytes.getByte(40) ^ 1);
         return SignedRecord.read(bytes);
     }

@@ -48,8 +48,8 @@ class LookupCodecTest {
     @Test
     void aRecordIsItsSignersAlone() {
         assertThat(RECORD.isSigned()).isTrue();
-        byte[] bytes = new byte[32 + 1 + 2 + 3 + 64];
-        RECORD.write(Unpooled.wrappedBuffer(bytes).clear());
+        byte[] bytes = RECORD.toBytes();
+        assertThat(bytes).hasSize(32 + 1 + 2 + 3 + 64);
         for (int i = 0; i < bytes.length; i++) {
             byte[] changed = bytes.clone();
             changed[i] ^= 1;
