@@ -35,9 +35,6 @@ final class BlockFetch {
     /** Members that are asked for the same block at one time: one of them may be slow. */
     private static final int MAX_SOURCES = 2;
 
-    /** Two megabytes over a line of a third of a megabit. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
-
     private static final Logger LOG = LoggerFactory.getLogger(BlockFetch.class);
 
     private final FetchContext with;
@@ -117,18 +114,16 @@ final class BlockFetch {
 
     private void ended(Link from, Branch branch, Hash256 goal, Catchup.End end) {
         String pool = from.member().shortText();
-        if (end == Catchup.End.TOO_FAR) {
-            LOG.warn(
-                    "the nodes lack more than {} blocks of pool {}'s chain: see whether they have peers",
-                    ForkSearch.MAX_HEADERS,
-                    pool);
-        } else {
-            LOG.info("blocks up to {} of pool {}: {}", goal, pool, end);
-        }
         branch.pause(clock.getAsLong());
         if (end == Catchup.End.TOO_FAR) {
             branch.dueNs = clock.getAsLong() + TOO_FAR_NS;
             branch.shared = true;
+            LOG.warn(
+                    "the nodes lack more than {} blocks of pool {}'s chain: see whether they have peers",
+                    Catchup.MAX_HEADERS,
+                    pool);
+        } else {
+            LOG.info("blocks up to {} of pool {}: {}", goal, pool, end);
         }
     }
 
@@ -152,7 +147,7 @@ final class BlockFetch {
             Branch branch = entry.getValue();
             Tip theirs = branch.tip;
             if (branch.catchup != null) {
-                branch.catchup.tick(PATIENCE_NS);
+                branch.catchup.tick();
             } else if (theirs != null && !branch.looks && nowNs - branch.dueNs >= 0 && isWanted(theirs.hash())) {
                 look(entry.getKey(), branch, theirs, nowNs);
             }

@@ -2,16 +2,18 @@ package io.otedama.p2p;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
-import io.otedama.p2p.ForkSearch.Step;
 import io.otedama.p2p.OwnNodes.Answer;
 import io.otedama.p2p.OwnNodes.Holding;
 import io.otedama.p2p.OwnNodes.Standing;
 import io.otedama.p2p.link.Link;
+import io.otedama.p2p.wire.HeaderMessage.AskForHeaders;
 import io.otedama.p2p.wire.HeaderMessage.Headers;
 import io.otedama.p2p.wire.LinkMessage.AskForBlock;
 import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.spi.SubmitResult;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -39,6 +41,12 @@ final class Catchup {
     /** A member that has headers gives them at once. */
     static final long FIRST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** Twenty weeks of Bitcoin, five of Litecoin. */
+    static final int MAX_HEADERS = 20_160;
+
+    /** Two megabytes over a line of a third of a megabit. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+
     private final Link from;
     private final Hash256 goal;
     private final boolean pushed;
@@ -62,6 +70,9 @@ final class Catchup {
     private int asked;
     private int due;
     private long progressNs;
+
+    /** A block on the way. */
+    private record Step(Hash256 hash, BlockHeader header) {}
 
     /** How it ended. */
     enum End {
@@ -89,7 +100,7 @@ final class Catchup {
         this.pushed = pushed;
         this.with = with;
         this.then = then;
-        this.search = new ForkSearch(from, goal, with, this);
+        this.search = new ForkSearch(goal);
     }
 
     Hash256 goal() {
@@ -107,11 +118,11 @@ final class Catchup {
         }
     }
 
-    void onProgress() {
+    private void onProgress() {
         progressNs = with.clock().getAsLong();
     }
 
-    void onEnd(End how) {
+    private void onEnd(End how) {
         if (!ended) {
             ended = true;
             then.accept(how);
@@ -124,12 +135,12 @@ final class Catchup {
      * @param missing blocks that our chain does not have, the newest first
      * @param fork the one before them
      */
-    void onFork(List<Step> missing, Hash256 fork) {
+    private void onFork(List<Step> missing, Hash256 fork) {
         if (ended || missing.isEmpty()) {
             onEnd(End.DONE);
             return;
         }
-        BigInteger theirs = with.proof().decides() ? ForkSearch.work(missing) : BigInteger.ZERO;
+        BigInteger theirs = with.proof().decides() ? work(missing) : BigInteger.ZERO;
         with.workAbove(fork, ours -> {
             boolean worked = with.proof().decides() && with.proof().counts(theirs);
             with.forks()
@@ -143,6 +154,11 @@ final class Catchup {
                 onEnd(End.LESS_WORK);
             }
         });
+    }
+
+    /** Expected hashes of all these blocks. */
+    private static BigInteger work(List<Step> blocks) {
+        return blocks.stream().map(step -> ProofCheck.work(step.header())).reduce(BigInteger.ZERO, BigInteger::add);
     }
 
     private void goOn() {
@@ -260,17 +276,126 @@ final class Catchup {
     }
 
     /** Now and then: asks again for what was put off, and ends what does not go on. */
-    void tick(long patienceNs) {
+    void tick() {
         long silentNs = with.clock().getAsLong() - progressNs;
-        if (search.isEmpty() && silentNs > FIRST_PATIENCE_NS) {
+        if (search.way.isEmpty() && silentNs > FIRST_PATIENCE_NS) {
             onEnd(End.NO_HEADERS);
-        } else if (silentNs > patienceNs && !submits) {
+        } else if (silentNs > PATIENCE_NS && !submits) {
             onEnd(End.STUCK);
         } else {
             search.tick();
             List<Hash256> again = List.copyOf(putOff);
             putOff.clear();
             again.forEach(block -> from.send(new AskForBlock(block)));
+        }
+    }
+
+    /**
+     * Finds the last block that our chain has in common with a member's.
+     *
+     * <pre>
+     *   headers back from a block of the member, checked -&gt; until our chain has one -&gt; the newest that it has
+     * </pre>
+     */
+    private final class ForkSearch {
+
+        /** From the newest block back. */
+        private final List<Step> way = new ArrayList<>();
+
+        private Hash256 wanted;
+        private boolean withheld;
+        private boolean found;
+
+        private ForkSearch(Hash256 newest) {
+            wanted = newest;
+        }
+
+        /** As far as headers are known, then asks for more, unless our chain has what comes next. */
+        void goBack() {
+            BlockHeader next = with.shown().header(wanted);
+            while (next != null && way.size() <= MAX_HEADERS) {
+                step(next);
+                next = with.shown().header(wanted);
+            }
+            if (wanted.equals(Hash256.ZERO)) {
+                search(0, way.size());
+            } else if (way.isEmpty()) {
+                from.send(new AskForHeaders(wanted));
+            } else {
+                ifInChain(wanted, Hash256.ZERO, () -> search(0, way.size()), this::askFurther);
+            }
+        }
+
+        private void step(BlockHeader header) {
+            way.add(new Step(wanted, header));
+            wanted = header.previousBlock();
+        }
+
+        private void askFurther() {
+            if (way.size() > MAX_HEADERS) {
+                onEnd(End.TOO_FAR);
+            } else {
+                from.send(new AskForHeaders(wanted));
+            }
+        }
+
+        void onHeaders(Headers answer) {
+            if (found || !answer.last().equals(wanted)) {
+                return;
+            }
+            ProofCheck proof = with.proof();
+            byte[] headers = answer.headers();
+            if (headers.length == 0) {
+                withheld = !way.isEmpty();
+                if (way.isEmpty()) {
+                    onEnd(End.NO_HEADERS);
+                }
+                return;
+            }
+            for (int at = 0; at < headers.length; at += BlockHeader.BYTES) {
+                byte[] header = Arrays.copyOfRange(headers, at, at + BlockHeader.BYTES);
+                if (!proof.nameOf(header).equals(wanted) || (proof.decides() && !proof.isProven(header))) {
+                    onEnd(End.NO_HEADERS);
+                    return;
+                }
+                step(BlockHeader.parse(header, 0));
+            }
+            onProgress();
+            goBack();
+        }
+
+        private void ifInChain(Hash256 block, Hash256 parent, Runnable yes, Runnable no) {
+            with.look(block, parent, holding -> {
+                if (holding.standing() == Standing.SILENT) {
+                    onEnd(End.STUCK);
+                } else {
+                    (holding.standing() == Standing.CHAIN ? yes : no).run();
+                }
+            });
+        }
+
+        /** Halves the part of the way in which the newest block of our chain lies; {@code high} is in it, or the end. */
+        private void search(int low, int high) {
+            found = true;
+            if (low < high) {
+                int middle = (low + high) / 2;
+                Step step = way.get(middle);
+                ifInChain(
+                        step.hash(),
+                        step.header().previousBlock(),
+                        () -> search(low, middle),
+                        () -> search(middle + 1, high));
+            } else {
+                onFork(way.subList(0, low), low < way.size() ? way.get(low).hash() : wanted);
+            }
+        }
+
+        /** Now and then: asks again for headers that the member would not give at once. */
+        void tick() {
+            if (withheld) {
+                withheld = false;
+                from.send(new AskForHeaders(wanted));
+            }
         }
     }
 }
