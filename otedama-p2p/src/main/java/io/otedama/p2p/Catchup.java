@@ -143,8 +143,7 @@ final class Catchup {
         BigInteger theirs = with.proof().decides() ? work(missing) : BigInteger.ZERO;
         with.workAbove(fork, ours -> {
             boolean worked = with.proof().decides() && with.proof().counts(theirs);
-            with.forks()
-                    .onBranch(from.member(), missing.stream().map(Step::hash).toList(), ours.signum() > 0, worked);
+            with.tips().onBranch(from.member(), missing.stream().map(Step::hash).toList(), ours.signum() > 0, worked);
             if (pushed || !with.proof().decides() || (worked && theirs.compareTo(ours) > 0)) {
                 road = missing;
                 due = missing.size() - 1;

@@ -295,8 +295,8 @@ public final class Federation implements BlockRelay {
 
         Attachment(CoinNode node, Network network) {
             daemons = OwnDaemons.of(node);
-            tips = new TipWatch(System::nanoTime, settings.watch, ProofCheck.decides(network));
-            FetchContext with = new FetchContext(daemons, work, network, tips);
+            FetchContext with = new FetchContext(daemons, work, network, settings.watch);
+            tips = with.tips();
             blocks = new BlockExchange(with, settings.relay);
             links = new Links(identity, members, new Greeting(network, settings.name, software()), this);
             others = new MemberMessages(
@@ -306,7 +306,7 @@ public final class Federation implements BlockRelay {
                     ServiceOffer.scope(network.genesis(), settings.name),
                     host,
                     settings.doors,
-                    new TipProofs(with, tips));
+                    new TipProofs(with));
             blocks.spreadBy(others);
         }
 

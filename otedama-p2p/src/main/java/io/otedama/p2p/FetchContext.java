@@ -18,10 +18,20 @@ import java.util.function.LongSupplier;
  * @param shown shared with whatever else hears members' headers
  */
 record FetchContext(
-        OwnNodes nodes, Executor own, LongSupplier clock, ProofCheck proof, KnownHeaders shown, ForkWatch forks) {
-    /** By the system's clock, and with no header known yet. */
-    FetchContext(OwnNodes nodes, Executor own, Network network, ForkWatch forks) {
-        this(nodes, own, System::nanoTime, new ProofCheck(network), new KnownHeaders(), forks);
+        OwnNodes nodes, Executor own, LongSupplier clock, ProofCheck proof, KnownHeaders shown, TipWatch tips) {
+    /**
+     * By the system's clock, and with no header known yet.
+     *
+     * @param watch whether anybody hears that a member's chain differs
+     */
+    FetchContext(OwnNodes nodes, Executor own, Network network, boolean watch) {
+        this(
+                nodes,
+                own,
+                System::nanoTime,
+                new ProofCheck(network),
+                new KnownHeaders(),
+                new TipWatch(System::nanoTime, watch, ProofCheck.decides(network)));
     }
 
     /** As {@link OwnNodes#submit}. This and the following answer on the thread of the rest. */

@@ -9,14 +9,15 @@ import io.otedama.p2p.wire.GossipMessage;
 import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.security.TokenBucket;
+import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +31,9 @@ final class TipProofs {
     /** Headers of a member whose work is checked: a burst, and each second. A check of scrypt takes half a millisecond. */
     private static final int BURST = 2 * GossipMessage.MAX_HEADERS;
 
+    private final FetchContext with;
     private final ProofCheck work;
-    private final TipWatch tips;
-    private final KnownHeaders shown;
-    private final LongSupplier clock;
-    private final HeaderTrail trail;
+    private final HeaderTrail trail = new HeaderTrail();
     private final Map<Link, Talk> talks = new LinkedHashMap<>();
 
     /** Of each member, whatever links it has had. */
@@ -51,28 +50,19 @@ final class TipProofs {
 
     /** With one member. */
     private static final class Talk {
-        private final TokenBucket checks;
+
         private final TreeMap<Integer, Headway> branch = new TreeMap<>();
         private @Nullable Tip shown;
         private boolean deepened;
-
-        private Talk(TokenBucket checks) {
-            this.checks = checks;
-        }
     }
 
-    TipProofs(FetchContext with, TipWatch tips) {
-        this.shown = with.shown();
+    TipProofs(FetchContext with) {
+        this.with = with;
         this.work = with.proof();
-        this.clock = with.clock();
-        this.tips = tips;
-        this.trail = new HeaderTrail(with, this::showAll);
     }
 
     void onOpen(Link link) {
-        talks.put(
-                link,
-                new Talk(budgets.computeIfAbsent(link.member(), key -> new TokenBucket(BURST, 1, clock.getAsLong()))));
+        talks.put(link, new Talk());
         showAll();
     }
 
@@ -84,7 +74,6 @@ final class TipProofs {
         work.onTarget(template.target());
         Tip now = new Tip(template.height() - 1, template.previousBlock());
         if (!now.equals(tip)) {
-            tip = now;
             trail.onTip(now);
         }
     }
@@ -109,7 +98,7 @@ final class TipProofs {
         if (now == null || !trail.has(now.height(), now.hash())) {
             return;
         }
-        tips.onOwnChain(trail.blocks());
+        with.tips().onOwnChain(trail.blocks);
         talks.forEach((link, talk) -> {
             if (!now.equals(talk.shown)) {
                 int from = talk.shown == null ? 0 : Math.min(talk.shown.height(), now.height()) - OVERLAP;
@@ -139,14 +128,14 @@ final class TipProofs {
             }
             BigInteger known = workUpTo(talk, height, hash);
             if (known == null) {
-                if (!talk.checks.tryTake(1, clock.getAsLong())) {
+                if (!mayCheck(from.member())) {
                     return;
                 }
                 if (work.decides() && !work.isProven(raw)) {
                     from.close("it has sent a header without proof of work");
                     return;
                 }
-                shown.add(hash, header);
+                with.shown().add(hash, header);
             }
             sum = known != null || sum == null ? known : work.decides() ? sum.add(ProofCheck.work(header)) : sum;
             blocks.put(height, new Headway(hash, sum == null ? BigInteger.ZERO : sum));
@@ -155,6 +144,12 @@ final class TipProofs {
         if (sum != null) {
             learn(from, talk, blocks);
         }
+    }
+
+    private boolean mayCheck(MemberKey member) {
+        long nowNs = with.clock().getAsLong();
+        return budgets.computeIfAbsent(member, key -> new TokenBucket(BURST, 1, nowNs))
+                .tryTake(1, nowNs);
     }
 
     /** From our chain; null when it is not known how the block hangs together with that. */
@@ -175,6 +170,107 @@ final class TipProofs {
         TreeMap<Integer, Hash256> hashes = new TreeMap<>();
         blocks.forEach((at, headway) -> hashes.put(at, headway.block()));
         boolean proven = trail.has(height, last.block()) || (work.decides() && work.counts(last.work()));
-        tips.onShown(from.member(), hashes, proven);
+        with.tips().onShown(from.member(), hashes, proven);
+    }
+
+    /** Headers of our nodes' chain, from the tip back as far as members need them.  They are shown once there is no gap. */
+    private final class HeaderTrail {
+        /** Behind the tip, unless a member needs more. */
+        static final int USUAL = 32;
+
+        /** A node that is busy is asked again, so often for one tip. */
+        private static final int MAX_FAILURES = 10;
+
+        private final TreeMap<Integer, byte[]> headers = new TreeMap<>();
+        private final TreeMap<Integer, Hash256> blocks = new TreeMap<>();
+
+        private int needed = Integer.MAX_VALUE;
+        private boolean asks;
+        private int failures;
+        private boolean failed;
+
+        void onTip(Tip now) {
+            if (tip != null) {
+                needed = Math.min(needed, tip.height()); // members know what was shown to them
+            }
+            tip = now;
+            failures = 0;
+            keep(lowest(now, 0), now.height());
+            fill();
+        }
+
+        private void keep(int lowest, int highest) {
+            headers.headMap(lowest).clear();
+            blocks.headMap(lowest).clear();
+            headers.tailMap(highest, false).clear();
+            blocks.tailMap(highest, false).clear();
+        }
+
+        /** Now and then: asks again for what a node has not given. */
+        void tick() {
+            if (failed && failures < MAX_FAILURES) {
+                failed = false;
+                fill();
+            }
+        }
+
+        /** A member knows no block above this. */
+        void need(int height) {
+            if (height < needed) {
+                needed = height;
+                fill();
+            }
+        }
+
+        private static int lowest(Tip tip, int wish) {
+            return Math.max(0, Math.max(tip.height() - GossipMessage.MAX_HEADERS + 1, wish));
+        }
+
+        private void fill() {
+            Tip from = tip;
+            if (asks || from == null) {
+                return;
+            }
+            Hash256 expected = from.hash();
+            int end = lowest(from, Math.min(needed, from.height() - USUAL + 1));
+            int height = from.height();
+            byte[] header = headers.get(height);
+            while (header != null && has(height, expected)) {
+                expected = BlockHeader.parse(header, 0).previousBlock();
+                header = headers.get(--height);
+            }
+            if (height >= end) {
+                ask(height, expected);
+            } else {
+                keep(height + 1, from.height()); // what is below a gap, or of another branch, leads nowhere
+                showAll();
+            }
+        }
+
+        private void ask(int height, Hash256 hash) {
+            asks = true;
+            with.header(hash, header -> {
+                asks = false;
+                if (header.length > 0) {
+                    headers.put(height, header);
+                    blocks.put(height, hash);
+                    fill();
+                } else {
+                    failed = true;
+                    failures++;
+                }
+            });
+        }
+
+        boolean has(int height, Hash256 block) {
+            return Objects.equals(block, blocks.get(height));
+        }
+
+        /** One behind the other, from a height up to the tip. */
+        byte[] from(int height) {
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            headers.tailMap(height, true).values().forEach(out::writeBytes);
+            return out.toByteArray();
+        }
     }
 }

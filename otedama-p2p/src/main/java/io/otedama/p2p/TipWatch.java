@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   another block at a height both have built on                the chain has split
  * </pre>
  */
-final class TipWatch implements ForkWatch {
+final class TipWatch {
     /** Blocks that a pool is ahead before anybody is told: two in a row may come at once. */
     static final int BEHIND_BLOCKS = 3;
 
@@ -113,8 +113,14 @@ final class TipWatch implements ForkWatch {
         }
     }
 
-    @Override
-    public synchronized void onBranch(MemberKey member, List<Hash256> newestFirst, boolean apart, boolean worked) {
+    /**
+     * Where a member's chain leaves ours.
+     *
+     * @param newestFirst the member's branch; the last is the first block that we do not have in common
+     * @param apart our chain has other blocks in their place
+     * @param worked somebody has worked for them
+     */
+    synchronized void onBranch(MemberKey member, List<Hash256> newestFirst, boolean apart, boolean worked) {
         Branch branch = members.get(member);
         if (branch == null || !Objects.equals(newestFirst.get(0), branch.blocks.get(branch.height()))) {
             return; // it has gone on

@@ -100,9 +100,7 @@ class MemberMessagesTest {
                 scope,
                 new Host(),
                 new MinerAddresses(() -> List.of(DOOR), 10),
-                new TipProofs(
-                        new ScriptedNodes().context(Network.BITCOIN_REGTEST, Runnable::run, () -> 0),
-                        new TipWatch(() -> 0, true, true)));
+                new TipProofs(new ScriptedNodes().context(Network.BITCOIN_REGTEST, Runnable::run, () -> 0)));
         submission.onOpen(link);
         submission.tick();
         assertThat(offered).hasSize(1);

@@ -30,11 +30,11 @@ class ScriptedNodes implements OwnNodes {
 
     /** With these nodes; nobody hears of forks. */
     FetchContext context(Network network, Executor own, LongSupplier clock) {
-        return context(network, own, clock, (member, blocks, apart, worked) -> {});
+        return context(network, own, clock, new TipWatch(clock, true, true));
     }
 
-    FetchContext context(Network network, Executor own, LongSupplier clock, ForkWatch forks) {
-        return new FetchContext(this, own, clock, new ProofCheck(network), new KnownHeaders(), forks);
+    FetchContext context(Network network, Executor own, LongSupplier clock, TipWatch tips) {
+        return new FetchContext(this, own, clock, new ProofCheck(network), new KnownHeaders(), tips);
     }
 
     @Override

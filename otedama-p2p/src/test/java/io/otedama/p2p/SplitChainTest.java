@@ -105,7 +105,7 @@ class SplitChainTest {
         private final Branches nodes = new Branches();
         private final TipWatch watch = new TipWatch(() -> nowNs, true, true);
         private final FetchContext with = nodes.context(Network.BITCOIN, mail::add, () -> nowNs, watch);
-        private final TipProofs proofs = new TipProofs(with, watch);
+        private final TipProofs proofs = new TipProofs(with);
         private final BlockExchange exchange = new BlockExchange(with, true);
         private final Wire wire;
         private Hash256 told = ORIGIN;

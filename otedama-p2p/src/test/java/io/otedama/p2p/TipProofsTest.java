@@ -62,7 +62,7 @@ class TipProofsTest {
     }
 
     private TipProofs proofs(Network network) {
-        return new TipProofs(new Nodes().context(network, Runnable::run, () -> nowNs), watch);
+        return new TipProofs(new Nodes().context(network, Runnable::run, () -> nowNs, watch));
     }
 
     /** With as many blocks behind the last one; branches of different times differ. */
