@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** A map of at most so many entries: a further one drives out the oldest. One thread. */
 public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
@@ -47,6 +48,15 @@ public final class RecentMap<K, V> extends LinkedHashMap<K, V> {
                 next.remove();
                 surplus--;
             }
+        }
+    }
+
+    /** Removes the oldest until the rest takes at most so many bytes; the newest stays in any case. */
+    public static <T> void trimBytes(Collection<T> oldestFirst, ToLongFunction<T> size, long most) {
+        long bytes = oldestFirst.stream().mapToLong(size).sum();
+        for (Iterator<T> next = oldestFirst.iterator(); bytes > most && oldestFirst.size() > 1; ) {
+            bytes -= size.applyAsLong(next.next());
+            next.remove();
         }
     }
 

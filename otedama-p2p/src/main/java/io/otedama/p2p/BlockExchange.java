@@ -28,8 +28,7 @@ import io.otedama.spi.SubmitResult;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,6 +60,10 @@ final class BlockExchange {
     /** Half a megabyte of transactions takes four seconds over a line of a megabit; the whole block would come behind them. */
     static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** Blocks that are kept, and what they may take; the newest stays in any case. */
+    private static final int MAX_SHELF_BLOCKS = 64;
+
+    private static final long MAX_SHELF_BYTES = 64L * 1024 * 1024;
     private static final int BLOCKS_PER_SECOND = 4;
     private static final int MAX_UNDELIVERED = 16;
 
@@ -75,11 +78,13 @@ final class BlockExchange {
     private final BlockFetch fetch;
     private final boolean relays;
     private final KnownTransactions known = new KnownTransactions();
-    private final RecentBlocks shelf = new RecentBlocks();
+
+    /** The latest blocks, to answer questions about them. */
+    private final Map<Hash256, FoundBlock> shelf = RecentMap.byAge(MAX_SHELF_BLOCKS);
     /** Blocks of this pool that no member has taken yet: whoever links hears of them. */
     private final Map<Hash256, CompactBlock> undelivered = RecentMap.byAge(MAX_UNDELIVERED);
 
-    private final Map<Link, TokenBucket> questions = new LinkedHashMap<>();
+    private final Set<Link> links = new LinkedHashSet<>();
 
     /** Of each member, whatever links it has had. */
     private final Map<MemberKey, TokenBucket> budgets = new HashMap<>();
@@ -118,10 +123,7 @@ final class BlockExchange {
     }
 
     void onOpen(Link link) {
-        questions.put(
-                link,
-                budgets.computeIfAbsent(
-                        link.member(), key -> new TokenBucket(BURST_BLOCKS, BLOCKS_PER_SECOND, clock.getAsLong())));
+        links.add(link);
         fetch.onOpen(link);
         if (tip != null) {
             link.send(tip);
@@ -160,7 +162,7 @@ final class BlockExchange {
     }
 
     void onClosed(Link link) {
-        questions.remove(link);
+        links.remove(link);
         List<Hash256> lost = new ArrayList<>();
         fetch.catchupWith(link).ifPresent(catchup -> lost.add(catchup.goal()));
         fetch.onClosed(link);
@@ -186,7 +188,7 @@ final class BlockExchange {
         if (!now.equals(tip)) {
             tip = now;
             fetch.onOwnTip();
-            questions.keySet().forEach(link -> link.send(now));
+            links.forEach(link -> link.send(now));
         }
     }
 
@@ -196,11 +198,11 @@ final class BlockExchange {
             return;
         }
         seen.add(block.hash());
-        shelf.add(block);
         CompactBlock compact = CompactBlock.of(block);
         undelivered.put(block.hash(), compact);
-        questions.keySet().forEach(link -> link.send(compact));
+        links.forEach(link -> link.send(compact));
         others.spread(compact, null);
+        shelve(block);
     }
 
     void onCompact(Link from, CompactBlock compact) {
@@ -264,8 +266,8 @@ final class BlockExchange {
             LOG.info("block {} of pool {}: {} {}", block.hash(), pool, result.outcome(), result.reason());
             from.send(new Verdict(block.hash(), result));
             if (result.outcome() != SubmitResult.Outcome.REJECTED) {
-                shelf.add(block);
                 others.spread(CompactBlock.of(block), from.member());
+                shelve(block);
             }
         } else if (answer instanceof Answer.ParentMissing) {
             fetch.ask(from, block.hash());
@@ -309,8 +311,10 @@ final class BlockExchange {
     }
 
     private boolean mayAsk(Link from, int cost) {
-        TokenBucket allowed = questions.get(from);
-        return relays && allowed != null && allowed.tryTake(cost, clock.getAsLong());
+        long nowNs = clock.getAsLong();
+        TokenBucket budget =
+                budgets.computeIfAbsent(from.member(), key -> new TokenBucket(BURST_BLOCKS, BLOCKS_PER_SECOND, nowNs));
+        return relays && links.contains(from) && budget.tryTake(cost, nowNs);
     }
 
     void onHeaders(Link from, HeaderMessage message) {
@@ -357,30 +361,9 @@ final class BlockExchange {
         fetch.tick();
     }
 
-    /** The latest blocks, to answer questions about them. One thread. */
-    private static final class RecentBlocks {
-        /** Blocks that are kept, and what they may take; the newest stays in any case. */
-        static final int MAX_BLOCKS = 64;
-
-        static final long MAX_BYTES = 64L * 1024 * 1024;
-
-        private final Map<Hash256, FoundBlock> blocks = new LinkedHashMap<>();
-        private long bytes;
-
-        void add(FoundBlock block) {
-            if (blocks.put(block.hash(), block) == null) {
-                bytes += block.sizeBytes();
-            }
-            Iterator<FoundBlock> oldest = blocks.values().iterator();
-            while (blocks.size() > 1 && (blocks.size() > MAX_BLOCKS || bytes > MAX_BYTES)) {
-                bytes -= oldest.next().sizeBytes();
-                oldest.remove();
-            }
-        }
-
-        @Nullable
-        FoundBlock get(Hash256 hash) {
-            return blocks.get(hash);
-        }
+    /** After it has gone out: to add up the sizes takes a moment. */
+    private void shelve(FoundBlock block) {
+        shelf.put(block.hash(), block);
+        RecentMap.trimBytes(shelf.values(), FoundBlock::sizeBytes, MAX_SHELF_BYTES);
     }
 }

@@ -5,7 +5,7 @@
  *   Federation.builder() -&gt; Federation, a BlockRelay of the pool          link   connections, keys
  *     WorkQueue: its one thread, for BlockExchange and all that it has     wire   messages as bytes
  *
- *   found block    -&gt; BlockExchange -&gt; all members, and a RecentBlocks for their questions
+ *   found block    -&gt; BlockExchange -&gt; all members, and onto a shelf for their questions
  *   member's block -&gt; BlockExchange: ProofCheck, then CompactBlockRebuild from KnownTransactions
  *                  -&gt; OwnNodes, that is OwnDaemons with an OwnDaemon for each -&gt; the core's NodeSubmitter -&gt; verdict
  *   merged chains  -&gt; a MergedExchange for each: the same BlockExchange with that chain's daemons

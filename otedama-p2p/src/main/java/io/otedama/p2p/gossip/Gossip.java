@@ -2,7 +2,6 @@ package io.otedama.p2p.gossip;
 
 import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
-import io.otedama.p2p.gossip.RecentMessages.Item;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.link.ProtocolContext;
@@ -49,6 +48,17 @@ public final class Gossip {
     /** Contents that are looked for at one time because the same pool was the first to announce them. */
     static final int MAX_SEARCHES_EACH = 64;
 
+    /** Contents that are kept at one time. */
+    static final int MAX_ITEMS = 256;
+
+    /** The same in bytes; the newest stays in any case. */
+    static final long MAX_BYTES = 16L * 1024 * 1024;
+
+    static final long KEPT_MS = 120_000;
+
+    /** A pool that asks for the same again and again gets it so often: messages can be lost. */
+    private static final int MAX_GIVEN = 3;
+
     /** Of one content; one after the other is asked. */
     private static final int MAX_ANNOUNCERS = 8;
 
@@ -61,9 +71,9 @@ public final class Gossip {
     private final ProtocolContext world;
     private final Map<MemberKey, Neighbour> neighbours = new LinkedHashMap<>();
     private final Set<Hash256> seen = RecentMap.set(MAX_SEEN);
-    private final RecentMessages kept = new RecentMessages();
+    private final Map<Hash256, Item> kept = RecentMap.byAge(MAX_ITEMS);
     private final Map<Hash256, Search> searches = new HashMap<>();
-    private boolean rounds;
+    private long round;
 
     public Gossip(ProtocolContext world) {
         this.world = world;
@@ -78,6 +88,14 @@ public final class Gossip {
             this.contact = contact;
         }
     }
+
+    /**
+     * A content that is kept for those that ask.
+     *
+     * @param lastRound in which it is announced once more
+     * @param given how often to whom
+     */
+    private record Item(LinkMessage content, int size, long sinceMs, long lastRound, Map<MemberKey, Integer> given) {}
 
     /** A content that pools have announced and none has given yet. */
     private static final class Search {
@@ -98,7 +116,7 @@ public final class Gossip {
         if (neighbours.size() < MAX_CONTACTS) {
             neighbours.put(pool.key(), new Neighbour(pool));
             if (!kept.isEmpty()) {
-                world.send(pool, new Have(kept.ids()));
+                world.send(pool, new Have(List.copyOf(kept.keySet())));
             }
         }
     }
@@ -137,10 +155,8 @@ public final class Gossip {
             return;
         }
         keep(id, content, size);
-        List<Neighbour> others = new ArrayList<>(neighbours.values());
-        others.removeIf(other -> other.contact.key().equals(from));
+        List<Neighbour> others = shuffledBut(from);
         int pushes = others.size() <= PUSHED_TO_ALL ? others.size() : PUSHES;
-        shuffle(others);
         for (int i = 0; i < others.size(); i++) {
             world.send(others.get(i).contact, i < pushes ? content : new Have(List.of(id)));
         }
@@ -155,26 +171,32 @@ public final class Gossip {
 
     private void keep(Hash256 id, LinkMessage content, int size) {
         drop(id);
-        kept.add(id, content, size, world.nowMs(), ROUNDS);
-        if (!rounds) {
-            rounds = true;
+        if (kept.isEmpty()) {
             world.after(ROUND_MS, this::round);
         }
+        kept.put(id, new Item(content, size, world.nowMs(), round + ROUNDS, new HashMap<>()));
+        RecentMap.trimBytes(kept.values(), Item::size, MAX_BYTES);
     }
 
-    private void shuffle(List<?> list) {
-        Collections.shuffle(list, new Random(world.random().nextLong()));
+    private List<Neighbour> shuffledBut(@Nullable MemberKey left) {
+        List<Neighbour> others = new ArrayList<>(neighbours.values());
+        others.removeIf(other -> other.contact.key().equals(left));
+        Collections.shuffle(others, new Random(world.random().nextLong()));
+        return others;
     }
 
+    /** Forgets what is old, and announces what is new once more; comes back as long as something is kept. */
     private void round() {
-        List<Hash256> again = kept.nextRound(world.nowMs());
+        round++;
+        kept.values().removeIf(item -> world.nowMs() - item.sinceMs() >= KEPT_MS);
+        List<Hash256> again = kept.entrySet().stream()
+                .filter(entry -> round <= entry.getValue().lastRound())
+                .map(Map.Entry::getKey)
+                .toList();
         if (!again.isEmpty()) {
-            List<Neighbour> others = new ArrayList<>(neighbours.values());
-            shuffle(others);
-            others.stream().limit(ANNOUNCED_TO).forEach(other -> world.send(other.contact, new Have(again)));
+            shuffledBut(null).stream().limit(ANNOUNCED_TO).forEach(other -> world.send(other.contact, new Have(again)));
         }
-        rounds = !kept.isEmpty();
-        if (rounds) {
+        if (!kept.isEmpty()) {
             world.after(ROUND_MS, this::round);
         }
     }
@@ -243,13 +265,13 @@ public final class Gossip {
 
     private void onWant(Neighbour from, Hash256 id) {
         Item item = kept.get(id);
-        if (item != null && item.mayGiveTo(from.contact.key())) {
-            world.send(from.contact, item.content);
+        if (item != null && item.given().merge(from.contact.key(), 1, Integer::sum) <= MAX_GIVEN) {
+            world.send(from.contact, item.content());
         }
     }
 
     /** Everything that is remembered, for tests that it is bounded. */
     int remembered() {
-        return neighbours.size() + seen.size() + kept.ids().size() + searches.size();
+        return neighbours.size() + seen.size() + kept.size() + searches.size();
     }
 }

@@ -118,9 +118,9 @@ class GossipTest {
             for (int i = 0; i < 10_000; i++) {
                 rig.gossip.spread(id(i), new Ping(i), 100_000, null);
             }
-            long kept = RecentMessages.MAX_BYTES / 100_000;
+            long kept = Gossip.MAX_BYTES / 100_000;
             assertThat(rig.gossip.remembered()).isEqualTo((int) (2 + Gossip.MAX_SEEN + kept));
-            rig.world.run(2 * RecentMessages.KEPT_MS);
+            rig.world.run(2 * Gossip.KEPT_MS);
             assertThat(rig.gossip.remembered()).isEqualTo(2 + Gossip.MAX_SEEN);
         });
     }
