@@ -3,6 +3,7 @@ package io.otedama.p2p;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.internal.RecentMap;
@@ -21,12 +22,15 @@ import io.otedama.p2p.wire.LinkMessage.Transactions;
 import io.otedama.p2p.wire.LinkMessage.Verdict;
 import io.otedama.p2p.wire.LinkMessage.WholeBlock;
 import io.otedama.p2p.wire.MessageCodec;
+import io.otedama.p2p.wire.ShortIds;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.TokenBucket;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.SubmitResult;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,6 +38,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +71,7 @@ final class BlockExchange {
     private static final long MAX_SHELF_BYTES = 64L * 1024 * 1024;
     private static final int BLOCKS_PER_SECOND = 4;
     private static final int MAX_UNDELIVERED = 16;
+    private static final int MAX_TEMPLATES = 4;
 
     /** A message of headers, in blocks: our node is asked for each. */
     private static final int HEADERS_COST = 4;
@@ -77,7 +83,9 @@ final class BlockExchange {
     private final ProofCheck proof;
     private final BlockFetch fetch;
     private final boolean relays;
-    private final KnownTransactions known = new KnownTransactions();
+
+    /** The pool's latest, for their transactions, which share their bytes with the jobs. */
+    private final Deque<BlockTemplate> templates = new ArrayDeque<>();
 
     /** The latest blocks, to answer questions about them. */
     private final Map<Hash256, FoundBlock> shelf = RecentMap.byAge(MAX_SHELF_BLOCKS);
@@ -167,14 +175,20 @@ final class BlockExchange {
         fetch.catchupWith(link).ifPresent(catchup -> lost.add(catchup.goal()));
         fetch.onClosed(link);
         rebuilds.values().stream()
-                .filter(rebuild -> rebuild.from() == link)
+                .filter(rebuild -> rebuild.from().equals(link))
                 .forEach(rebuild -> lost.add(rebuild.hash()));
         lost.forEach(rebuilds::remove);
         lost.forEach(seen::remove); // they may be offered again
     }
 
     void onTemplate(BlockTemplate template) {
-        known.onTemplate(template);
+        if (!template.transactions().isEmpty()) { // else it would take the place of one that has some
+            BlockTemplate before = templates.peekFirst();
+            templates.addFirst(before == null ? template : template.sharingTransactionsOf(before));
+            if (templates.size() > MAX_TEMPLATES) {
+                templates.removeLast();
+            }
+        }
         onWork(template.target(), new Tip(template.height() - 1, template.previousBlock()));
     }
 
@@ -227,7 +241,7 @@ final class BlockExchange {
         }
         seen.add(hash);
         CompactBlockRebuild rebuild =
-                new CompactBlockRebuild(from, compact, hash, known.find(hash, compact.shortIds()), clock.getAsLong());
+                new CompactBlockRebuild(from, compact, hash, known(hash, compact.shortIds()), clock.getAsLong());
         int[] missing = rebuild.missing();
         if (missing.length == 0) {
             finish(rebuild);
@@ -239,9 +253,34 @@ final class BlockExchange {
         }
     }
 
+    /**
+     * The transactions of a compact block, in its order; null where one is not known. The newest template mostly has them all, so the others are
+     * looked at for the rest only: a block waits for this.
+     */
+    private @Nullable TemplateTransaction[] known(Hash256 block, byte[] shortIds) {
+        TemplateTransaction[] found = new TemplateTransaction[shortIds.length / ShortIds.BYTES];
+        Map<Long, Integer> missing = new HashMap<>(found.length * 2);
+        for (int i = 0; i < found.length; i++) {
+            missing.put(ShortIds.read(shortIds, i * ShortIds.BYTES), i);
+        }
+        ShortIds ids = new ShortIds(block);
+        for (BlockTemplate template : templates) {
+            if (missing.isEmpty()) {
+                break;
+            }
+            for (TemplateTransaction transaction : template.transactions()) {
+                Integer place = missing.remove(ids.of(transaction.wtxid()));
+                if (place != null) {
+                    found[place] = transaction;
+                }
+            }
+        }
+        return found;
+    }
+
     void onTransactions(Link from, Transactions answer) {
         CompactBlockRebuild rebuild = rebuilds.get(answer.block());
-        if (rebuild != null && rebuild.from() == from) {
+        if (rebuild != null && rebuild.from().equals(from)) {
             rebuilds.remove(answer.block());
             rebuild.fill(answer.transactions());
             finish(rebuild);
@@ -365,5 +404,57 @@ final class BlockExchange {
     private void shelve(FoundBlock block) {
         shelf.put(block.hash(), block);
         RecentMap.trimBytes(shelf.values(), FoundBlock::sizeBytes, MAX_SHELF_BYTES);
+    }
+
+    /**
+     * A compact block on its way to a whole one. One thread.
+     *
+     * @param transactions in the block's order, null where one is missing; filled up here
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record CompactBlockRebuild(
+            Link from,
+            CompactBlock compact,
+            Hash256 hash,
+            @Nullable TemplateTransaction[] transactions,
+            long askedAtNs) {
+
+        /** Places of transactions that this pool does not know. */
+        int[] missing() {
+            return IntStream.range(0, transactions.length)
+                    .filter(i -> transactions[i] == null)
+                    .toArray();
+        }
+
+        /** Takes what was asked for, in that order. */
+        void fill(List<Transactions.Raw> answer) {
+            int[] places = missing();
+            for (int i = 0; i < Math.min(places.length, answer.size()); i++) {
+                Transactions.Raw raw = answer.get(i);
+                transactions[places[i]] = new TemplateTransaction(raw.data(), raw.txid(), Sha256d.of(raw.data()), 0, 0);
+            }
+        }
+
+        /** The block, or null when something is missing or is not what the header commits to. */
+        @Nullable
+        FoundBlock block() {
+
+            List<TemplateTransaction> all = new ArrayList<>();
+            for (TemplateTransaction transaction : transactions) {
+                if (transaction == null) {
+                    return null;
+                }
+                all.add(transaction);
+            }
+            FoundBlock block = new FoundBlock(
+                    compact.height(),
+                    hash,
+                    compact.header(),
+                    compact.coinbase(),
+                    compact.witness(),
+                    all,
+                    compact.mweb());
+            return block.isWhole() ? block : null;
+        }
     }
 }

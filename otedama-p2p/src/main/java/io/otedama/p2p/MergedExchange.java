@@ -13,8 +13,6 @@ import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.MergedNode;
 import io.otedama.spi.MergedWork;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
@@ -26,7 +24,6 @@ final class MergedExchange implements AutoCloseable {
     private final FetchContext with;
     private final OwnDaemons submission;
     private final BlockExchange blocks;
-    private final Map<Link, Link> links = new HashMap<>();
 
     /**
      * @param own the thread
@@ -40,7 +37,7 @@ final class MergedExchange implements AutoCloseable {
         this.blocks = new BlockExchange(with, true);
     }
 
-    /** A link as the exchange of one chain sees it. */
+    /** A link as the exchange of one chain sees it; two of the same link are equal. */
     private record ChainLink(Link link, Hash256 chain) implements Link {
         @Override
         public MemberKey member() {
@@ -65,23 +62,17 @@ final class MergedExchange implements AutoCloseable {
 
     void onOpen(Link link) {
         if (link.readsMerged()) {
-            Link its = new ChainLink(link, chain);
-            links.put(link, its);
-            blocks.onOpen(its);
+            blocks.onOpen(new ChainLink(link, chain));
         }
     }
 
     void onClosed(Link link) {
-        Link its = links.remove(link);
-        if (its != null) {
-            blocks.onClosed(its);
-        }
+        blocks.onClosed(new ChainLink(link, chain));
     }
 
     void onMessage(Link from, Merged message) {
-        Link its = links.get(from);
-        if (its != null && message.chain().equals(chain)) {
-            blocks.onMessage(its, message.message());
+        if (from.readsMerged() && message.chain().equals(chain)) {
+            blocks.onMessage(new ChainLink(from, chain), message.message());
         }
     }
 

@@ -6,7 +6,7 @@
  *     WorkQueue: its one thread, for BlockExchange and all that it has     wire   messages as bytes
  *
  *   found block    -&gt; BlockExchange -&gt; all members, and onto a shelf for their questions
- *   member's block -&gt; BlockExchange: ProofCheck, then CompactBlockRebuild from KnownTransactions
+ *   member's block -&gt; BlockExchange: ProofCheck, then CompactBlockRebuild from the latest templates
  *                  -&gt; OwnNodes, that is OwnDaemons with an OwnDaemon for each -&gt; the core's NodeSubmitter -&gt; verdict
  *   merged chains  -&gt; a MergedExchange for each: the same BlockExchange with that chain's daemons
  *   offers to miners, members' good blocks -&gt; MemberMessages: service, gossip
