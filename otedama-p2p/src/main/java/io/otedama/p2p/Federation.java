@@ -12,6 +12,8 @@ import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
 import io.otedama.p2p.link.MemberCall;
 import io.otedama.p2p.link.TlsIdentity;
+import io.otedama.p2p.service.OfferBook;
+import io.otedama.p2p.service.OwnOffer;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.Merged;
 import io.otedama.p2p.wire.LinkMessage.Tip;
@@ -34,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +78,8 @@ public final class Federation implements BlockRelay {
     record Settings(
             @Nullable InetSocketAddress listen,
             String name,
-            MinerAddresses doors,
+            Supplier<List<String>> doors,
+            int capacity,
             boolean relay,
             boolean watch,
             boolean lookUp) {}
@@ -179,6 +183,10 @@ public final class Federation implements BlockRelay {
         }
     }
 
+    private void ifAttached(Consumer<Attachment> step) {
+        Optional.ofNullable(attached).ifPresent(step);
+    }
+
     /** A step of the exchange of each chain that is mined along; the federation's own thread. */
     private void along(Consumer<MergedExchange> step) {
         merged.values().forEach(chain -> WorkQueue.run(() -> step.accept(chain)));
@@ -193,24 +201,18 @@ public final class Federation implements BlockRelay {
 
     @Override
     public void onDraining() {
-        Attachment pool = attached;
-        if (pool != null) {
-            work.execute(pool.others::drain);
-        }
+        ifAttached(pool -> work.execute(pool.others::drain));
     }
 
     @Override
     public List<BackupPool> backupPools() {
         Attachment pool = attached;
-        return pool == null ? List.of() : pool.others.backupPools();
+        return pool == null ? List.of() : pool.offers.pools();
     }
 
     @Override
     public void onFound(FoundBlock block) {
-        Attachment pool = attached;
-        if (pool != null) {
-            work.executeFirst(() -> pool.blocks.onFound(block));
-        }
+        ifAttached(pool -> work.executeFirst(() -> pool.blocks.onFound(block)));
     }
 
     @Override
@@ -225,12 +227,11 @@ public final class Federation implements BlockRelay {
 
     @Override
     public void onTemplate(BlockTemplate template) {
-        Attachment pool = attached;
-        if (pool != null) {
+        ifAttached(pool -> {
             pool.tips.onOwnTip(new Tip(template.height() - 1, template.previousBlock()));
             work.execute(() -> pool.blocks.onTemplate(template));
             work.execute(() -> pool.others.onTemplate(template));
-        }
+        });
     }
 
     /**
@@ -240,13 +241,8 @@ public final class Federation implements BlockRelay {
      * @throws io.otedama.error.ConfigurationException with every mistake; then all stays as it is
      */
     public void members(List<String> now) {
-        FederationBuilder list = new FederationBuilder();
-        now.forEach(list::member);
-        members = list.membersBeside(identity.key());
-        Attachment pool = attached;
-        if (pool != null) {
-            pool.links.members(members);
-        }
+        members = FederationBuilder.membersBeside(identity.key(), now);
+        ifAttached(pool -> pool.links.members(members));
         LOG.info("federation: {} members now", members.size());
     }
 
@@ -271,14 +267,9 @@ public final class Federation implements BlockRelay {
         if (finder != null) {
             finder.close();
         }
-        Attachment pool = attached;
-        if (pool != null) {
-            pool.links.close();
-        }
+        ifAttached(pool -> pool.links.close());
         work.close();
-        if (pool != null) {
-            pool.daemons.close();
-        }
+        ifAttached(pool -> pool.daemons.close());
         merged.values().forEach(MergedExchange::close);
     }
 
@@ -291,6 +282,7 @@ public final class Federation implements BlockRelay {
         private final TipWatch tips;
         private final BlockExchange blocks;
         private final Links links;
+        private final OfferBook offers;
         private final MemberMessages others;
 
         Attachment(CoinNode node, Network network) {
@@ -299,14 +291,11 @@ public final class Federation implements BlockRelay {
             tips = with.tips();
             blocks = new BlockExchange(with, settings.relay);
             links = new Links(identity, members, new Greeting(network, settings.name, software()), this);
-            others = new MemberMessages(
-                    new LiveProtocolContext(links, work),
-                    identity,
-                    links.keys(),
-                    ServiceOffer.scope(network.genesis(), settings.name),
-                    host,
-                    settings.doors,
-                    new TipProofs(with));
+            Hash256 scope = ServiceOffer.scope(network.genesis(), settings.name);
+            offers = new OfferBook(links.keys(), scope, System::currentTimeMillis);
+            OwnOffer own =
+                    new OwnOffer(identity, scope, host, settings.doors, settings.capacity, System::currentTimeMillis);
+            others = new MemberMessages(links.context(work), offers, own, new TipProofs(with));
             blocks.spreadBy(others);
         }
 

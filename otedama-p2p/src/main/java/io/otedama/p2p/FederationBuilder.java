@@ -30,7 +30,8 @@ public final class FederationBuilder {
     private @Nullable Path keyFile;
     private @Nullable InetSocketAddress listen;
     private String name = "";
-    private MinerAddresses doors = MinerAddresses.NONE;
+    private Supplier<List<String>> doors = List::of;
+    private int capacity = 1;
     private boolean relay = true;
     private boolean watch = true;
     private boolean lookUp = true;
@@ -91,14 +92,15 @@ public final class FederationBuilder {
      * @param capacity connections that the pool can take
      */
     public FederationBuilder miners(Supplier<List<String>> addresses, int capacity) {
-        doors = new MinerAddresses(addresses, capacity);
+        doors = addresses;
+        this.capacity = capacity;
         return this;
     }
 
     /** Every mistake but those of the key's file, which is not touched. */
     public List<ConfigProblem> problems() {
         ConfigChecks checks = new ConfigChecks("federation.");
-        parseMembers(checks);
+        parse(members, checks);
         int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
         String remedy = "Use at most " + MAX_NAME_BYTES + ", the same in all pools";
         checks.require(nameBytes <= MAX_NAME_BYTES, "name", "has " + nameBytes + " bytes", remedy);
@@ -122,19 +124,19 @@ public final class FederationBuilder {
         if (identity == null || !problems.isEmpty()) {
             throw new ConfigurationException(problems);
         }
-        Federation.Settings settings = new Federation.Settings(listen, name, doors, relay, watch, lookUp);
-        return new Federation(identity, membersBeside(identity.key()), settings);
+        Federation.Settings settings = new Federation.Settings(listen, name, doors, capacity, relay, watch, lookUp);
+        return new Federation(identity, membersBeside(identity.key(), members), settings);
     }
 
     /** Without this pool itself, which may stand in a list that all share. */
-    List<Member> membersBeside(MemberKey own) {
+    static List<Member> membersBeside(MemberKey own, List<String> members) {
         ConfigChecks checks = new ConfigChecks("federation.");
-        List<Member> parsed = parseMembers(checks);
+        List<Member> parsed = parse(members, checks);
         checks.throwIfAny();
         return parsed.stream().filter(member -> !member.key().equals(own)).toList();
     }
 
-    private List<Member> parseMembers(ConfigChecks checks) {
+    private static List<Member> parse(List<String> members, ConfigChecks checks) {
         List<Member> parsed = new ArrayList<>();
         Set<MemberKey> keys = new HashSet<>();
         for (String member : members) {

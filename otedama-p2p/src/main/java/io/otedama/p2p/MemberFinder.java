@@ -48,7 +48,7 @@ final class MemberFinder {
     private MemberFinder(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
         this.links = links;
         this.work = work;
-        this.world = new LiveProtocolContext(links, work);
+        this.world = links.context(work);
         this.members = members;
         this.book = identity.file()
                 .map(file -> new AddressBook(file.resolveSibling(AddressBook.FILE)))

@@ -8,7 +8,6 @@ import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.link.ProtocolContext;
-import io.otedama.p2p.link.Signer;
 import io.otedama.p2p.service.OfferBook;
 import io.otedama.p2p.service.OfferBook.Judgement;
 import io.otedama.p2p.service.OwnOffer;
@@ -18,14 +17,8 @@ import io.otedama.p2p.wire.GossipMessage.TipProof;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LinkMessage.CompactBlock;
 import io.otedama.p2p.wire.LinkMessage.Tip;
-import io.otedama.p2p.wire.ServiceOffer;
 import io.otedama.p2p.wire.SignedRecord;
 import io.otedama.security.RepeatLog;
-import io.otedama.spi.BackupPool;
-import io.otedama.spi.RelayHost;
-import java.util.List;
-import java.util.Set;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -42,27 +35,11 @@ final class MemberMessages implements BlockExchange.Spreading {
     private final TipProofs proofs;
     private final RepeatLog log = new RepeatLog(LoggerFactory.getLogger(MemberMessages.class));
 
-    /**
-     * @param scope see {@link ServiceOffer#scope}
-     */
-    MemberMessages(
-            ProtocolContext world,
-            Signer signer,
-            Set<MemberKey> members,
-            Hash256 scope,
-            RelayHost pool,
-            MinerAddresses doors,
-            TipProofs proofs) {
-        LongSupplier clock = System::currentTimeMillis;
+    MemberMessages(ProtocolContext world, OfferBook offers, OwnOffer own, TipProofs proofs) {
         this.gossip = new Gossip(world);
-        this.offers = new OfferBook(members, scope, clock);
-        this.own = new OwnOffer(signer, scope, pool, doors.addresses(), doors.capacity(), clock);
+        this.offers = offers;
+        this.own = own;
         this.proofs = proofs;
-    }
-
-    /** Any thread. */
-    List<BackupPool> backupPools() {
-        return offers.pools();
     }
 
     void onTemplate(BlockTemplate template) {

@@ -9,6 +9,8 @@ import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
 import io.otedama.p2p.link.ProtocolContext;
 import io.otedama.p2p.link.TlsIdentity;
+import io.otedama.p2p.service.OfferBook;
+import io.otedama.p2p.service.OwnOffer;
 import io.otedama.p2p.wire.GossipMessage.News;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.ServiceOffer;
@@ -95,11 +97,8 @@ class MemberMessagesTest {
         Hash256 scope = ServiceOffer.scope(Network.BITCOIN_REGTEST.genesis(), "");
         MemberMessages submission = new MemberMessages(
                 world,
-                identity,
-                Set.of(other),
-                scope,
-                new Host(),
-                new MinerAddresses(() -> List.of(DOOR), 10),
+                new OfferBook(Set.of(other), scope, System::currentTimeMillis),
+                new OwnOffer(identity, scope, new Host(), () -> List.of(DOOR), 10, System::currentTimeMillis),
                 new TipProofs(new ScriptedNodes().context(Network.BITCOIN_REGTEST, Runnable::run, () -> 0)));
         submission.onOpen(link);
         submission.tick();

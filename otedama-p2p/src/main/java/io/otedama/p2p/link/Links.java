@@ -15,21 +15,26 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.RecentMap;
+import io.otedama.p2p.wire.LinkMessage;
+import io.otedama.p2p.wire.LookupMessage;
 import io.otedama.security.RepeatLog;
 import io.otedama.security.TokenBucket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -165,6 +170,41 @@ public final class Links implements AutoCloseable {
         if (!closed) {
             var unused = loops.schedule(task, delayMs, TimeUnit.MILLISECONDS);
         }
+    }
+
+    /**
+     * The real world for protocols.
+     *
+     * @param work the thread that they live on
+     */
+    public ProtocolContext context(Executor work) {
+        RandomGenerator random = new SecureRandom();
+        return new ProtocolContext() {
+            @Override
+            public long nowMs() {
+                return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+            }
+
+            @Override
+            public RandomGenerator random() {
+                return random;
+            }
+
+            @Override
+            public void after(long delayMs, Runnable task) {
+                schedule(() -> work.execute(task), delayMs);
+            }
+
+            @Override
+            public void send(Contact to, LinkMessage message) {
+                Link link = open.get(to.key());
+                if (link != null) {
+                    link.send(message);
+                } else if (message instanceof LookupMessage lookup) {
+                    strangers.send(to, lookup);
+                }
+            }
+        };
     }
 
     /** Whom this pool may link with from now on. */
