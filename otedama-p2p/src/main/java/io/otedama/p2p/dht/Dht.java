@@ -12,6 +12,7 @@ import io.otedama.p2p.wire.SignedRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,18 +41,7 @@ public final class Dht {
     private static final long FIRST_RETRY_MS = 10_000;
     private static final long SETTLE_MS = 500;
 
-    private static final class Search {
-        private final Lookup lookup;
-        private final @Nullable MemberKey wanted;
-        private final Consumer<LookupResult> then;
-        private boolean over;
-
-        private Search(Lookup lookup, @Nullable MemberKey wanted, Consumer<LookupResult> then) {
-            this.lookup = lookup;
-            this.wanted = wanted;
-            this.then = then;
-        }
-    }
+    private record Search(Lookup lookup, @Nullable MemberKey wanted, Consumer<LookupResult> then) {}
 
     /**
      * A question under way; without a search it only asks whether somebody is there.
@@ -66,7 +56,10 @@ public final class Dht {
     private final Addresses addresses;
     private final Map<MemberKey, Contact> members = new LinkedHashMap<>();
     private final Map<Long, Question> questions = new HashMap<>();
-    private int searches;
+
+    /** Those that are not over. */
+    private final Set<Search> searches = new HashSet<>();
+
     private int refreshed;
     private boolean announcing;
     private long announcedMs = Long.MIN_VALUE;
@@ -114,12 +107,12 @@ public final class Dht {
     }
 
     private void search(NodeId target, @Nullable MemberKey wanted, Consumer<LookupResult> then) {
-        if (searches >= MAX_SEARCHES) {
+        if (searches.size() >= MAX_SEARCHES) {
             then.accept(new LookupResult(null, 0, 0));
             return;
         }
-        searches++;
         Search search = new Search(new Lookup(target), wanted, then);
+        searches.add(search);
         go(search, search.lookup.begin(List.copyOf(members.values()), addresses.nearest(target)));
     }
 
@@ -134,8 +127,7 @@ public final class Dht {
     }
 
     private void end(Search search, LookupResult finding) {
-        search.over = true;
-        searches--;
+        searches.remove(search);
         search.then.accept(finding);
     }
 
@@ -165,7 +157,7 @@ public final class Dht {
         }
         addresses.table().silent(question.to().key(), world.nowMs());
         Search search = question.search();
-        if (search == null || question.candidate() == null || search.over) {
+        if (search == null || question.candidate() == null || !searches.contains(search)) {
             return;
         }
         if (question.last()) {
@@ -212,7 +204,7 @@ public final class Dht {
             }
         }
         Search search = question.search();
-        if (search == null || question.candidate() == null || search.over) {
+        if (search == null || question.candidate() == null || !searches.contains(search)) {
             return;
         }
         if (from.key().equals(search.wanted)) {

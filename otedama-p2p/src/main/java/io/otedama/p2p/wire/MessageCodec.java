@@ -28,6 +28,7 @@ import io.otedama.p2p.wire.LookupMessage.Found;
 import io.otedama.p2p.wire.LookupMessage.Visit;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -278,14 +279,9 @@ public final class MessageCodec {
     }
 
     private static int[] places(ByteBuf in) {
-        int count = in.readableBytes() / Integer.BYTES;
-        if (count > MAX_TRANSACTIONS || in.readableBytes() % Integer.BYTES != 0) {
-            throw new CorruptedFrameException(in.readableBytes() + " bytes of places");
-        }
-        int[] places = new int[count];
-        for (int i = 0; i < count; i++) {
-            places[i] = in.readInt();
-        }
+        byte[] rows = rows(in, Integer.BYTES, MAX_TRANSACTIONS);
+        int[] places = new int[rows.length / Integer.BYTES];
+        ByteBuffer.wrap(rows).asIntBuffer().get(places);
         return places;
     }
 
