@@ -62,7 +62,12 @@ final class ZmqBlockFeed {
         socket.setHandshakeIvl(HANDSHAKE_MS);
         socket.setIPv6(needsIPv6(address));
         socket.subscribe(TOPIC_BYTES);
-        socket.connect(address);
+        try {
+            socket.connect(address);
+        } catch (RuntimeException e) {
+            socket.close(); // a context has room for 1,024, and this is tried each second
+            throw e;
+        }
     }
 
     /** The library connects to one version alone, and daemons listen on version 4 where a name such as localhost has both. */

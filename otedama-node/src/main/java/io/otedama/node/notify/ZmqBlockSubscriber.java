@@ -80,6 +80,9 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
                 openedNs = System.nanoTime();
                 openMissing(context, poller, feeds);
             }
+            if (feeds.isEmpty()) {
+                Threads.sleep(POLL_MS); // a poller without sockets does not wait
+            }
             poller.poll(POLL_MS);
             for (ZmqBlockFeed feed : List.copyOf(feeds.values())) {
                 if (!receiveSafely(feed)) {

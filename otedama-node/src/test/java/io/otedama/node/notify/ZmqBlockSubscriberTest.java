@@ -1,6 +1,7 @@
 package io.otedama.node.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Hash256;
@@ -21,6 +22,7 @@ import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
 
 class ZmqBlockSubscriberTest {
+    private static final String UNUSABLE = "tcp://127.0.0.1:99999";
     private static final Hash256 A = Sha256d.of(new byte[] {1});
     private static final Hash256 B = Sha256d.of(new byte[] {2});
     private static final Hash256 NOISE = Sha256d.of(new byte[] {9});
@@ -136,9 +138,7 @@ class ZmqBlockSubscriberTest {
             String addressOfSix = six.getLastEndpoint();
             List<Throwable> told = new CopyOnWriteArrayList<>();
             ZmqBlockSubscriber several = new ZmqBlockSubscriber(
-                    List.of("tcp://127.0.0.1:99999", addressOfSix, address),
-                    hints::add,
-                    (where, error, fatal) -> told.add(error));
+                    List.of(UNUSABLE, addressOfSix, address), hints::add, (where, error, fatal) -> told.add(error));
             several.start();
             awaitSubscription();
             six.setReceiveTimeOut(40_000);
@@ -152,6 +152,29 @@ class ZmqBlockSubscriberTest {
             assertThat(hints).containsExactly(TipHint.ofTip(address, A), TipHint.ofTip(addressOfSix, B));
             assertThat(told).as("the unusable one, once").hasSize(1);
             several.close();
+        }
+    }
+
+    @Test
+    void whileNoAddressCanBeUsedTheThreadRests() {
+        try (ZmqBlockSubscriber lone =
+                new ZmqBlockSubscriber(List.of(UNUSABLE), hints::add, (where, error, fatal) -> {})) {
+            lone.start();
+
+            await().atMost(Duration.ofSeconds(20))
+                    .until(() -> Thread.getAllStackTraces().keySet().stream()
+                            .anyMatch(thread -> thread.getName().equals("otedama-node-zmq")
+                                    && thread.getState() == Thread.State.TIMED_WAITING));
+        }
+    }
+
+    @Test
+    void anAddressThatCannotBeUsedLeavesNoSocket() {
+        try (ZContext own = new ZContext(1)) {
+            assertThatThrownBy(() -> new ZmqBlockFeed(own, UNUSABLE, hints::add))
+                    .isInstanceOf(RuntimeException.class);
+
+            assertThat(own.getSockets()).isEmpty();
         }
     }
 
