@@ -2,12 +2,17 @@ package io.otedama.node.notify;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.error.ErrorHandler;
+import io.otedama.error.NodeException;
 import io.otedama.internal.LittleEndian;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,7 +22,7 @@ import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
 
 /**
- * The subscription to one node's {@code hashblock} topic: decodes messages, notices losses. Owned by the thread of
+ * The subscription to one node's {@code hashblock} topic: decodes messages, notices losses, and opens its socket again after a failure. Owned by the thread of
  * {@link ZmqBlockSubscriber}.
  *
  * <pre>
@@ -45,15 +50,60 @@ final class ZmqBlockFeed {
     private static final int HANDSHAKE_MS = 2_000;
 
     private final String address;
-    private final ZMQ.Socket socket;
+    private final ZContext context;
+    private final ZMQ.Poller poller;
     private final TipListener listener;
+    private final ErrorHandler errors;
     private final SequenceCheck sequence = new SequenceCheck();
+    private ZMQ.@Nullable Socket socket;
+    private long openAtNs = System.nanoTime();
+    private boolean failing;
     private boolean warned;
 
-    ZmqBlockFeed(ZContext context, String address, TipListener listener) {
+    /** @param poller which has the socket while it is open */
+    ZmqBlockFeed(ZContext context, ZMQ.Poller poller, String address, TipListener listener, ErrorHandler errors) {
+        this.context = context;
+        this.poller = poller;
         this.address = address;
         this.listener = listener;
-        this.socket = context.createSocket(SocketType.SUB);
+        this.errors = errors;
+    }
+
+    /** Opens the socket when that is due, and takes what waits. A failure is told once, until it could be opened again. */
+    void look() {
+        try {
+            if (socket != null) {
+                receiveAll(socket);
+            } else if (System.nanoTime() - openAtNs >= 0) {
+                socket = context.createSocket(SocketType.SUB);
+                poller.register(socket, ZMQ.Poller.POLLIN);
+                subscribe(socket);
+                failing = false;
+            }
+        } catch (RuntimeException e) {
+            closeAfter(e);
+        }
+    }
+
+    private void closeAfter(RuntimeException failure) {
+        if (socket != null) {
+            poller.unregister(socket);
+            socket.close();
+            socket = null;
+        }
+        openAtNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ZmqBlockSubscriber.RESTART_MS);
+        if (!failing) {
+            String problem = "no block notifications from " + address + ": " + failure.getMessage();
+            errors.onError(ZmqBlockSubscriber.THREAD, new NodeException(problem, failure), false);
+        }
+        failing = true;
+    }
+
+    boolean isOpen() {
+        return socket != null;
+    }
+
+    private void subscribe(ZMQ.Socket socket) {
         socket.setRcvHWM(MAX_WAITING);
         socket.setMaxMsgSize(MAX_MESSAGE_BYTES);
         socket.setReconnectIVL(RECONNECT_MS);
@@ -62,12 +112,7 @@ final class ZmqBlockFeed {
         socket.setHandshakeIvl(HANDSHAKE_MS);
         socket.setIPv6(needsIPv6(address));
         socket.subscribe(TOPIC_BYTES);
-        try {
-            socket.connect(address);
-        } catch (RuntimeException e) {
-            socket.close(); // a context has room for 1,024, and this is tried each second
-            throw e;
-        }
+        socket.connect(address);
     }
 
     /** The library connects to one version alone, and daemons listen on version 4 where a name such as localhost has both. */
@@ -80,59 +125,48 @@ final class ZmqBlockFeed {
         }
     }
 
-    String address() {
-        return address;
-    }
-
-    ZMQ.Socket socket() {
-        return socket;
-    }
-
     /** Takes every message that waits; of several only the newest matters. */
-    void receiveAll() {
+    private void receiveAll(ZMQ.Socket socket) {
         TipHint hint = null;
         for (byte[] frame = socket.recv(ZMQ.DONTWAIT); frame != null; frame = socket.recv(ZMQ.DONTWAIT)) {
-            TipHint next = decode(frame, rest());
-            hint = isResync(hint) && next != null ? TipHint.resync(address) : next == null ? hint : next;
+            TipHint next = decode(frame, rest(socket));
+            if (next != null && (hint == null || hint.tip() != null)) { // a loss is not hidden by what follows it
+                hint = next;
+            }
         }
         if (hint != null) {
             listener.onTipHint(hint);
         }
     }
 
-    private static boolean isResync(@Nullable TipHint hint) {
-        return hint != null && hint.tip() == null;
-    }
-
-    private byte[][] rest() {
-        byte[][] frames = new byte[2][];
-        int count = 0;
+    /** The frames behind the first; of a longer message just enough to see that it is. */
+    private static List<byte[]> rest(ZMQ.Socket socket) {
+        List<byte[]> frames = new ArrayList<>();
         while (socket.hasReceiveMore()) {
             byte[] frame = socket.recv();
-            if (count < frames.length) {
-                frames[count] = frame;
+            if (frames.size() <= 2) {
+                frames.add(frame);
             }
-            count++;
         }
-        return count == frames.length ? frames : new byte[0][];
+        return frames;
     }
 
-    private @Nullable TipHint decode(byte[] topic, byte[][] rest) {
+    private @Nullable TipHint decode(byte[] topic, List<byte[]> rest) {
         if (!Arrays.equals(topic, TOPIC_BYTES)
-                || rest.length != 2
-                || rest[0].length != Hash256.BYTES
-                || rest[1].length != SEQUENCE_BYTES) {
+                || rest.size() != 2
+                || rest.get(0).length != Hash256.BYTES
+                || rest.get(1).length != SEQUENCE_BYTES) {
             if (!warned) {
                 LOG.warn("{} publishes {} messages that are not of the known form; ignored", address, TOPIC);
                 warned = true;
             }
             return null;
         }
-        if (sequence.isGap((int) LittleEndian.INTS.get(rest[1], 0))) {
+        if (sequence.isGap((int) LittleEndian.INTS.get(rest.get(1), 0))) {
             LOG.info("{} lost block notifications or the node restarted; asking the node", address);
             return TipHint.resync(address);
         }
-        return TipHint.ofTip(address, Hash256.ofInternal(Hex.reversed(rest[0])));
+        return TipHint.ofTip(address, Hash256.ofInternal(Hex.reversed(rest.get(0))));
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.otedama.node.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.otedama.chain.Hash256;
@@ -171,9 +170,11 @@ class ZmqBlockSubscriberTest {
     @Test
     void anAddressThatCannotBeUsedLeavesNoSocket() {
         try (ZContext own = new ZContext(1)) {
-            assertThatThrownBy(() -> new ZmqBlockFeed(own, UNUSABLE, hints::add))
-                    .isInstanceOf(RuntimeException.class);
+            List<Throwable> told = new CopyOnWriteArrayList<>();
+            new ZmqBlockFeed(own, own.createPoller(1), UNUSABLE, hints::add, (where, error, fatal) -> told.add(error))
+                    .look();
 
+            assertThat(told).hasSize(1);
             assertThat(own.getSockets()).isEmpty();
         }
     }
