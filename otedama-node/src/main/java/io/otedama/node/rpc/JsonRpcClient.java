@@ -1,15 +1,11 @@
 package io.otedama.node.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
 import io.otedama.node.rpc.CallGate.Kind;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.SocketException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -18,13 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.RequestConfig;
-import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.NoHttpResponseException;
-import org.apache.hc.core5.http.io.entity.AbstractHttpEntity;
-import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
 
@@ -149,14 +142,12 @@ public final class JsonRpcClient implements AutoCloseable {
      * @param beforeEnd run when all but the end is sent: until it returns, the node cannot understand the call
      */
     JsonNode callUrgently(Duration responseTimeout, String method, byte[] bytes, Runnable beforeEnd) {
-        LongFunction<HttpEntity> body = id -> new HexParameter(id, method, bytes, beforeEnd);
+        LongFunction<HttpEntity> body = id -> RpcMessage.hexRequest(id, method, bytes, beforeEnd);
         return send(new Call(warm, Kind.URGENT, responseTimeout, method, body));
     }
 
     private JsonNode json(HttpConnections via, Kind kind, Duration timeout, String method, List<?> params) {
-        LongFunction<HttpEntity> body =
-                id -> new ByteArrayEntity(RpcMessage.request(id, method, params), ContentType.APPLICATION_JSON);
-        return send(new Call(via, kind, timeout, method, body));
+        return send(new Call(via, kind, timeout, method, id -> RpcMessage.request(id, method, params)));
     }
 
     /**
@@ -279,72 +270,5 @@ public final class JsonRpcClient implements AutoCloseable {
     @Override
     public String toString() {
         return "JSON-RPC client of " + endpoint;
-    }
-
-    /**
-     * The body of a call whose one parameter is a long hex string. It is written piece by piece while it is sent, so that the
-     * first bytes of a block of two megabytes are on the wire at once and the node reads while we still encode.
-     *
-     * <pre>
-     *   {"jsonrpc":"1.0","id":7,"method":"submitblock","params":[" hex hex hex … "]}
-     * </pre>
-     */
-    static final class HexParameter extends AbstractHttpEntity {
-        /** Bytes that are encoded at a time. */
-        static final int PIECE = 16 * 1024;
-
-        private static final byte[] TAIL = "\"]}".getBytes(StandardCharsets.US_ASCII);
-
-        private final byte[] head;
-        private final byte[] bytes;
-        private final Runnable beforeEnd;
-
-        /**
-         * @param bytes sent as two digits each; not copied
-         * @param beforeEnd run each time when all but the end is on the wire
-         */
-        HexParameter(long id, String method, byte[] bytes, Runnable beforeEnd) {
-            super(ContentType.APPLICATION_JSON, null);
-            String start = "{\"jsonrpc\":\"1.0\",\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":[\"";
-            this.head = start.getBytes(StandardCharsets.US_ASCII);
-            this.bytes = bytes;
-            this.beforeEnd = beforeEnd;
-        }
-
-        @Override
-        public long getContentLength() {
-            return head.length + 2L * bytes.length + TAIL.length;
-        }
-
-        @Override
-        public void writeTo(OutputStream out) throws IOException {
-            out.write(head);
-            out.flush(); // the node wakes up while the first piece is made
-            for (int at = 0; at < bytes.length; at += PIECE) {
-                int end = Math.min(bytes.length, at + PIECE);
-                out.write(Hex.encode(bytes, at, end).getBytes(StandardCharsets.US_ASCII));
-            }
-            out.flush();
-            beforeEnd.run();
-            out.write(TAIL);
-        }
-
-        @Override
-        public InputStream getContent() {
-            throw new UnsupportedOperationException("is written, not read");
-        }
-
-        @Override
-        public boolean isRepeatable() {
-            return true;
-        }
-
-        @Override
-        public boolean isStreaming() {
-            return false;
-        }
-
-        @Override
-        public void close() {}
     }
 }

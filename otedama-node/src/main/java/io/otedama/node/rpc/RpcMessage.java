@@ -7,11 +7,16 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.io.entity.EntityTemplate;
 
 /**
  * JSON-RPC as Bitcoin-family nodes speak it: version 1.0, errors in the body of HTTP 500 or 404 answers.
@@ -26,7 +31,11 @@ final class RpcMessage {
     /** Characters of a node's own text that an exception repeats. */
     static final int MAX_EXCERPT = 200;
 
+    /** Bytes of a {@link #hexRequest} that are encoded at a time. */
+    static final int PIECE = 16 * 1024;
+
     private static final int MAX_NESTING = 64;
+    private static final byte[] HEX_TAIL = "\"]}".getBytes(StandardCharsets.US_ASCII);
 
     private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
@@ -40,12 +49,37 @@ final class RpcMessage {
 
     private RpcMessage() {}
 
-    static byte[] request(long id, String method, List<?> params) {
+    static HttpEntity request(long id, String method, List<?> params) {
         try {
-            return MAPPER.writeValueAsBytes(Map.of("jsonrpc", "1.0", "id", id, "method", method, "params", params));
+            Map<String, ?> call = Map.of("jsonrpc", "1.0", "id", id, "method", method, "params", params);
+            return new ByteArrayEntity(MAPPER.writeValueAsBytes(call), ContentType.APPLICATION_JSON);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("parameters of " + method + " cannot be written as JSON", e);
         }
+    }
+
+    /**
+     * A call whose one parameter is a long hex string. It is written piece by piece while it is sent, so that the first bytes of a
+     * block of two megabytes are on the wire at once and the node reads while we still encode.
+     *
+     * @param bytes sent as two digits each; not copied
+     * @param beforeEnd run each time when all but the end is on the wire
+     */
+    static HttpEntity hexRequest(long id, String method, byte[] bytes, Runnable beforeEnd) {
+        String start = "{\"jsonrpc\":\"1.0\",\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":[\"";
+        byte[] head = start.getBytes(StandardCharsets.US_ASCII);
+        long length = head.length + 2L * bytes.length + HEX_TAIL.length;
+        return new EntityTemplate(length, ContentType.APPLICATION_JSON, null, out -> {
+            out.write(head);
+            out.flush(); // the node wakes up while the first piece is made
+            for (int at = 0; at < bytes.length; at += PIECE) {
+                int end = Math.min(bytes.length, at + PIECE);
+                out.write(Hex.encode(bytes, at, end).getBytes(StandardCharsets.US_ASCII));
+            }
+            out.flush();
+            beforeEnd.run();
+            out.write(HEX_TAIL);
+        });
     }
 
     /** The {@code result} of an answer, or the exception that it means. */

@@ -3,20 +3,18 @@ package io.otedama.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hex;
-import io.otedama.node.rpc.JsonRpcClient.HexParameter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.hc.core5.http.HttpEntity;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is written piece by piece is what would have been written at once. */
 class HexParameterTest {
     @ParameterizedTest
-    @ValueSource(
-            ints = {0, 1, HexParameter.PIECE - 1, HexParameter.PIECE, HexParameter.PIECE + 1, 3 * HexParameter.PIECE + 7
-            })
+    @ValueSource(ints = {0, 1, RpcMessage.PIECE - 1, RpcMessage.PIECE, RpcMessage.PIECE + 1, 3 * RpcMessage.PIECE + 7})
     void itIsTheWholeCallWithTheLengthThatItSays(int size) throws IOException {
         byte[] bytes = new byte[size];
         for (int i = 0; i < size; i++) {
@@ -24,7 +22,7 @@ class HexParameterTest {
         }
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         AtomicInteger sentBefore = new AtomicInteger();
-        HexParameter body = new HexParameter(7, "submitblock", bytes, () -> sentBefore.set(out.size()));
+        HttpEntity body = RpcMessage.hexRequest(7, "submitblock", bytes, () -> sentBefore.set(out.size()));
         for (int again = 0; again < 2; again++) { // a call that got no answer is sent once more
             out.reset();
             body.writeTo(out);
