@@ -5,6 +5,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
+import io.otedama.internal.NotReadyException;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.UnauthorizedException;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ final class ChainGuard {
         }
         if (network == null && !(soon && tolerant)) {
             outage = "no node tells which chain it is on: " + String.join("; ", outages);
-            throw soon ? new StartingException(outage) : new NodeException(outage);
+            throw soon ? new NotReadyException(outage) : new NodeException(outage);
         }
         return network;
     }
@@ -140,19 +141,5 @@ final class ChainGuard {
         }
         network = mined;
         return null;
-    }
-
-    /** No node tells which chain it is on, but one says that it is still starting. */
-    private static final class StartingException extends NodeException {
-        private static final long serialVersionUID = 1L;
-
-        StartingException(String message) {
-            super(message);
-        }
-
-        @Override
-        public boolean isTransient() {
-            return true;
-        }
     }
 }

@@ -10,6 +10,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.error.AddressException;
 import io.otedama.error.NodeException;
+import io.otedama.internal.NotReadyException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -66,7 +67,7 @@ final class DemandReader {
         List<String> awaited = demands.awaited();
         if (!awaited.isEmpty()
                 && awaited.stream().allMatch(path -> at(fields.object(), path).isEmpty())) {
-            throw new EarlyTemplateException(
+            throw new NotReadyException(
                     fields.where() + " has no " + String.join(" or ", awaited)
                             + " yet, without which other nodes drop a block; a node learns that from its peers after its start");
         }
@@ -156,19 +157,6 @@ final class DemandReader {
         return compact.matches("[0-9a-f]{8}")
                 ? Optional.of(Target.ofCompact(Integer.parseUnsignedInt(compact, 16)))
                 : Optional.empty();
-    }
-
-    private static final class EarlyTemplateException extends NodeException {
-        private static final long serialVersionUID = 1L;
-
-        EarlyTemplateException(String message) {
-            super(message, "Wait until it is ready", null);
-        }
-
-        @Override
-        public boolean isTransient() {
-            return true;
-        }
     }
 
     private static JsonNode at(JsonNode object, String path) {
