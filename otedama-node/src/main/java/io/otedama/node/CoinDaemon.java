@@ -129,19 +129,9 @@ final class CoinDaemon implements AutoCloseable {
      * carries it. A node that was of our chain when it last said so gets it at once; were it another by now, it would refuse
      * the block as one whose parent it does not know.
      *
-     * @param beforeEnd returns when the node may have the whole block
      * @throws NodeException when the node does not answer or is on another chain
      */
-    String submit(byte[] rawBlock, Duration timeout, Runnable beforeEnd) {
-        return submitting(urgent -> urgent.submitBlock(rawBlock, timeout, beforeEnd));
-    }
-
-    /** As {@link #submit}, of a proof for a block of a merged chain that this node has made. */
-    boolean submitAux(Hash256 block, byte[] proof) {
-        return submitting(urgent -> urgent.submitAuxBlock(block, proof));
-    }
-
-    private <T> T submitting(Function<CoinRpc, T> call) {
+    <T> T submit(Function<CoinRpc, T> call) {
         if (!ours) {
             recognise(rpc.genesisUrgently(), null);
         }

@@ -13,7 +13,6 @@ import io.otedama.spi.ChainView;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MergedNode;
 import io.otedama.spi.MergedWork;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.time.Duration;
@@ -51,7 +50,7 @@ public final class CoreMergedNode implements MergedNode {
 
     private final DaemonGroup daemons;
     private final ChainView chain;
-    private final PoolClock clock;
+
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<Hash256, CoinDaemon> makers = Collections.synchronizedMap(RecentMap.byAge(REMEMBERED));
     private final WorkTip tip;
@@ -62,8 +61,7 @@ public final class CoreMergedNode implements MergedNode {
     private volatile CoinDaemon active;
     private volatile int height;
 
-    CoreMergedNode(DaemonGroup daemons, PoolClock clock) {
-        this.clock = clock;
+    CoreMergedNode(DaemonGroup daemons) {
         this.daemons = daemons;
         this.active = daemons.all().get(0);
         this.tip = new WorkTip(daemons.all());
@@ -87,7 +85,7 @@ public final class CoreMergedNode implements MergedNode {
     }
 
     private Optional<DaemonAge.Doubt> doubt() {
-        return Optional.ofNullable(ages.get(active)).map(age -> age.at(height - 1, clock));
+        return Optional.ofNullable(ages.get(active)).map(age -> age.at(height - 1, daemons.clock()));
     }
 
     /**
@@ -210,32 +208,16 @@ public final class CoreMergedNode implements MergedNode {
     @Override
     public SubmitResult submit(Hash256 block, byte[] proof) {
         CoinDaemon maker = makers.get(block);
-        return maker == null ? submitToAll(block, proof) : submit(maker, block, proof);
-    }
-
-    /** A block of an earlier start: one of them may know it. While one is away and no other does, nobody can tell. */
-    private SubmitResult submitToAll(Hash256 block, byte[] proof) {
-        SubmitResult result = SubmitResult.ACCEPTED;
-        NodeException away = null;
-        for (CoinDaemon daemon : daemons.all()) {
-            try {
-                result = submit(daemon, block, proof);
-                if (result.isSuccess()) {
-                    return result;
-                }
-            } catch (NodeException e) {
-                away = e;
-            }
+        if (maker != null) {
+            return submit(maker, block, proof);
         }
-        if (away != null) {
-            throw away;
-        }
-        return result;
+        // a block of an earlier start: one of them may know it
+        return daemons.askInTurn(null, daemon -> submit(daemon, block, proof), SubmitResult::isSuccess);
     }
 
     private static SubmitResult submit(CoinDaemon maker, Hash256 block, byte[] proof) {
         try {
-            return maker.submitAux(block, proof)
+            return maker.submit(rpc -> rpc.submitAuxBlock(block, proof))
                     ? SubmitResult.ACCEPTED
                     : new SubmitResult(Outcome.REJECTED, "refused; the daemon's debug.log has the reason");
         } catch (RpcException e) {

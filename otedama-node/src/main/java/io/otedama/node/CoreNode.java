@@ -10,7 +10,6 @@ import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.TemplateSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,7 +36,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class CoreNode implements CoinNode {
 
-    private static final String NAME = "node";
+    static final String NAME = "node";
 
     /** Longest wait for one thread that does not end, for example because a listener blocks. */
     private static final long JOIN_TIMEOUT_MS = 5_000;
@@ -49,7 +48,7 @@ public final class CoreNode implements CoinNode {
     private final LongPoll longPoll;
     private final ZmqBlockSubscriber zmq;
     private final PendingHint inbox = new PendingHint();
-    private final PoolClock clock;
+
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.NEW);
 
     private enum Stage {
@@ -59,19 +58,13 @@ public final class CoreNode implements CoinNode {
     }
 
     CoreNode(
-            DaemonGroup daemons,
-            List<String> zmqAddresses,
-            NodeTiming timing,
-            PoolClock clock,
-            ErrorHandler errors,
-            Backoff backoff,
-            boolean emptyBlocks) {
-        this.clock = clock;
+            DaemonGroup daemons, List<String> zmqAddresses, ErrorHandler errors, Backoff backoff, boolean emptyBlocks) {
+
         this.daemons = daemons;
         this.longPoll = new LongPoll(inbox, backoff, errors);
         this.zmq = new ZmqBlockSubscriber(zmqAddresses, inbox, errors);
-        this.watch = new DaemonWatch(daemons, timing.watch(), clock, inbox, errors);
-        this.feed = new TemplateFeed(daemons, longPoll, inbox, timing, clock, errors, emptyBlocks);
+        this.watch = new DaemonWatch(daemons, inbox, errors);
+        this.feed = new TemplateFeed(daemons, longPoll, inbox, errors, emptyBlocks);
         this.chain = new RpcChainView(daemons, feed::state);
     }
 
@@ -129,10 +122,10 @@ public final class CoreNode implements CoinNode {
     public ComponentHealth health() {
         Stage now = stage.get();
         if (now == Stage.STARTED) {
-            return NodeHealth.of(NAME, daemons.all(), feed.state(), clock.nanoTime());
+            return NodeHealth.of(daemons, feed.state());
         }
         return now == Stage.NEW
-                ? NodeHealth.beforeStart(NAME, daemons.guard().outage())
+                ? NodeHealth.beforeStart(daemons.guard().outage())
                 : ComponentHealth.down(NAME, "closed");
     }
 

@@ -166,7 +166,7 @@ public final class CoreNodeBuilder {
      */
     public CoreNode build() {
         SplittableRandom random = new SplittableRandom(seed != null ? seed : new SecureRandom().nextLong());
-        return new CoreNode(daemons(random), zmqAddresses, timing, clock, errors, backoff(random), emptyBlocks);
+        return new CoreNode(daemons(random), zmqAddresses, errors, backoff(random), emptyBlocks);
     }
 
     /**
@@ -175,7 +175,7 @@ public final class CoreNodeBuilder {
      * @throws ConfigurationException listing every mistake
      */
     public CoreMergedNode buildMerged() {
-        return new CoreMergedNode(daemons(new SplittableRandom()), clock);
+        return new CoreMergedNode(daemons(new SplittableRandom()));
     }
 
     private DaemonGroup daemons(SplittableRandom random) {
@@ -184,7 +184,7 @@ public final class CoreNodeBuilder {
         List<CoinDaemon> daemons = endpoints.stream()
                 .map(endpoint -> new CoinDaemon(endpoint, timing, guard, backoff(random), clock))
                 .toList();
-        return new DaemonGroup(daemons, guard);
+        return DaemonGroup.of(daemons, guard, timing, clock);
     }
 
     private Backoff backoff(SplittableRandom random) {

@@ -1,51 +1,39 @@
 package io.otedama.node;
 
 import io.otedama.chain.Network;
+import io.otedama.error.NodeException;
 import io.otedama.node.rpc.ChainState;
 import io.otedama.spi.BlockSubmitter;
+import io.otedama.spi.PoolClock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The daemons of one chain, be it the pool's own or a merged one, in the order of preference. Any thread. */
-final class DaemonGroup implements AutoCloseable {
-    private final List<CoinDaemon> daemons;
-    private final ChainGuard guard;
-    private final List<BlockSubmitter> submitters;
-
-    DaemonGroup(List<CoinDaemon> daemons, ChainGuard guard) {
-        this.daemons = daemons;
-        this.guard = guard;
-        this.submitters = daemons.stream()
+record DaemonGroup(
+        List<CoinDaemon> all, List<BlockSubmitter> submitters, ChainGuard guard, NodeTiming timing, PoolClock clock)
+        implements AutoCloseable {
+    static DaemonGroup of(List<CoinDaemon> all, ChainGuard guard, NodeTiming timing, PoolClock clock) {
+        List<BlockSubmitter> submitters = all.stream()
                 .<BlockSubmitter>map(daemon -> new RpcBlockSubmitter(daemon, guard::known))
                 .toList();
-    }
-
-    List<CoinDaemon> all() {
-        return daemons;
+        return new DaemonGroup(all, submitters, guard, timing, clock);
     }
 
     /** That one first, then the others in their order. */
     List<CoinDaemon> startingWith(@Nullable CoinDaemon first) {
-        return daemons.stream()
+        return all.stream()
                 .sorted(Comparator.comparing(daemon -> daemon != first))
                 .toList();
-    }
-
-    ChainGuard guard() {
-        return guard;
-    }
-
-    List<BlockSubmitter> submitters() {
-        return submitters;
     }
 
     /** Asks the daemons unless one has told already; throws as {@link ChainGuard#identify}. */
     Network network() {
         Network known = guard.known();
-        return Objects.requireNonNull(known != null ? known : guard.identify(daemons, false));
+        return Objects.requireNonNull(known != null ? known : guard.identify(all, false));
     }
 
     /**
@@ -68,14 +56,39 @@ final class DaemonGroup implements AutoCloseable {
         return best;
     }
 
+    /**
+     * Asks one after the other until an answer settles the question; else the last answer counts.
+     *
+     * @param first is asked first; null: the preferred one
+     * @throws NodeException when none has settled it, and one that might have did not answer
+     */
+    <T> T askInTurn(@Nullable CoinDaemon first, Function<CoinDaemon, T> question, Predicate<T> settles) {
+        T answer = null;
+        NodeException outage = null;
+        for (CoinDaemon daemon : startingWith(first)) {
+            try {
+                answer = question.apply(daemon);
+                if (settles.test(answer)) {
+                    return answer;
+                }
+            } catch (NodeException e) {
+                outage = e;
+            }
+        }
+        if (outage != null) {
+            throw outage;
+        }
+        return Objects.requireNonNull(answer);
+    }
+
     /** Breaks every call under way. */
     @Override
     public void close() {
-        daemons.forEach(CoinDaemon::close);
+        all.forEach(CoinDaemon::close);
     }
 
     @Override
     public String toString() {
-        return daemons.toString();
+        return all.toString();
     }
 }

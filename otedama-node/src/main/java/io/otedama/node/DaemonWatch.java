@@ -8,7 +8,6 @@ import io.otedama.node.notify.TipHint;
 import io.otedama.node.notify.TipListener;
 import io.otedama.node.rpc.ChainState;
 import io.otedama.spi.PoolClock;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -35,7 +34,7 @@ final class DaemonWatch {
                     + " peers, enforces a rule that others do not, or its whole chain stands still (docs/chains.md)";
 
     private final DaemonGroup daemons;
-    private final Duration interval;
+
     private final PoolClock clock;
     private final TipListener listener;
     private final ErrorHandler errors;
@@ -44,11 +43,10 @@ final class DaemonWatch {
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread = Threads.of(THREAD, this::run);
 
-    DaemonWatch(DaemonGroup daemons, Duration interval, PoolClock clock, TipListener listener, ErrorHandler errors) {
+    DaemonWatch(DaemonGroup daemons, TipListener listener, ErrorHandler errors) {
         this.daemons = daemons;
 
-        this.interval = interval;
-        this.clock = clock;
+        this.clock = daemons.clock();
         this.listener = listener;
         this.errors = errors;
         this.branches = new BranchCheck(clock);
@@ -61,7 +59,7 @@ final class DaemonWatch {
     }
 
     private void run() {
-        while (!Threads.awaitStop(stop, interval.toNanos(), TimeUnit.NANOSECONDS)) {
+        while (!Threads.awaitStop(stop, daemons.timing().watch().toNanos(), TimeUnit.NANOSECONDS)) {
             errors.guard(THREAD, this::round);
         }
     }
@@ -102,18 +100,18 @@ final class DaemonWatch {
             daemon.latencyNs(clock.nanoTime() - askedNs);
             if (isDownloading(state)) {
                 daemon.verifyWhollyAgain();
-                daemon.probe(before.failed(
+                daemon.probe(Probe.failed(
                         state,
                         daemon.name() + " still downloads the block chain, height " + state.height()
                                 + (knowsOfNoMore(state) ? STANDS_STILL : "")));
             } else {
-                daemon.probe(before.seen(state, clock.nanoTime()).ofAge(doubt(daemon, before, state)));
+                daemon.probe(before.seen(state, clock.nanoTime(), doubt(daemon, before, state)));
             }
         } catch (NodeException e) {
             if (before.trouble().isEmpty() && stop.getCount() > 0) {
                 LOG.warn("{}", e.getMessage());
             }
-            daemon.probe(before.failed(null, String.valueOf(e.getMessage())));
+            daemon.probe(Probe.failed(null, String.valueOf(e.getMessage())));
         }
     }
 

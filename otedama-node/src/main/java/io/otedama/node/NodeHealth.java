@@ -1,5 +1,7 @@
 package io.otedama.node;
 
+import static io.otedama.node.CoreNode.NAME;
+
 import io.otedama.node.rpc.ChainState;
 import io.otedama.node.rpc.CircuitState;
 import io.otedama.spi.ComponentHealth;
@@ -20,8 +22,9 @@ final class NodeHealth {
 
     private NodeHealth() {}
 
-    static ComponentHealth of(String component, List<CoinDaemon> daemons, FeedState feed, long nowNs) {
-        ComponentHealth health = summary(component, daemons, feed, nowNs);
+    static ComponentHealth of(DaemonGroup daemons, FeedState feed) {
+        long nowNs = daemons.clock().nanoTime();
+        ComponentHealth health = summary(daemons.all(), feed, nowNs);
         CoinDaemon active = feed.active();
         if (active != null) {
             health = health.with("workFrom", active.name());
@@ -30,7 +33,7 @@ final class NodeHealth {
             health = health.with("workHeight", feed.height())
                     .with("templateAgeSeconds", TimeUnit.NANOSECONDS.toSeconds(nowNs - feed.fetchedNs()));
         }
-        for (CoinDaemon daemon : daemons) {
+        for (CoinDaemon daemon : daemons.all()) {
             health = health.with(of(daemon, nowNs));
         }
         return health;
@@ -39,14 +42,14 @@ final class NodeHealth {
     /**
      * @param outage why no node answers; empty when nothing is known against them
      */
-    static ComponentHealth beforeStart(String component, String outage) {
+    static ComponentHealth beforeStart(String outage) {
         return outage.isEmpty()
-                ? ComponentHealth.down(component, "not started")
+                ? ComponentHealth.down(NAME, "not started")
                         .because("the pool is still starting", "Wait until it has read its journal.")
-                : withoutWork(ComponentHealth.down(component, outage));
+                : withoutWork(ComponentHealth.down(NAME, outage));
     }
 
-    private static ComponentHealth summary(String component, List<CoinDaemon> daemons, FeedState feed, long nowNs) {
+    private static ComponentHealth summary(List<CoinDaemon> daemons, FeedState feed, long nowNs) {
         CoinDaemon active = feed.active();
         String troubles = daemons.stream()
                 .map(NodeHealth::trouble)
@@ -57,33 +60,31 @@ final class NodeHealth {
             String why = known.isEmpty() ? "the first answer is not there yet" : known;
             long idleNs = nowNs - feed.fetchedNs();
             if (feed.height() == 0 || idleNs > GRACE_NS) {
-                return withoutWork(ComponentHealth.down(component, "no node gives work: " + why));
+                return withoutWork(ComponentHealth.down(NAME, "no node gives work: " + why));
             }
             return withoutWork(ComponentHealth.degraded(
-                    component,
+                    NAME,
                     "no node has given work for " + TimeUnit.NANOSECONDS.toSeconds(idleNs)
                             + " s, miners go on with height " + feed.height() + ": " + why));
         }
         String work = "work for height " + feed.height() + " comes from " + active.name();
         if (!feed.trouble().isEmpty() || !troubles.isEmpty()) {
-            ComponentHealth health =
-                    ComponentHealth.degraded(component, work + "; " + joined(feed.trouble(), troubles));
+            ComponentHealth health = ComponentHealth.degraded(NAME, work + "; " + joined(feed.trouble(), troubles));
             return troubles.isEmpty() || (!feed.trouble().isEmpty() && onlyNotices(daemons))
                     ? late(health)
                     : withCause(health, daemons.stream().map(CoinDaemon::probe).toList());
         }
         if (nowNs - feed.fetchedNs() > MAX_AGE_NS) {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNs - feed.fetchedNs());
-            return late(ComponentHealth.degraded(component, work + ", but the last template is " + seconds + " s old"));
+            return late(ComponentHealth.degraded(NAME, work + ", but the last template is " + seconds + " s old"));
         }
         CoinDaemon preferred = daemons.get(0);
         if (active != preferred) {
             String why = preferred.failure(nowNs);
             return oneAway(ComponentHealth.degraded(
-                    component,
-                    work + ", not from the preferred " + preferred.name() + (why.isEmpty() ? "" : ": " + why)));
+                    NAME, work + ", not from the preferred " + preferred.name() + (why.isEmpty() ? "" : ": " + why)));
         }
-        return ComponentHealth.up(component, work);
+        return ComponentHealth.up(NAME, work);
     }
 
     private static ComponentHealth withoutWork(ComponentHealth health) {

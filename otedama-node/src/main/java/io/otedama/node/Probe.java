@@ -25,7 +25,7 @@ record Probe(
         long behindSinceNs,
         String branch,
         DaemonAge.@Nullable Doubt age) {
-    static final Probe NONE = new Probe(null, "it was not asked yet", 0, 0, false, 0, "", null);
+    static final Probe NONE = failed(null, "it was not asked yet");
 
     boolean isUsable() {
         return state != null && trouble.isEmpty();
@@ -36,44 +36,26 @@ record Probe(
     }
 
     /** The node could not be asked or is of no use. */
-    Probe failed(@Nullable ChainState seen, String why) {
+    static Probe failed(@Nullable ChainState seen, String why) {
         return new Probe(seen, why, 0, 0, false, 0, "", null);
     }
 
     /** The node is of use and stands there. */
-    Probe seen(ChainState now, long nowNs) {
-        boolean sameTip = state != null && state.tip().equals(now.tip());
-        return new Probe(
-                now,
-                "",
-                isUsable() ? goodSinceNs : nowNs,
-                sameTip && isUsable() ? tipSinceNs : nowNs,
-                behind,
-                behindSinceNs,
-                branch,
-                age);
+    Probe seen(ChainState now, long nowNs, DaemonAge.@Nullable Doubt doubt) {
+        long goodNs = isUsable() ? goodSinceNs : nowNs;
+        long tipNs = isUsable() && state != null && state.tip().equals(now.tip()) ? tipSinceNs : nowNs;
+        return new Probe(now, "", goodNs, tipNs, behind, behindSinceNs, branch, doubt);
     }
 
     /** Compared with the usable node that has the most work, null when there is none. */
     Probe comparedWith(@Nullable ChainState best, long nowNs) {
         boolean isBehind = isUsable() && state != null && best != null && state.isBehind(best);
-        return new Probe(
-                state,
-                trouble,
-                goodSinceNs,
-                tipSinceNs,
-                isBehind,
-                behind && isBehind ? behindSinceNs : nowNs,
-                branch,
-                age);
+        long sinceNs = behind && isBehind ? behindSinceNs : nowNs;
+        return new Probe(state, trouble, goodSinceNs, tipSinceNs, isBehind, sinceNs, branch, age);
     }
 
     Probe onBranch(String problem) {
         return new Probe(state, trouble, goodSinceNs, tipSinceNs, behind, behindSinceNs, problem, age);
-    }
-
-    Probe ofAge(DaemonAge.@Nullable Doubt problem) {
-        return new Probe(state, trouble, goodSinceNs, tipSinceNs, behind, behindSinceNs, branch, problem);
     }
 
     /** True when the node will not catch up: it stood still for so long while another went on, or is on a branch of its own. */

@@ -66,7 +66,8 @@ final class RpcBlockSubmitter implements BlockSubmitter {
         try {
             checkParent(rawBlock);
             checkTarget(rawBlock, blockHash);
-            result = verdict(rawBlock, blockHash, daemon.submit(rawBlock, RpcLimits.SUBMIT_TIMEOUT, awaitSafe));
+            String word = daemon.submit(rpc -> rpc.submitBlock(rawBlock, RpcLimits.SUBMIT_TIMEOUT, awaitSafe));
+            result = verdict(rawBlock, blockHash, word);
         } catch (RpcException e) {
             if (e.code() != RpcException.DECODE_FAILED) {
                 throw e;

@@ -62,21 +62,7 @@ final class RpcChainView implements ChainView {
     }
 
     private Optional<byte[]> first(Function<CoinRpc, Optional<byte[]>> question) {
-        NodeException outage = null;
-        for (CoinDaemon daemon : daemons.startingWith(feed.get().active())) {
-            try {
-                Optional<byte[]> answer = daemon.ask(question);
-                if (answer.isPresent()) {
-                    return answer;
-                }
-            } catch (NodeException e) {
-                outage = e;
-            }
-        }
-        if (outage != null) {
-            throw outage;
-        }
-        return Optional.empty();
+        return daemons.askInTurn(feed.get().active(), daemon -> daemon.ask(question), Optional::isPresent);
     }
 
     private void checkComplete(CoinDaemon daemon) {

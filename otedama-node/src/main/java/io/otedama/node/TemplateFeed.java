@@ -71,21 +71,14 @@ final class TemplateFeed implements TemplateSource {
     private boolean lost;
     private volatile FeedState state = FeedState.NONE;
 
-    TemplateFeed(
-            DaemonGroup group,
-            LongPoll longPoll,
-            PendingHint inbox,
-            NodeTiming timing,
-            PoolClock clock,
-            ErrorHandler errors,
-            boolean emptyBlocks) {
+    TemplateFeed(DaemonGroup group, LongPoll longPoll, PendingHint inbox, ErrorHandler errors, boolean emptyBlocks) {
         this.daemons = group.all();
         this.guard = group.guard();
 
         this.longPoll = longPoll;
         this.inbox = inbox;
-        this.timing = timing;
-        this.clock = clock;
+        this.timing = group.timing();
+        this.clock = group.clock();
         this.errors = errors;
         this.emptyBlocks = emptyBlocks;
         this.present = new CurrentTemplate(daemons, timing, clock);

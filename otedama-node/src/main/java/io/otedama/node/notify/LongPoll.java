@@ -73,9 +73,7 @@ public final class LongPoll implements AutoCloseable {
     private void poll(LongPollTarget target) throws InterruptedException {
         try {
             Hash256 tip = target.call().apply(target.tip());
-            if (tip.equals(target.tip())) {
-                throw new NodeException(target.node() + " answers a long poll although nothing changed");
-            }
+
             backoff.succeeded();
             if (!isSuperseded(target, tip)) {
                 listener.onTipHint(TipHint.ofTip("long poll of " + target.node(), tip));
