@@ -1,17 +1,26 @@
 package io.otedama.node;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.CoinbaseDemands;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.NodeException;
+import io.otedama.job.WitnessCommitment;
+import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.HeaderState;
 import io.otedama.spi.PoolClock;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The work that miners have, who gave it, and what may take its place. Feed thread. */
 final class CurrentTemplate {
+
+    /** After a change of difficulty a header may be at most so many seconds older than the one before (BIP 54, BIP 94). */
+    private static final long MAX_SECONDS_BACK = 600;
 
     private final WorkTip tip;
     private final NodeTiming timing;
@@ -87,26 +96,66 @@ final class CurrentTemplate {
     }
 
     /**
-     * The node has a new block, and no template for the next one yet: work without transactions, which goes to the miners now. Null
-     * where there is nothing new, or such work cannot be made.
+     * The node has a new block, and no template for the next one yet: work without transactions, which goes to the miners now.
+     * Everything in it follows from the new header, the work before it, and the {@linkplain Network#rules() rules of the chain}.
      *
-     * @param named the new block, if anybody has named it
+     * @param named the new block, if anybody has named it; null: the daemon is asked
+     * @return null where there is nothing new, the node's tip does not follow the work, or something is left open: difficulty,
+     *     subsidy, or an output or extension block that the next block must have
      * @throws NodeException when the node does not answer
      */
     @Nullable
     BlockTemplate replaceByEmpty(CoinDaemon daemon, @Nullable Hash256 named, Network chain) {
-        BlockTemplate old = template;
-        if (old == null) {
+        BlockTemplate work = template;
+        if (work == null || !followsFromHeaders(chain, work)) {
             return null;
         }
-        long ageSeconds = TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - sinceNs);
-        EmptyBlock.Next next = EmptyBlock.after(daemon, named, old, chain, old.curTime() + ageSeconds);
-        if (next == null) {
+        long nowSeconds = work.curTime() + TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - sinceNs);
+        int height = work.height() + 1;
+        Hash256 hash = named == null ? daemon.ask(CoinRpc::bestBlock) : named;
+        if (hash.equals(work.previousBlock())) {
             return null;
         }
-        replace(next.template(), daemon);
-        tip.moveTo(daemon, WorkTip.Offer.of(next.template()), next.tip());
-        return next.template();
+        HeaderState header = daemon.ask(rpc -> rpc.header(hash)).orElse(null);
+        if (header == null || !isNext(header, work)) {
+            return null;
+        }
+        boolean sameBits = chain.rules().isLikeTheLast(height);
+        OptionalInt bits = sameBits ? OptionalInt.of(work.bits()) : daemon.ask(rpc -> rpc.nextBits(height));
+        if (bits.isEmpty()) {
+            return null;
+        }
+        long minTime = Math.max(header.medianTime() + 1, sameBits ? 0 : header.time() - MAX_SECONDS_BACK);
+        BlockTemplate empty = BlockTemplate.builder()
+                .version(work.version())
+                .previousBlock(hash)
+                .height(height)
+                .bits(bits.getAsInt())
+                .minTime(minTime)
+                .curTime(Math.max(minTime, nowSeconds))
+                .coinbaseValue(chain.subsidy(height))
+                .weightLimit(work.weightLimit())
+                .coinbaseAux(work.coinbaseAux())
+                .witnessCommitment(work.witnessCommitment() == null ? null : WitnessCommitment.of(List.of()))
+                .build();
+        replace(empty, daemon);
+        tip.moveTo(daemon, WorkTip.Offer.of(empty), header);
+        return empty;
+    }
+
+    private static boolean followsFromHeaders(Network chain, BlockTemplate work) {
+        return chain.hasSubsidyRule()
+                && chain.rules().retargetBlocks() > 0
+                && chain.rules().demands().equals(CoinbaseDemands.NONE)
+                && work.mweb() == null
+                && work.requiredOutputs().isEmpty();
+    }
+
+    private static boolean isNext(HeaderState tip, BlockTemplate work) {
+        return tip.confirmations() == 1
+                && tip.height() == work.height()
+                && tip.medianTime() != 0
+                && Objects.equals(tip.previousBlock(), work.previousBlock());
     }
 
     /** Asks what the work builds on, after the miners have it. */

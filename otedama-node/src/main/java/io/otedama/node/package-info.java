@@ -17,7 +17,7 @@
  *                io.otedama.node.rpc -> HTTP
  * </pre>
  *
- * <p>Until a node has a template for a new block, {@code EmptyBlock} makes one without transactions for the feed.
+ * <p>Until a node has a template for a new block, {@code CurrentTemplate} makes one without transactions for the feed.
  *
  * <p>{@code node} sees {@code notify} and {@code rpc}, {@code notify} and {@code wallet} see {@code rpc}, {@code rpc} sees none.
  */
