@@ -10,9 +10,7 @@ import io.otedama.node.rpc.HeaderState;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,49 +41,47 @@ final class BranchCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(DaemonWatch.class);
 
+    private final CoinDaemon daemon;
     private final PoolClock clock;
-    private final Map<CoinDaemon, Seen> seen = new HashMap<>();
+    private Hash256 tip = Hash256.ZERO;
+    private long tipTime;
+    private boolean looked;
+    private long lookedNs;
+    private String refused = "";
+    private String split = "";
 
-    BranchCheck(PoolClock clock) {
+    BranchCheck(CoinDaemon daemon, PoolClock clock) {
+        this.daemon = daemon;
         this.clock = clock;
     }
 
-    private static final class Seen {
-        private Hash256 tip = Hash256.ZERO;
-        private long tipTime;
-        private boolean looked;
-        private long lookedNs;
-        private String refused = "";
-        private String split = "";
-    }
-
     /**
-     * Looks at one daemon.
+     * Looks at it once more.
      *
      * @param best the usable daemon with the most work
      * @return what is wrong with its chain, empty when nothing is
      */
-    String problem(CoinDaemon daemon, ChainState state, CoinDaemon best, Network network) {
-        Seen now = seen.computeIfAbsent(daemon, d -> new Seen());
+    String problem(ChainState state, CoinDaemon best, Network network) {
+
         try {
             boolean suspect = state.headers() > state.height() || daemon.probe().behind();
             long pauseNs = (suspect ? OFTEN : SELDOM).toNanos();
-            if (!now.looked || clock.nanoTime() - now.lookedNs >= pauseNs) {
-                now.looked = true;
-                now.lookedNs = clock.nanoTime();
-                now.refused = refused(daemon);
+            if (!looked || clock.nanoTime() - lookedNs >= pauseNs) {
+                looked = true;
+                lookedNs = clock.nanoTime();
+                refused = refused();
             }
-            now.split = split(daemon, state, best);
-            if (!now.tip.equals(state.tip())) {
-                now.tipTime = daemon.ask(rpc -> rpc.header(state.tip()))
+            split = split(state, best);
+            if (!tip.equals(state.tip())) {
+                tipTime = daemon.ask(rpc -> rpc.header(state.tip()))
                         .map(HeaderState::time)
                         .orElse(0L);
-                now.tip = state.tip();
+                tip = state.tip();
             }
         } catch (NodeException e) {
             LOG.debug("branches of {}: {}", daemon, e.getMessage()); // what was known stays; its health tells the rest
         }
-        String problem = List.of(now.refused, now.split, oldTip(now.tipTime, network)).stream()
+        String problem = List.of(refused, split, oldTip(network)).stream()
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .orElse("");
@@ -95,7 +91,7 @@ final class BranchCheck {
         return problem;
     }
 
-    private static String refused(CoinDaemon daemon) {
+    private String refused() {
         try {
             return daemon.ask(CoinRpc::refusedBranch)
                     .map(branch -> "calls a branch with more work invalid (block " + branch.tip() + " of height "
@@ -107,7 +103,7 @@ final class BranchCheck {
         }
     }
 
-    private static String split(CoinDaemon daemon, ChainState state, CoinDaemon best) {
+    private String split(ChainState state, CoinDaemon best) {
         ChainState other = best.probe().state();
         if (best == daemon || other == null || other.tip().equals(state.tip())) {
             return "";
@@ -125,7 +121,7 @@ final class BranchCheck {
     }
 
     /** Test chains stand still for days. */
-    private String oldTip(long tipTime, Network network) {
+    private String oldTip(Network network) {
         long ageSeconds = clock.epochMillis() / 1_000 - tipTime;
         return tipTime == 0
                         || network.test()

@@ -107,19 +107,19 @@ public final class CoreNodeBuilder {
 
     /** How often the node in use is asked for its best block when nothing notified us; one second by default. */
     public CoreNodeBuilder pollInterval(Duration interval) {
-        timing = timing.withPoll(interval);
+        timing = timing.with(interval, timing.stuckAfter(), timing.returnAfter());
         return this;
     }
 
     /** How long a node may stand still while another is higher; 60 s by default. */
     public CoreNodeBuilder stuckAfter(Duration duration) {
-        timing = timing.withStuckAfter(duration);
+        timing = timing.with(timing.poll(), duration, timing.returnAfter());
         return this;
     }
 
     /** How long a preferred node must have been good before work comes from it again; 30 s by default. */
     public CoreNodeBuilder returnAfter(Duration duration) {
-        timing = timing.withReturnAfter(duration);
+        timing = timing.with(timing.poll(), timing.stuckAfter(), duration);
         return this;
     }
 

@@ -38,7 +38,7 @@ final class DaemonWatch {
     private final PoolClock clock;
     private final TipListener listener;
     private final ErrorHandler errors;
-    private final BranchCheck branches;
+    private final Map<CoinDaemon, BranchCheck> branches = new HashMap<>();
     private final Map<CoinDaemon, DaemonAge> ages = new HashMap<>();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread = Threads.of(THREAD, this::run);
@@ -49,7 +49,6 @@ final class DaemonWatch {
         this.clock = daemons.clock();
         this.listener = listener;
         this.errors = errors;
-        this.branches = new BranchCheck(clock);
     }
 
     /** Looks once at every node, blocking the caller, then goes on in the background. */
@@ -86,7 +85,8 @@ final class DaemonWatch {
             ChainState state = daemon.probe().state();
             Network network = daemons.guard().known();
             if (daemon.probe().isUsable() && state != null && network != null) {
-                daemon.probe(daemon.probe().onBranch(branches.problem(daemon, state, best, network)));
+                BranchCheck branch = branches.computeIfAbsent(daemon, its -> new BranchCheck(its, clock));
+                daemon.probe(daemon.probe().onBranch(branch.problem(state, best, network)));
             }
         }
     }

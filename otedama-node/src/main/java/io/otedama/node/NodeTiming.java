@@ -42,18 +42,9 @@ record NodeTiming(
             RpcLimits.DEFAULT,
             CircuitLimits.DEFAULT);
 
-    NodeTiming withPoll(Duration value) {
+    /** With those that an application may set. */
+    NodeTiming with(Duration poll, Duration stuckAfter, Duration returnAfter) {
         return new NodeTiming(
-                value, watch, refresh, stuckAfter, returnAfter, backoffFirst, backoffMax, longPoll, rpc, circuit);
-    }
-
-    NodeTiming withStuckAfter(Duration value) {
-        return new NodeTiming(
-                poll, watch, refresh, value, returnAfter, backoffFirst, backoffMax, longPoll, rpc, circuit);
-    }
-
-    NodeTiming withReturnAfter(Duration value) {
-        return new NodeTiming(
-                poll, watch, refresh, stuckAfter, value, backoffFirst, backoffMax, longPoll, rpc, circuit);
+                poll, watch, refresh, stuckAfter, returnAfter, backoffFirst, backoffMax, longPoll, rpc, circuit);
     }
 }
