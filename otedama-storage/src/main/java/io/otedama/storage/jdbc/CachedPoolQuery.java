@@ -17,8 +17,10 @@ import io.otedama.spi.StoredWork;
 import io.otedama.spi.StoredWorker;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Answers again what was asked a moment ago: a thousand viewers of one page cost one look into the store. Answers are as old as
@@ -36,20 +38,11 @@ public final class CachedPoolQuery implements PoolQuery {
 
     private final PoolQuery store;
     private final Cache<String, Optional<StoredAccount>> accounts;
-    private final Cache<Hash256, StoredCredits> credits;
+    private final Duration expiry;
+    private final Ticker ticker;
 
-    /** Of the other kinds of question, by what was asked. */
-    private final Cache<Object, List<StoredAccount>> pages;
-
-    private final Cache<Object, List<StoredWorker>> workers;
-    private final Cache<Object, List<StoredBlock>> blocks;
-    private final Cache<Object, List<StoredRound>> rounds;
-    private final Cache<Object, List<StoredBlockCredit>> accountCredits;
-    private final Cache<Object, List<StoredPayment>> payments;
-    private final Cache<Object, List<StoredPayment>> poolPayments;
-    private final Cache<Object, List<StoredPaymentTotal>> paymentTotals;
-    private final Cache<Object, List<StoredWork>> work;
-    private final Cache<Object, List<StoredWork>> poolWork;
+    /** For each other kind of question its answers, by what was asked. */
+    private final Map<String, Cache<List<?>, Object>> kinds = new ConcurrentHashMap<>();
 
     public CachedPoolQuery(PoolQuery store) {
         this(store, DEFAULT_EXPIRY, Ticker.systemTicker());
@@ -61,34 +54,33 @@ public final class CachedPoolQuery implements PoolQuery {
      */
     public CachedPoolQuery(PoolQuery store, Duration expiry, Ticker ticker) {
         this.store = store;
-        accounts = fresh(expiry, ticker).maximumSize(MAX_ACCOUNTS).build();
-        credits = rows(expiry, ticker, (StoredCredits found) -> found.credits().size());
-        pages = rows(expiry, ticker, List::size);
-        workers = rows(expiry, ticker, List::size);
-        blocks = rows(expiry, ticker, List::size);
-        rounds = rows(expiry, ticker, List::size);
-        accountCredits = rows(expiry, ticker, List::size);
-        payments = rows(expiry, ticker, List::size);
-        poolPayments = rows(
-                expiry,
-                ticker,
-                (List<StoredPayment> found) -> found.stream()
-                        .mapToInt(payment -> payment.outputs().size())
-                        .sum());
-        paymentTotals = rows(expiry, ticker, List::size);
-        work = rows(expiry, ticker, List::size);
-        poolWork = rows(expiry, ticker, List::size);
+        this.expiry = expiry;
+        this.ticker = ticker;
+        this.accounts = fresh().maximumSize(MAX_ACCOUNTS).build();
     }
 
-    private static Caffeine<Object, Object> fresh(Duration expiry, Ticker ticker) {
+    private Caffeine<Object, Object> fresh() {
         return Caffeine.newBuilder().expireAfterWrite(expiry).ticker(ticker);
     }
 
-    private static <K, T> Cache<K, T> rows(Duration expiry, Ticker ticker, ToIntFunction<T> count) {
-        return fresh(expiry, ticker)
-                .maximumWeight(MAX_ROWS)
-                .weigher((K asked, T found) -> 1 + count.applyAsInt(found))
-                .build();
+    @SuppressWarnings("unchecked") // the answers of one kind have one type
+    private <T> T kept(String kind, List<?> asked, Supplier<T> load) {
+        Cache<List<?>, Object> answers = kinds.computeIfAbsent(
+                kind,
+                first -> fresh().maximumWeight(MAX_ROWS)
+                        .weigher((question, found) -> 1 + rows(found))
+                        .build());
+        return (T) answers.get(asked, missing -> load.get());
+    }
+
+    private static int rows(Object answer) {
+        if (answer instanceof List<?> list) {
+            return list.stream().mapToInt(CachedPoolQuery::rows).sum();
+        }
+        if (answer instanceof StoredPayment payment) {
+            return payment.outputs().size();
+        }
+        return answer instanceof StoredCredits block ? block.credits().size() : 1;
     }
 
     /** Of the store as it is now; an answer may be older by the expiry. */
@@ -104,17 +96,17 @@ public final class CachedPoolQuery implements PoolQuery {
 
     @Override
     public List<StoredAccount> accounts(String after, int limit) {
-        return pages.get(List.of(after, limit), asked -> store.accounts(after, limit));
+        return kept("pages", List.of(after, limit), () -> store.accounts(after, limit));
     }
 
     @Override
     public List<StoredWorker> workers(String account, int afterId, int limit) {
-        return workers.get(List.of(account, afterId, limit), asked -> store.workers(account, afterId, limit));
+        return kept("workers", List.of(account, afterId, limit), () -> store.workers(account, afterId, limit));
     }
 
     @Override
     public List<StoredBlock> blocks(long before, int limit) {
-        return blocks.get(List.of(before, limit), asked -> store.blocks(before, limit));
+        return kept("blocks", List.of(before, limit), () -> store.blocks(before, limit));
     }
 
     /** Of the store as it is now. */
@@ -125,43 +117,43 @@ public final class CachedPoolQuery implements PoolQuery {
 
     @Override
     public List<StoredRound> rounds(long before, int limit) {
-        return rounds.get(List.of(before, limit), asked -> store.rounds(before, limit));
+        return kept("rounds", List.of(before, limit), () -> store.rounds(before, limit));
     }
 
     @Override
     public StoredCredits credits(Hash256 block) {
-        return credits.get(block, store::credits);
+        return kept("credits", List.of(block), () -> store.credits(block));
     }
 
     @Override
     public List<StoredPayment> payments(String account, long before, int limit) {
-        return payments.get(List.of(account, before, limit), asked -> store.payments(account, before, limit));
+        return kept("payments", List.of(account, before, limit), () -> store.payments(account, before, limit));
     }
 
     @Override
     public List<StoredWork> work(String account, long fromMillis, long toMillis) {
         long from = StoredWork.bucketOf(fromMillis);
-        return work.get(List.of(account, from, toMillis), asked -> store.work(account, from, toMillis));
+        return kept("work", List.of(account, from, toMillis), () -> store.work(account, from, toMillis));
     }
 
     @Override
     public List<StoredBlockCredit> credits(String account, long before, int limit) {
-        return accountCredits.get(List.of(account, before, limit), asked -> store.credits(account, before, limit));
+        return kept("accountCredits", List.of(account, before, limit), () -> store.credits(account, before, limit));
     }
 
     @Override
     public List<StoredPayment> payments(long before, int limit) {
-        return poolPayments.get(List.of(before, limit), asked -> store.payments(before, limit));
+        return kept("poolPayments", List.of(before, limit), () -> store.payments(before, limit));
     }
 
     @Override
     public List<StoredPaymentTotal> paymentTotals(long before, int limit) {
-        return paymentTotals.get(List.of(before, limit), asked -> store.paymentTotals(before, limit));
+        return kept("paymentTotals", List.of(before, limit), () -> store.paymentTotals(before, limit));
     }
 
     @Override
     public List<StoredWork> work(long fromMillis, long toMillis) {
         long from = StoredWork.bucketOf(fromMillis);
-        return poolWork.get(List.of(from, toMillis), asked -> store.work(from, toMillis));
+        return kept("poolWork", List.of(from, toMillis), () -> store.work(from, toMillis));
     }
 }
