@@ -2,10 +2,8 @@ package io.otedama.storage.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.PoolQuery;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,16 +33,15 @@ final class PostgresDatabase implements Database {
         this.address = address;
         this.schema = new PostgresSchema(address);
         this.readOnly = readOnly;
-        HikariDataSource config = new HikariDataSource(); // does nothing before it is asked for a connection
-        config.setJdbcUrl(address.url());
-        config.setPoolName("otedama-store");
-        config.setMaximumPoolSize(MAX_CONNECTIONS);
-        config.setMinimumIdle(0);
-        config.setInitializationFailTimeout(-1);
-        config.setConnectionTimeout(PostgresAddress.CONNECT_SECONDS * 1_000L);
-        config.setAutoCommit(false);
-        config.setDataSourceProperties(address.session());
-        connections = config;
+        this.connections = new HikariDataSource(); // does nothing before it is asked for a connection
+        connections.setJdbcUrl(address.url());
+        connections.setPoolName("otedama-store");
+        connections.setMaximumPoolSize(MAX_CONNECTIONS);
+        connections.setMinimumIdle(0);
+        connections.setInitializationFailTimeout(-1);
+        connections.setConnectionTimeout(PostgresAddress.CONNECT_SECONDS * 1_000L);
+        connections.setAutoCommit(false);
+        connections.setDataSourceProperties(address.session());
     }
 
     /** From now on every transaction fails while the tables are another journal's. */
@@ -102,25 +99,6 @@ final class PostgresDatabase implements Database {
         }
     }
 
-    /** Answers any number of questions from one moment. */
-    <T> T atOneMoment(Function<PoolQuery, T> questions) {
-        return read(moment -> questions.apply(new JdbcQuery(new JdbcQuery.Reader() {
-            @Override
-            public <R> R read(Transaction<R> question) {
-                try {
-                    return question.in(moment);
-                } catch (SQLException e) {
-                    throw address.explain(e);
-                }
-            }
-        })));
-    }
-
-    /** Whether somebody has made the tables. */
-    boolean exists() {
-        return attempt(schema::exists);
-    }
-
     /** Fails as {@link #write} would, and leaves nothing behind. */
     void tryToWrite() {
         attempt(sql -> {
@@ -131,7 +109,7 @@ final class PostgresDatabase implements Database {
     }
 
     /** Takes back whatever it has done. */
-    private <T> T attempt(Transaction<T> transaction) {
+    <T> T attempt(Transaction<T> transaction) {
         try (Connection connection = connections.getConnection()) {
             Sql sql = new Sql(connection);
             sql.execute(searchPath());

@@ -87,8 +87,4 @@ record PostgresSchema(PostgresAddress address) {
             }
         }
     }
-
-    static boolean mayWrite(Sql sql) throws SQLException {
-        return sql.number("SELECT has_table_privilege('account', 'INSERT')::INTEGER") > 0;
-    }
 }

@@ -30,15 +30,18 @@ import org.slf4j.LoggerFactory;
  * <p>Any thread. Owned and closed by whoever made it, or by the pool it was given to.
  */
 public final class PostgresStore extends JdbcStore implements ReportStore {
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresStore.class);
+
     private final PostgresAddress address;
     private final PostgresDatabase database;
-    private final ListenNotify news;
+
+    /** Hears when a pool has left a report; null before that is first waited for, and after a failure. */
+    private @Nullable Connection news;
 
     private PostgresStore(PostgresAddress address, PostgresDatabase database) {
         super(database);
         this.address = address;
         this.database = database;
-        this.news = new ListenNotify(address);
     }
 
     private static PostgresStore at(String url, boolean readOnly) {
@@ -75,12 +78,21 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
 
     /** Answers any number of questions from one moment, whoever writes meanwhile; what it is given is good for nothing afterwards. */
     public <T> T atOneMoment(Function<PoolQuery, T> questions) {
-        return database.atOneMoment(questions);
+        return database.read(moment -> questions.apply(new JdbcQuery(new Reader() {
+            @Override
+            public <R> R read(Database.Transaction<R> question) {
+                try {
+                    return question.in(moment);
+                } catch (SQLException e) {
+                    throw address.explain(e);
+                }
+            }
+        })));
     }
 
     /** Whether a pool has made its tables; makes none. */
     public boolean exists() {
-        return database.exists();
+        return database.attempt(new PostgresSchema(address)::exists);
     }
 
     /**
@@ -94,7 +106,7 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
 
     /** Whether this user could change what it reads. */
     public boolean mayWrite() {
-        return database.read(PostgresSchema::mayWrite);
+        return database.read(sql -> sql.number("SELECT has_table_privilege('account', 'INSERT')::INTEGER") > 0);
     }
 
     /** The store of a coin that is mined along, in a schema beside this one; the caller closes it. */
@@ -130,15 +142,44 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
                 after));
     }
 
-    /** One thread at a time. */
+    /**
+     * Listens on a connection of its own. Where that is impossible, as on a read replica, it waits its time: whoever asks then learns
+     * the same, a little later. One thread at a time.
+     */
     @Override
     public void awaitReport(Duration most) throws InterruptedException {
-        news.await(Math.toIntExact(most.toMillis()));
+        long end = System.nanoTime() + most.toNanos();
+        try {
+            Connection open = news == null ? listen() : news;
+            int millis = Math.toIntExact(most.toMillis());
+            if (open.unwrap(PGConnection.class).getNotifications(millis).length == 0) {
+                new Sql(open).execute("SELECT 1"); // a line that is dead says nothing either
+            }
+        } catch (SQLException e) {
+            LOG.debug("{}: news are asked for, not heard", address, e);
+            stopListening();
+            TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+        }
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    private Connection listen() throws SQLException {
+        Connection opened = address.connect();
+        news = opened;
+        new Sql(opened).execute("LISTEN " + address.quotedSchema());
+        return opened;
+    }
+
+    private void stopListening() {
+        SafeClose.close(news);
+        news = null;
     }
 
     @Override
     public void close() {
-        news.close();
+        stopListening();
         super.close();
     }
 
@@ -158,51 +199,6 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
                     "PostgresStore needs org.postgresql:postgresql, com.zaxxer:HikariCP and"
                             + " com.github.ben-manes.caffeine:caffeine on the class path: add them to your build",
                     e);
-        }
-    }
-
-    /**
-     * Hears on a connection of its own when a pool has left a report. Where that is impossible, as on a read replica, it waits its time:
-     * whoever asks then learns the same, a little later. One thread.
-     */
-    private static final class ListenNotify implements AutoCloseable {
-        private static final Logger LOG = LoggerFactory.getLogger(PostgresStore.class);
-
-        private final PostgresAddress address;
-        private @Nullable Connection connection;
-
-        ListenNotify(PostgresAddress address) {
-            this.address = address;
-        }
-
-        void await(int millis) throws InterruptedException {
-            long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-            try {
-                Connection open = connection == null ? listen() : connection;
-                if (open.unwrap(PGConnection.class).getNotifications(millis).length == 0) {
-                    new Sql(open).execute("SELECT 1"); // a line that is dead says nothing either
-                }
-            } catch (SQLException e) {
-                LOG.debug("{}: news are asked for, not heard", address, e);
-                close();
-                TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
-            }
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-        }
-
-        private Connection listen() throws SQLException {
-            Connection opened = address.connect();
-            connection = opened;
-            new Sql(opened).execute("LISTEN " + address.quotedSchema());
-            return opened;
-        }
-
-        @Override
-        public void close() {
-            SafeClose.close(connection);
-            connection = null;
         }
     }
 }

@@ -3,7 +3,6 @@ package io.otedama.storage.jdbc;
 import io.otedama.error.StoreException;
 import io.otedama.internal.StoreFailure;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.BiFunction;
@@ -27,53 +26,40 @@ final class SqliteConnection implements AutoCloseable {
     private final String begin;
     private volatile boolean failed;
 
-    private SqliteConnection(Path file, Connection connection, String begin) {
+    private SqliteConnection(Path file, Duration busyTimeout, String begin) {
         this.file = file;
-        this.sql = new Sql(connection);
         this.begin = begin;
+        SqliteLibrary.require();
+        SQLiteConfig config = new SQLiteConfig();
+        config.setGetGeneratedKeys(false); // else every row that is written is asked for its number
+        config.setBusyTimeout(Math.toIntExact(busyTimeout.toMillis()));
+        if (begin.equals(NO_TRANSACTION)) {
+            config.setReadOnly(true);
+        } else {
+            config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+            config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
+            config.setJournalSizeLimit(LOG_BYTES);
+        }
+        try {
+            this.sql = new Sql(config.createConnection("jdbc:sqlite:" + file));
+        } catch (SQLException e) {
+            throw explain(file, e);
+        }
     }
 
     /** Takes the lock for writing at the begin of each transaction. */
     static SqliteConnection writer(Path file, Duration busyTimeout) {
-        return open(file, busyTimeout, "BEGIN IMMEDIATE");
+        return new SqliteConnection(file, busyTimeout, "BEGIN IMMEDIATE");
     }
 
     /** Sees the last commit before each of its transactions. */
     static SqliteConnection reader(Path file, Duration busyTimeout) {
-        return open(file, busyTimeout, "BEGIN");
+        return new SqliteConnection(file, busyTimeout, "BEGIN");
     }
 
-    /** Sees the last commit before its first transaction for as long as it is open; changes nothing in it. */
-    static SqliteConnection snapshot(Path file, Duration busyTimeout) {
-        SQLiteConfig config = new SQLiteConfig();
-        config.setReadOnly(true);
-        SqliteConnection opened = open(file, busyTimeout, NO_TRANSACTION, config);
-        try {
-            opened.sql.execute("BEGIN");
-            return opened;
-        } catch (SQLException e) {
-            opened.close();
-            throw explain(file, e);
-        }
-    }
-
-    private static SqliteConnection open(Path file, Duration busyTimeout, String begin) {
-        SQLiteConfig config = new SQLiteConfig();
-        config.setJournalMode(SQLiteConfig.JournalMode.WAL);
-        config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
-        config.setJournalSizeLimit(LOG_BYTES);
-        return open(file, busyTimeout, begin, config);
-    }
-
-    private static SqliteConnection open(Path file, Duration busyTimeout, String begin, SQLiteConfig config) {
-        SqliteLibrary.require();
-        config.setGetGeneratedKeys(false); // else every row that is written is asked for its number
-        config.setBusyTimeout(Math.toIntExact(busyTimeout.toMillis()));
-        try {
-            return new SqliteConnection(file, config.createConnection("jdbc:sqlite:" + file), begin);
-        } catch (SQLException e) {
-            throw explain(file, e);
-        }
+    /** Begins and ends no transaction by itself, and changes nothing in the file. */
+    static SqliteConnection readOnly(Path file, Duration busyTimeout) {
+        return new SqliteConnection(file, busyTimeout, NO_TRANSACTION);
     }
 
     /** Runs a transaction and commits it; what fails leaves nothing. */

@@ -1,6 +1,7 @@
 package io.otedama.storage.jdbc;
 
 import io.otedama.error.StoreException;
+import io.otedama.internal.SafeClose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -113,9 +114,7 @@ final class SqliteFile implements Database {
             }
             return new Connections(writing, reading, identity(file), identity(wal()));
         } catch (StoreException e) {
-            if (reading != null) {
-                reading.close();
-            }
+            SafeClose.close(reading);
             writing.close();
             throw e;
         }
@@ -144,8 +143,10 @@ final class SqliteFile implements Database {
     }
 
     private Connections openSnapshot() {
-        SqliteConnection reading = SqliteConnection.snapshot(file, busyTimeout);
+        SqliteConnection reading = SqliteConnection.readOnly(file, busyTimeout);
         try {
+            reading.change(sql -> sql.execute("BEGIN")); // one transaction for as long as it is open
+
             reading.change(sql -> schema.makeReadable(sql, file.toString()));
             return new Connections(reading, reading, null, null);
         } catch (StoreException e) {

@@ -4,7 +4,6 @@ import io.otedama.error.StoreException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Properties;
@@ -43,10 +42,8 @@ public final class SqliteStore extends JdbcStore {
         requireLibrary();
         Properties readOnly = new Properties();
         readOnly.setProperty("open_mode", "1");
-        try (Connection database = DriverManager.getConnection("jdbc:sqlite:" + file, readOnly);
-                PreparedStatement order = database.prepareStatement("VACUUM INTO ?")) {
-            order.setString(1, copy.toString());
-            order.execute();
+        try (Connection database = DriverManager.getConnection("jdbc:sqlite:" + file, readOnly)) {
+            new Sql(database).update("VACUUM INTO ?", copy.toString());
         } catch (SQLException e) {
             throw new StoreException(file + " cannot be copied: " + e.getMessage(), e);
         }

@@ -20,8 +20,10 @@ import java.util.function.ToLongFunction;
  *   newest - 400 days            newest - 31 days              newest bucket
  *   removed |  one row an hour      |  one row per five minutes   |
  * </pre>
+ *
+ * @param accounts their ids
  */
-final class WorkHistory {
+record WorkHistory(Sql sql, ToLongFunction<String> accounts) {
     /** In the place of an account: all of them together. No account has it. */
     static final long WHOLE_POOL = 0;
 
@@ -29,15 +31,6 @@ final class WorkHistory {
 
     /** Work to be added to a row. */
     private record Cell(long account, StoredWork work) {}
-
-    private final Sql sql;
-    private final ToLongFunction<String> accounts;
-
-    /** @param accounts their ids */
-    WorkHistory(Sql sql, ToLongFunction<String> accounts) {
-        this.sql = sql;
-        this.accounts = accounts;
-    }
 
     void add(List<StoredWork> rows) throws SQLException {
         long before = sql.first("SELECT newest_millis FROM history", row -> row.getLong(1))
