@@ -10,16 +10,19 @@ import io.otedama.spi.PoolControl.StandingEvent;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Bytes of a guard's file, as the package draws them. */
 final class GuardFileFormat {
     /** Longest text, bytes. */
     static final int MAX_TEXT_BYTES = 1_024;
+
+    /** Four texts and one for each event, and beside each at most 32 bytes of numbers. */
+    private static final int MAX_RECORD_BYTES = (4 + GuardRecord.MAX_EVENTS) * (MAX_TEXT_BYTES + 32);
 
     private static final CheckedFile FILE = new CheckedFile("OTEDGARD", 1, Integer.BYTES);
 
@@ -31,59 +34,36 @@ final class GuardFileFormat {
      * @throws IllegalArgumentException when a text is too long
      */
     static ByteBuffer encode(List<GuardRecord> records) {
-        Output out = new Output();
-
-        out.number(records.size(), 4);
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        ByteBuffer one = ByteBuffer.allocate(MAX_RECORD_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         for (GuardRecord record : records) {
-            out.text(record.subject());
-            out.number(record.goodMilli(), 8);
-            out.number(record.badMilli(), 8);
-            out.text(record.step());
-            out.number(record.atMillis(), 8);
-            out.number(record.events().size(), 2);
-            record.events().forEach(out::event);
-            out.ban(record.ban());
+            put(one.clear(), record);
+            all.write(one.array(), 0, one.position());
         }
-        return CheckedFile.finish(
-                FILE.begin(FILE.newestFormat(), out.bytes.size()).put(out.bytes.toByteArray()));
+        ByteBuffer file = FILE.begin(FILE.newestFormat(), Integer.BYTES + all.size());
+        return CheckedFile.finish(file.putInt(records.size()).put(all.toByteArray()));
     }
 
-    private static final class Output {
-        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-        private void number(long value, int size) {
-            for (int i = 0; i < size; i++) {
-                bytes.write((int) (value >>> (8 * i)));
-            }
+    private static void put(ByteBuffer out, GuardRecord record) {
+        putText(out, record.subject()).putLong(record.goodMilli()).putLong(record.badMilli());
+        putText(out, record.step()).putLong(record.atMillis());
+        out.putShort((short) record.events().size());
+        for (StandingEvent event : record.events()) {
+            out.putLong(event.epochMillis());
+            putText(out, event.kind()).putLong(event.times()).putLong(event.points());
         }
-
-        private void text(String text) {
-            byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-            if (utf8.length > MAX_TEXT_BYTES) {
-                throw new IllegalArgumentException(
-                        "a text has at most " + MAX_TEXT_BYTES + " bytes, found " + utf8.length);
-            }
-            number(utf8.length, 2);
-            bytes.writeBytes(utf8);
+        Ban ban = record.ban();
+        out.put((byte) (ban == null ? 0 : 1));
+        if (ban != null) {
+            putText(out, ban.network()).putLong(ban.sinceMillis()).putLong(ban.untilMillis());
+            putText(out.putInt(ban.times()), ban.reason());
         }
+    }
 
-        private void event(StandingEvent event) {
-            number(event.epochMillis(), 8);
-            text(event.kind());
-            number(event.times(), 8);
-            number(event.points(), 8);
-        }
-
-        private void ban(@Nullable Ban ban) {
-            number(ban == null ? 0 : 1, 1);
-            if (ban != null) {
-                text(ban.network());
-                number(ban.sinceMillis(), 8);
-                number(ban.untilMillis(), 8);
-                number(ban.times(), 4);
-                text(ban.reason());
-            }
-        }
+    private static ByteBuffer putText(ByteBuffer out, String text) {
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        require(utf8.length <= MAX_TEXT_BYTES, "a text has at most " + MAX_TEXT_BYTES + " bytes, found " + utf8.length);
+        return out.putShort((short) utf8.length).put(utf8);
     }
 
     /**
