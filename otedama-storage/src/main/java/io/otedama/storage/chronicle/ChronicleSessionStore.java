@@ -33,18 +33,39 @@ import org.slf4j.LoggerFactory;
  * jdk.compiler/com.sun.tools.javac.file}, each {@code =ALL-UNNAMED}. Opening takes seconds: the map compiles classes for itself.
  */
 public final class ChronicleSessionStore implements SessionStore {
+    private static final int AVERAGE_NAME_BYTES = 48;
+
+    /** How far the map may grow when names are longer than expected. */
+    private static final double BLOAT = 8;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChronicleSessionStore.class);
+
     private final Path path;
     private final int maxWorkers;
-    private final MapFile file;
+
+    /**
+     * {@code (file).open}, locked by the operating system for one store at a time: recovery wants the map for itself, and a second
+     * process is refused at once. Not empty while the map is open: one that is found so and unlocked was left by a killed process.
+     */
+    private final HeldFile mark;
+
     private final ChronicleMap<byte[], byte[]> map;
     private int size;
     private boolean closed;
 
-    private ChronicleSessionStore(Path path, int maxWorkers, MapFile file) {
+    private ChronicleSessionStore(Path path, int maxWorkers) throws IOException {
         this.path = path;
         this.maxWorkers = maxWorkers;
-        this.file = file;
-        this.map = file.map();
+        this.mark = HeldFile.take(
+                path.resolveSibling(path.getFileName() + ".open"),
+                who -> new SessionStoreException("session store " + path + " is in use: " + who
+                        + "; one pool per file, stop the other one or give this one its own file"));
+        try {
+            this.map = build(path, maxWorkers, mark.channel());
+        } catch (IOException | RuntimeException | LinkageError e) {
+            mark.close();
+            throw e;
+        }
         this.size = (int) map.longSize();
     }
 
@@ -69,7 +90,7 @@ public final class ChronicleSessionStore implements SessionStore {
         ChronicleFlags.silence();
         try {
             WholeFile.makeDirectory(file.toAbsolutePath().resolveSibling(""));
-            return new ChronicleSessionStore(file, maxWorkers, MapFile.open(file, maxWorkers));
+            return new ChronicleSessionStore(file, maxWorkers);
         } catch (IOException e) {
             throw new SessionStoreException(
                     "session store " + file + " does not open: " + e + "; check the directory and its permissions", e);
@@ -78,6 +99,42 @@ public final class ChronicleSessionStore implements SessionStore {
                     "ChronicleSessionStore needs net.openhft:chronicle-map on the class path, or use FileSessionStore",
                     e);
         }
+    }
+
+    private static ChronicleMap<byte[], byte[]> build(Path file, int maxWorkers, FileChannel mark) throws IOException {
+        ChronicleMapBuilder<byte[], byte[]> builder = ChronicleMapBuilder.of(byte[].class, byte[].class)
+                .name("otedama-sessions")
+                .entries(maxWorkers)
+                .averageKeySize(AVERAGE_NAME_BYTES)
+                .constantValueSizeBySample(new byte[WorkerEntry.BYTES])
+                .maxBloatFactor(BLOAT)
+                .checksumEntries(false); // a torn value would cost the copy that is whole
+        boolean unclean = Files.exists(file) && mark.size() > 0;
+        mark.write(ByteBuffer.wrap(new byte[] {1}), 0);
+        try {
+            return unclean
+                    ? builder.recoverPersistedTo(
+                            file.toFile(),
+                            true,
+                            repair -> LOG.warn("session store {} was repaired: {}", file, repair.message()))
+                    : builder.createPersistedTo(file.toFile());
+        } catch (IOException | RuntimeException e) {
+            if (!Files.exists(file)) {
+                throw e; // nothing was there to be damaged: the directory is at fault
+            }
+            setAside(file, e);
+            return builder.createPersistedTo(file.toFile());
+        }
+    }
+
+    private static void setAside(Path file, Exception why) throws IOException {
+        Path aside = CheckedFile.setAside(file);
+        LOG.warn(
+                "session store {} is damaged; it is {} now and the pool begins without it: workers start at the"
+                        + " policy's difficulty",
+                file,
+                aside.getFileName(),
+                why);
     }
 
     private static byte[] key(String worker) {
@@ -161,8 +218,9 @@ public final class ChronicleSessionStore implements SessionStore {
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            try {
-                file.close();
+            try (mark) {
+                map.close();
+                mark.channel().truncate(0);
             } catch (IOException e) {
                 throw new SessionStoreException("session store " + path + " did not close: " + e, e);
             }
@@ -208,78 +266,6 @@ public final class ChronicleSessionStore implements SessionStore {
         static void silence() {
             if (System.getProperty("chronicle.announcer.disable") == null) {
                 System.setProperty("chronicle.announcer.disable", "true");
-            }
-        }
-    }
-
-    /**
-     * The file of a map, and beside it {@code (file).open}, locked by the operating system for one store at a time: recovery wants the
-     * map for itself, and a second process is refused at once.
-     *
-     * @param mark not empty while the map is open: one that is found so and unlocked was left by a process that was killed
-     */
-    private record MapFile(ChronicleMap<byte[], byte[]> map, HeldFile mark) {
-        private static final int AVERAGE_NAME_BYTES = 48;
-
-        /** How far the map may grow when names are longer than expected. */
-        private static final double BLOAT = 8;
-
-        private static final Logger LOG = LoggerFactory.getLogger(ChronicleSessionStore.class);
-
-        static MapFile open(Path file, int maxWorkers) throws IOException {
-            HeldFile mark = HeldFile.take(
-                    file.resolveSibling(file.getFileName() + ".open"),
-                    who -> new SessionStoreException("session store " + file + " is in use: " + who
-                            + "; one pool per file, stop the other one or give this one its own file"));
-            try {
-                return new MapFile(build(file, maxWorkers, mark.channel()), mark);
-            } catch (IOException | RuntimeException | LinkageError e) {
-                mark.close();
-                throw e;
-            }
-        }
-
-        private static ChronicleMap<byte[], byte[]> build(Path file, int maxWorkers, FileChannel mark)
-                throws IOException {
-            ChronicleMapBuilder<byte[], byte[]> builder = ChronicleMapBuilder.of(byte[].class, byte[].class)
-                    .name("otedama-sessions")
-                    .entries(maxWorkers)
-                    .averageKeySize(AVERAGE_NAME_BYTES)
-                    .constantValueSizeBySample(new byte[WorkerEntry.BYTES])
-                    .maxBloatFactor(BLOAT)
-                    .checksumEntries(false); // a torn value would cost the copy that is whole
-            boolean unclean = Files.exists(file) && mark.size() > 0;
-            mark.write(ByteBuffer.wrap(new byte[] {1}), 0);
-            try {
-                return unclean
-                        ? builder.recoverPersistedTo(
-                                file.toFile(),
-                                true,
-                                repair -> LOG.warn("session store {} was repaired: {}", file, repair.message()))
-                        : builder.createPersistedTo(file.toFile());
-            } catch (IOException | RuntimeException e) {
-                if (!Files.exists(file)) {
-                    throw e; // nothing was there to be damaged: the directory is at fault
-                }
-                setAside(file, e);
-                return builder.createPersistedTo(file.toFile());
-            }
-        }
-
-        private static void setAside(Path file, Exception why) throws IOException {
-            Path aside = CheckedFile.setAside(file);
-            LOG.warn(
-                    "session store {} is damaged; it is {} now and the pool begins without it: workers start at the"
-                            + " policy's difficulty",
-                    file,
-                    aside.getFileName(),
-                    why);
-        }
-
-        void close() throws IOException {
-            try (mark) {
-                map.close();
-                mark.channel().truncate(0);
             }
         }
     }
