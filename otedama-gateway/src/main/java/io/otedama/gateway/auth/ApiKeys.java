@@ -4,7 +4,6 @@ import io.otedama.error.PoolException;
 import io.otedama.internal.Sha256;
 import io.otedama.spi.PoolClock;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -37,14 +36,6 @@ public final class ApiKeys {
     private final CredentialStore store;
     private final int maxKeys;
 
-    /**
-     * @param file null: keys live in memory
-     * @throws PoolException when there is a file and it cannot be used
-     */
-    public ApiKeys(@Nullable Path file, PoolClock clock) {
-        this(new CredentialStore(file, clock), clock, MAX_KEYS);
-    }
-
     ApiKeys(CredentialStore store, PoolClock clock, int maxKeys) {
         this.store = store;
         this.clock = clock;
@@ -54,12 +45,12 @@ public final class ApiKeys {
     /**
      * A new key.
      *
-     * @param text the whole of it, never to be had again
+     * @param key the whole of it, shown this once
      */
-    public record Made(ApiKey key, String text) {
+    public record Made(String id, String key) {
         @Override
         public String toString() {
-            return "a new key " + key.id();
+            return "a new key " + id;
         }
     }
 
@@ -82,7 +73,7 @@ public final class ApiKeys {
         String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(secretBytes);
         ApiKey key = new ApiKey(id, name, scopes, subject, clock.epochMillis(), expiresAt, null, maker);
         store.add(new CredentialStore.Entry(key, hash(secret)), maxKeys);
-        return new Made(key, PREFIX + id + "_" + secret);
+        return new Made(id, PREFIX + id + "_" + secret);
     }
 
     /** Newest first. */
@@ -108,7 +99,7 @@ public final class ApiKeys {
     }
 
     /**
-     * @param text as {@link Made#text}
+     * @param text as {@link Made#key}
      * @throws RefusedException when it is not a valid key
      */
     public Caller check(String text) {

@@ -43,7 +43,19 @@ public final class Authenticator {
         this.good = new Credentials(
                 store,
                 new ApiKeys(store, clock, ApiKeys.MAX_KEYS),
-                new Tokens(store, directory, clock, "otedama:" + poolName, "otedama-gateway:" + poolName));
+                Tokens.open(store, directory, clock, "otedama:" + poolName, "otedama-gateway:" + poolName));
+    }
+
+    /**
+     * Reads what a start reads, and makes or deletes nothing.
+     *
+     * @throws PoolException when what is in the directory cannot be used
+     */
+    public static void requireReadable(Path directory) {
+        CredentialStore store = new CredentialStore(keyFile(directory), PoolClock.system());
+        if (Files.exists(directory.resolve(Tokens.KEY_FILE))) {
+            var unused = Tokens.open(store, directory, PoolClock.system(), "", "");
+        }
     }
 
     /** All that is good, for {@link #learn} on other machines. There is no secret in it. */
@@ -70,7 +82,7 @@ public final class Authenticator {
             Published theirs = JSON.readValue(published, Published.class);
             CredentialStore store = CredentialStore.of(theirs.keys.getBytes(StandardCharsets.UTF_8), clock);
             good = new Credentials(
-                    store, new ApiKeys(store, clock, ApiKeys.MAX_KEYS), new Tokens(store, theirs.tokens, clock));
+                    store, new ApiKeys(store, clock, ApiKeys.MAX_KEYS), Tokens.of(store, theirs.tokens, clock));
             learned = published;
         } catch (JsonProcessingException e) {
             throw new PoolException("the pool's credentials cannot be read: " + e.getOriginalMessage());
@@ -95,8 +107,8 @@ public final class Authenticator {
         if (!keys.hasAdmin()) {
             Set<Scope> all = Set.of(Scope.READ, Scope.ADMIN_READ, Scope.ADMIN_WRITE);
             ApiKeys.Made made = keys.make("first admin key", all, null, null, null);
-            LOG.info("Made the first admin key {}", made.key().id());
-            oneTimeKey.accept(made.text());
+            LOG.info("Made the first admin key {}", made.id());
+            oneTimeKey.accept(made.key());
         }
     }
 

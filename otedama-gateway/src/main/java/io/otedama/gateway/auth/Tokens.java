@@ -46,7 +46,7 @@ public final class Tokens {
     /** Tokens there may be; one more is refused. */
     public static final int MAX_TOKENS = 10_000;
 
-    private static final String KEY_FILE = "gateway-token-key.json";
+    static final String KEY_FILE = "gateway-token-key.json";
     private static final String REVOKED_FILE = "gateway-revoked.json";
     private static final String SCOPE = "scope";
 
@@ -65,28 +65,32 @@ public final class Tokens {
     private final String issuer;
     private final String audience;
 
-    /**
-     * @param directory where the key and the lists of tokens are; null: in memory
-     * @throws PoolException when what is there cannot be used
-     */
-    public Tokens(@Nullable Path directory, PoolClock clock, String issuer, String audience) {
-        this(new CredentialStore(Authenticator.keyFile(directory), clock), directory, clock, issuer, audience);
-    }
-
-    Tokens(CredentialStore store, @Nullable Path directory, PoolClock clock, String issuer, String audience) {
+    private Tokens(
+            CredentialStore store, ECKey key, RevokedTokens revoked, PoolClock clock, String issuer, String audience) {
         this.store = store;
+        this.key = key;
+        this.revoked = revoked;
         this.clock = clock;
         this.issuer = issuer;
         this.audience = audience;
-        this.key = loadOrMake(directory == null ? null : directory.resolve(KEY_FILE));
-        this.revoked = new RevokedTokens(
-                directory == null ? null : directory.resolve(REVOKED_FILE), clock, RevokedTokens.MAX_TOKENS);
         try {
-            signer = new ECDSASigner(key);
+            signer = key.isPrivate() ? new ECDSASigner(key) : null;
             verifier = new ECDSAVerifier(key.toPublicJWK());
         } catch (JOSEException e) {
             throw new PoolException("the token key cannot be used", e);
         }
+    }
+
+    /**
+     * @param directory where the key and the list of revoked tokens are; null: in memory
+     * @throws PoolException when what is there cannot be used
+     */
+    static Tokens open(
+            CredentialStore store, @Nullable Path directory, PoolClock clock, String issuer, String audience) {
+        ECKey key = loadOrMake(directory == null ? null : directory.resolve(KEY_FILE));
+        Path revoked = directory == null ? null : directory.resolve(REVOKED_FILE);
+        return new Tokens(
+                store, key, new RevokedTokens(revoked, clock, RevokedTokens.MAX_TOKENS), clock, issuer, audience);
     }
 
     /**
@@ -102,18 +106,18 @@ public final class Tokens {
     }
 
     /** Of a pool on another machine: none is made here. */
-    Tokens(CredentialStore store, Published published, PoolClock clock) {
-        this.store = store;
-        this.clock = clock;
-        this.issuer = published.issuer;
-        this.audience = published.audience;
-        this.revoked = new RevokedTokens(null, clock, RevokedTokens.MAX_TOKENS);
+    static Tokens of(CredentialStore store, Published published, PoolClock clock) {
+        RevokedTokens revoked = new RevokedTokens(null, clock, RevokedTokens.MAX_TOKENS);
         revoked.learn(published.revoked);
-        signer = null;
         try {
-            key = ECKey.parse(published.key);
-            verifier = new ECDSAVerifier(key);
-        } catch (ParseException | JOSEException e) {
+            return new Tokens(
+                    store,
+                    ECKey.parse(published.key).toPublicJWK(),
+                    revoked,
+                    clock,
+                    published.issuer,
+                    published.audience);
+        } catch (ParseException e) {
             throw new PoolException("the pool's token key cannot be used", e);
         }
     }

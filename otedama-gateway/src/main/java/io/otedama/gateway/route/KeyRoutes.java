@@ -42,14 +42,6 @@ public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock c
                 ApiRoute.delete(TOKENS + "/{id}", this::revokeToken));
     }
 
-    /** Shown this once. */
-    record NewKey(String id, String key) {
-        @Override
-        public String toString() {
-            return "a new key " + id;
-        }
-    }
-
     private Reply makeKey(ApiRequest request) {
         String name = request.bodyText("name", ApiKeys.MAX_NAME_CHARS);
         Set<Scope> scopes = scopes(request);
@@ -67,8 +59,7 @@ public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock c
                         subject,
                         expiresAt.orElse(null),
                         request.caller().id());
-        return Reply.created(new NewKey(made.key().id(), made.text()))
-                .about("made key " + made.key().id());
+        return Reply.created(made).about("made key " + made.id());
     }
 
     private static void requireToHave(ApiRequest request, Set<Scope> scopes, long untilMillis) {

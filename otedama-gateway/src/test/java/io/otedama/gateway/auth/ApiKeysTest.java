@@ -27,15 +27,19 @@ class ApiKeysTest {
     @BeforeEach
     void open() {
         file = directory.resolve("keys.json");
-        keys = new ApiKeys(file, clock);
+        keys = inFile();
+    }
+
+    private ApiKeys inFile() {
+        return new ApiKeys(new CredentialStore(file, clock), clock, ApiKeys.MAX_KEYS);
     }
 
     @Test
     void aKeyIsGoodAndStaysSoOverARestart() {
         ApiKeys.Made made = keys.make("stats", Set.of(Scope.MINER), "alice", null, null);
-        assertThat(made.text()).matches("otk_[0-9a-f]{12}_[A-Za-z0-9_-]{43}");
-        for (ApiKeys each : new ApiKeys[] {keys, new ApiKeys(file, clock)}) {
-            Caller caller = each.check(made.text());
+        assertThat(made.key()).matches("otk_[0-9a-f]{12}_[A-Za-z0-9_-]{43}");
+        for (ApiKeys each : new ApiKeys[] {keys, inFile()}) {
+            Caller caller = each.check(made.key());
             assertThat(caller.owns("alice")).isTrue();
             assertThat(caller.owns("bob")).isFalse();
             assertThat(caller.has(Scope.READ)).isFalse();
@@ -44,8 +48,8 @@ class ApiKeysTest {
 
     @Test
     void whatIsNotExactlyTheKeyIsRefused() {
-        String text = keys.make("stats", READ, null, null, null).text();
-        String other = keys.make("other", READ, null, null, null).text();
+        String text = keys.make("stats", READ, null, null, null).key();
+        String other = keys.make("other", READ, null, null, null).key();
         String crossed = text.substring(0, 17) + other.substring(17);
         char last = text.charAt(text.length() - 1);
         for (String wrong : new String[] {
@@ -67,7 +71,7 @@ class ApiKeysTest {
     @Test
     void rule32_theDiskHoldsHashesOnlyAndOnlyItsOwnerReadsThem() throws Exception {
         ApiKeys.Made made = keys.make("stats", READ, null, null, null);
-        String secret = made.text().substring(17);
+        String secret = made.key().substring(17);
         assertThat(Files.readString(file)).contains("stats").doesNotContain(secret);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
@@ -79,30 +83,29 @@ class ApiKeysTest {
     @Test
     void keysExpireAndAreDeleted() {
         String brief = keys.make("brief", READ, null, clock.epochMillis() + 1_000, null)
-                .text();
+                .key();
         ApiKeys.Made lasting = keys.make("lasting", READ, null, null, null);
         assertThat(keys.check(brief).untilMillis()).isEqualTo(clock.epochMillis() + 1_000);
         clock.advance(Duration.ofSeconds(1));
         assertThatThrownBy(() -> keys.check(brief)).isInstanceOf(RefusedException.class);
-        assertThat(keys.delete(lasting.key().id(), ""))
-                .containsExactly(lasting.key().id());
-        assertThat(keys.delete(lasting.key().id(), "")).isEmpty();
-        assertThatThrownBy(() -> keys.check(lasting.text())).isInstanceOf(RefusedException.class);
+        assertThat(keys.delete(lasting.id(), "")).containsExactly(lasting.id());
+        assertThat(keys.delete(lasting.id(), "")).isEmpty();
+        assertThatThrownBy(() -> keys.check(lasting.key())).isInstanceOf(RefusedException.class);
     }
 
     @Test
     void theLastUseIsKeptAMinuteLaterAtTheLatest() {
-        String text = keys.make("stats", READ, null, null, null).text();
+        String text = keys.make("stats", READ, null, null, null).key();
         clock.advance(Duration.ofSeconds(59));
         keys.check(text);
         keys.saveUse();
-        assertThat(new ApiKeys(file, clock).list().get(0).lastUsedAt()).isNull();
+        assertThat(inFile().list().get(0).lastUsedAt()).isNull();
         clock.advance(Duration.ofSeconds(1));
         keys.saveUse();
-        assertThat(new ApiKeys(file, clock).list().get(0).lastUsedAt()).isEqualTo(clock.epochMillis() - 1_000);
+        assertThat(inFile().list().get(0).lastUsedAt()).isEqualTo(clock.epochMillis() - 1_000);
         keys.check(text);
         keys.close();
-        assertThat(new ApiKeys(file, clock).list().get(0).lastUsedAt()).isEqualTo(clock.epochMillis());
+        assertThat(inFile().list().get(0).lastUsedAt()).isEqualTo(clock.epochMillis());
     }
 
     @Test
@@ -130,9 +133,7 @@ class ApiKeysTest {
     void aDamagedFileIsToldAndNotOverwritten() throws Exception {
         Files.writeString(file, "{\"format\":1,\"keys\":[{]}");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        assertThatThrownBy(() -> new ApiKeys(file, clock))
-                .isInstanceOf(PoolException.class)
-                .hasMessageContaining("damaged");
+        assertThatThrownBy(() -> inFile()).isInstanceOf(PoolException.class).hasMessageContaining("damaged");
         assertThat(file).hasContent("{\"format\":1,\"keys\":[{]}");
     }
 
@@ -140,9 +141,7 @@ class ApiKeysTest {
     void aFileThatOthersCanReadIsRefused() throws Exception {
         keys.make("x", READ, null, null, null);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        assertThatThrownBy(() -> new ApiKeys(file, clock))
-                .isInstanceOf(PoolException.class)
-                .hasMessageContaining("chmod 600");
+        assertThatThrownBy(() -> inFile()).isInstanceOf(PoolException.class).hasMessageContaining("chmod 600");
     }
 
     @Test

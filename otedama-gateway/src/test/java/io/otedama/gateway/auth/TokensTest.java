@@ -42,7 +42,7 @@ class TokensTest {
 
     @BeforeEach
     void open() throws Exception {
-        tokens = new Tokens(directory, clock, ISSUER, AUDIENCE);
+        tokens = inDirectory();
         key = ECKey.parse(Files.readString(directory.resolve("gateway-token-key.json")));
     }
 
@@ -79,7 +79,7 @@ class TokensTest {
     void aTokenIsGoodHereAndAfterARestart() {
         String text = tokens.make(Set.of(Scope.MINER), "alice", Duration.ofMinutes(5), "")
                 .token();
-        for (Tokens each : new Tokens[] {tokens, new Tokens(directory, clock, ISSUER, AUDIENCE)}) {
+        for (Tokens each : new Tokens[] {tokens, inDirectory()}) {
             Caller caller = each.check(text);
             assertThat(caller.owns("alice")).isTrue();
             assertThat(caller.scopes()).containsExactly(Scope.MINER);
@@ -169,7 +169,7 @@ class TokensTest {
         Tokens.Made made = tokens.make(Set.of(Scope.READ), null, Duration.ofDays(1), "");
         tokens.revoke(made.id());
         refused(made.token(), "revoked");
-        Tokens again = new Tokens(directory, clock, ISSUER, AUDIENCE);
+        Tokens again = inDirectory();
         assertThatThrownBy(() -> again.check(made.token())).isInstanceOf(RefusedException.class);
         refused(sign(claims().jwtID(null).build()), "revoked");
         clock.advance(Tokens.MAX_LIFE.plus(Duration.ofMinutes(2)));
@@ -188,7 +188,7 @@ class TokensTest {
         tokens.revoke("an id");
         refused(older, "revoked");
         refused(sign(claims().jwtID("x").claim("maker", "a key that has ended").build()), "what made it has ended");
-        Tokens again = new Tokens(directory, clock, ISSUER, AUDIENCE);
+        Tokens again = inDirectory();
         assertThatThrownBy(() -> again.check(older)).isInstanceOf(RefusedException.class);
     }
 
@@ -219,6 +219,11 @@ class TokensTest {
         assertThat(two.size()).isEqualTo(2);
     }
 
+    private Tokens inDirectory() {
+        return Tokens.open(
+                new CredentialStore(Authenticator.keyFile(directory), clock), directory, clock, ISSUER, AUDIENCE);
+    }
+
     @Test
     void noTokenLivesForEver() {
         assertThatThrownBy(() -> tokens.make(Set.of(), null, Tokens.MAX_LIFE.plusSeconds(1), ""))
@@ -236,7 +241,7 @@ class TokensTest {
         Tokens.Made made = tokens.make(Set.of(Scope.READ), null, Duration.ofMinutes(1), "");
         assertThat(tokens.toString() + made).doesNotContain(secret).doesNotContain(made.token());
         Files.writeString(directory.resolve("gateway-token-key.json"), "{\"kty\":\"EC\",\"d\":\"" + secret + "\"}");
-        assertThatThrownBy(() -> new Tokens(directory, clock, ISSUER, AUDIENCE))
+        assertThatThrownBy(() -> inDirectory())
                 .isInstanceOf(PoolException.class)
                 .satisfies(e -> assertThat(String.valueOf(e.getMessage()) + e.getCause())
                         .doesNotContain(secret));

@@ -122,7 +122,7 @@ class LiveHubTest {
     }
 
     private String key(Scope scope) {
-        return authenticator.keys().make("x", Set.of(scope), null, null, null).text();
+        return authenticator.keys().make("x", Set.of(scope), null, null, null).key();
     }
 
     private static String token(String text) {
@@ -137,13 +137,13 @@ class LiveHubTest {
         PipeEnd withToken = new PipeEnd();
         PipeEnd withOther = new PipeEnd();
         PipeEnd withNothing = new PipeEnd();
-        join(withKey, token(key.text()));
+        join(withKey, token(key.key()));
         join(withToken, token(made.token()));
         join(withOther, token(key(Scope.READ)));
         join(withNothing, "{\"subscribe\":[\"pool\"]}");
         hub.tick();
         assertThat(List.of(withKey, withToken, withOther, withNothing)).allMatch(socket -> socket.closedWith == 0);
-        authenticator.keys().delete(key.key().id(), "");
+        authenticator.keys().delete(key.id(), "");
         hub.tick();
         assertThat(withKey.closedWith).isEqualTo(LiveHub.POLICY);
         assertThat(List.of(withToken, withOther, withNothing)).allMatch(socket -> socket.closedWith == 0);
@@ -162,7 +162,7 @@ class LiveHubTest {
         String key = authenticator
                 .keys()
                 .make("x", Set.of(Scope.READ), null, clock.epochMillis() + 1_000, null)
-                .text();
+                .key();
         clock.advance(Duration.ofHours(1));
         key(Scope.READ);
         PipeEnd socket = new PipeEnd();
@@ -194,7 +194,7 @@ class LiveHubTest {
         String bob = authenticator
                 .keys()
                 .make("x", Set.of(Scope.MINER), "bob", null, null)
-                .text();
+                .key();
         socket.sent.clear();
         socket.room = 100;
         say(client, token(bob));

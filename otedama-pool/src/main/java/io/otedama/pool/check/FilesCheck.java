@@ -2,15 +2,13 @@ package io.otedama.pool.check;
 
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
-import io.otedama.gateway.auth.ApiKeys;
-import io.otedama.gateway.auth.Tokens;
-import io.otedama.p2p.Federation;
+import io.otedama.gateway.auth.Authenticator;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.FederationSettings;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.Sv2Port;
 import io.otedama.spi.FirmwareTable;
-import io.otedama.spi.PoolClock;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.stratum.v2.noise.AuthorityKeyFile;
 import io.otedama.stratum.v2.noise.AuthorityKeyPair;
@@ -19,7 +17,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,8 +57,9 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
         if (sv2 != null) {
             checkKey(sv2.keyFile(), data);
         }
-        if (settings.federation() != null && Files.exists(settings.federation().keyFile())) {
-            checkFederationKey(settings.federation().keyFile());
+        FederationSettings federation = settings.federation();
+        if (federation != null && Files.exists(federation.keyFile())) {
+            problems.attempt(key -> "federation", () -> FederationSettings.key(federation.keyFile()));
         }
         Path firmware = settings.ports().firmware();
         if (firmware != null) {
@@ -98,17 +96,9 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
                 .forEach(part -> checkDirectory("data", part));
     }
 
-    /** Reads them as the gateway does when it starts, and makes none. */
     private void checkHttpKeys(Path data) {
-        checkHttpKey(() -> new ApiKeys(data.resolve("gateway-keys.json"), PoolClock.system()));
-        if (Files.exists(data.resolve("gateway-token-key.json"))) {
-            checkHttpKey(() -> new Tokens(data, PoolClock.system(), "", ""));
-        }
-    }
-
-    private void checkHttpKey(Supplier<?> reader) {
         try {
-            var unused = reader.get();
+            Authenticator.requireReadable(data);
         } catch (PoolException e) {
             problems.add("data", String.valueOf(e.getMessage()), "Else the pool does not start");
         }
@@ -202,15 +192,6 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
                         .normalize()
                         .startsWith(directory.normalize())) { // else it is made with that one
             problems.add("authorityKey", directory + " does not exist", "Make that directory, or name another file");
-        }
-    }
-
-    private void checkFederationKey(Path file) {
-        try {
-            Federation.keyOf(file);
-        } catch (IOException e) {
-            problems.add(
-                    "federation", file + " cannot be used: " + e.getMessage(), "The pool does not start without it");
         }
     }
 }
