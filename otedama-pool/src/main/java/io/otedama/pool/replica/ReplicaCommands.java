@@ -1,16 +1,32 @@
 package io.otedama.pool.replica;
 
+import io.otedama.error.PoolException;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.TextTable;
+import io.otedama.pool.console.ThreadBreak;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.ReplicaSettings;
+import io.otedama.storage.replica.MemberRemovedException;
 import io.otedama.storage.replica.Membership;
 import io.otedama.storage.replica.Membership.MemberState;
+import io.otedama.storage.replica.Replica;
+import io.otedama.storage.replica.ReplicaConfig;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
+import io.otedama.storage.replica.ReplicaConfig.Member;
+import io.otedama.storage.replica.Witness;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,11 +37,11 @@ import picocli.CommandLine.Parameters;
         description = "Machines that run one pool together, so that it outlives any of them.",
         subcommands = {
             ReplicaCommands.Found.class,
-            ReplicaJoinCommand.class,
+            ReplicaCommands.Join.class,
             ReplicaCommands.Status.class,
             ReplicaCommands.Remove.class,
             ReplicaCommands.Promote.class,
-            ReplicaWitnessCommand.class
+            ReplicaCommands.Vote.class
         })
 public final class ReplicaCommands extends CommandGroup {
     /** Begins a group of machines that run one pool, with the books that this machine has. */
@@ -103,6 +119,126 @@ public final class ReplicaCommands extends CommandGroup {
             output().tell("delete `votes: false` from the settings of " + name
                     + ", lest it joins without a vote again when its disk was emptied");
             return ExitCode.OK;
+        }
+    }
+
+    /** Gives this machine the key of a group that another one has begun. */
+    @Command(
+            name = "join",
+            description =
+                    "Makes this machine a member of a new group, before its first run. `replica found` prints the whole line.")
+    static final class Join extends PoolCommand {
+        /** The printed line has a path in it. */
+        private static final int MAX_INPUT_BYTES = 16_384;
+
+        @Option(names = "--data", paramLabel = "DIR", required = true, description = "The data directory of the pool.")
+        private Path data = Path.of("");
+
+        @Parameters(
+                index = "0",
+                paramLabel = "KEY",
+                description = "The secret of the group. Other users can read a command line: - reads it from standard"
+                        + " input, and '$${NAME}' from that environment variable.")
+        private String key = "";
+
+        @Override
+        public Integer call() {
+            GroupKey.parse(text()).keep(data, false);
+            output().tell("the next run with replica settings joins the others");
+            return ExitCode.OK;
+        }
+
+        private String text() {
+            if (key.equals("-")) {
+                return firstLine();
+            }
+            Problems problems = new Problems(name -> name);
+            String text = new EnvironmentText(System::getenv).expand("KEY", key, problems);
+            problems.throwIfAny();
+            return Objects.requireNonNull(text);
+        }
+
+        /** Without what else an editor saves: a byte order mark, and the zeros of UTF-16. */
+        private static String firstLine() {
+            StringBuilder line = new StringBuilder();
+            try {
+                for (int i = 0, next = System.in.read();
+                        next >= 0 && i < MAX_INPUT_BYTES;
+                        i++, next = System.in.read()) {
+                    if (next == '\n' && !line.toString().isBlank()) {
+                        break;
+                    }
+                    if (next > 0 && next <= '~') {
+                        line.append((char) next);
+                    }
+                }
+            } catch (IOException e) {
+                throw new PoolException("standard input cannot be read: " + e.getMessage(), e);
+            }
+            return line.toString();
+        }
+    }
+
+    /** Lets a small machine vote, so that two others are three. */
+    @Command(
+            name = "witness",
+            description = "Votes and keeps what another member still lacks, until it is stopped; runs no pool.",
+            footer = {"", "Before the first time, run the line here that `replica found` has printed."})
+    static final class Vote extends PoolCommand {
+        @Option(names = "--data", paramLabel = "DIR", required = true, description = "Directory with the group's key.")
+        private Path data = Path.of("");
+
+        @Option(
+                names = "--ask",
+                paramLabel = "NAME@HOST:PORT",
+                required = true,
+                description = "A member that runs. Repeat it for each.")
+        private List<String> others = List.of();
+
+        @Parameters(index = "0", paramLabel = "NAME@HOST:PORT", description = "This machine, as the others reach it.")
+        private String self = "";
+
+        @Override
+        public Integer call() {
+            ReplicaEngine.require();
+            Member own = ReplicaSettings.member(self);
+            GroupKey key = GroupKey.ofMember(data);
+
+            List<Member> members = new ArrayList<>(List.of(own.as(Kind.WITNESS)));
+            others.forEach(other -> members.add(ReplicaSettings.member(other)));
+            ReplicaConfig config =
+                    key.config(own.name(), members, DataDirectory.replicaMembers(data), DataDirectory.replica(data));
+            try (Witness witness = Replica.isMember(config) ? Witness.start(config) : join(config)) {
+                if (witness != null) {
+                    output().contract("replica: " + own.name() + " votes");
+                    output().tell(witness.health().detail());
+                    awaitEnd(witness);
+                }
+            }
+            return ExitCode.OK;
+        }
+
+        private void awaitEnd(Witness witness) {
+            CompletableFuture<PoolException> ended = witness.ended();
+            var unused = CompletableFuture.anyOf(stop().requested(), ended).join();
+            if (ended.isDone()) {
+                throw ended.join() instanceof MemberRemovedException ? GroupKey.retire(data) : ended.join();
+            }
+        }
+
+        /** Waits for the others; null when somebody stops this before. */
+        private @Nullable Witness join(ReplicaConfig config) {
+            output().contract("replica: " + config.self() + " joins");
+            output().tell("waits until these have accepted it: " + String.join(", ", others));
+            try (ThreadBreak breakOff = new ThreadBreak()) {
+                var unused = stop().requested().thenRun(breakOff);
+                return Witness.join(config);
+            } catch (PoolException e) {
+                if (stop().isRequested()) {
+                    return null;
+                }
+                throw e;
+            }
         }
     }
 }
