@@ -18,7 +18,6 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWork.CostClass;
 import io.otedama.pow.ProofOfWorks;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -56,7 +55,7 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
             Problems hints = new Problems(options::written);
             StartCheck start = new StartCheck(settings, problems, hints);
             start.ofMachine(taken);
-            new StoreCheck(settings, problems).check();
+            new JournalCheck(settings, problems, hints).checkStore();
             List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
             NodeReport.addFailures(reports, problems, hints);
             Network network = start.ofChain(reports);
@@ -101,8 +100,7 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
     }
 
     private List<NodeReport> ask(List<NodeEndpoint> nodes, @Nullable String algorithm) {
-        List<NodeReport> reports = new ArrayList<>();
-        nodes.forEach(node -> reports.add(NodeReport.ask(node, algorithm)));
+        List<NodeReport> reports = NodeReport.askAll(nodes, algorithm);
         reports.stream()
                 .filter(report -> report.network() != null)
                 .forEach(report -> output().contract("check: node " + report.line()));

@@ -2,30 +2,40 @@ package io.otedama.pool.check;
 
 import io.otedama.OfflineCoin;
 import io.otedama.OfflineLedger;
+import io.otedama.StoreProjector;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.JournalException;
+import io.otedama.error.StoreException;
 import io.otedama.internal.Directories;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.spi.InMemoryJournal;
 import io.otedama.spi.LedgerStore;
+import io.otedama.spi.StorePosition;
+import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Looks whether a pool could go on with the journal in its data directory. Changes nothing.
+ * Looks whether a pool could go on with the journal in its data directory, and with its copy on a server. Leaves nothing behind.
  *
  * @param problems that keep the pool from starting
  * @param hints at what a running pool may have changed meanwhile
  */
 record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
     private static final String DATA = "data";
+
+    private static final Logger LOG = LoggerFactory.getLogger(JournalCheck.class);
 
     /**
      * What the start would do to work that is in the data directory and not paid for; empty when nothing.
@@ -77,12 +87,60 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
     }
 
     /** Whether there are books. */
-    static boolean hasSegments(Path journal) {
+    private static boolean hasSegments(Path journal) {
         try {
             // none also when the way to it is closed, which is a problem of the data directory
             return !Directories.list(journal, "*.seg").isEmpty();
         } catch (IOException e) {
             return true; // whoever reads it says why that is not possible
+        }
+    }
+
+    /** Whether this pool could fill its schema of a PostgreSQL server. */
+    void checkStore() {
+        if (settings.store() == null || settings.data() == null) {
+            return;
+        }
+        try (PostgresStore store = settings.store().open()) {
+            tryToWrite(store, DataDirectory.journal(settings.data()));
+        } catch (StoreException e) {
+            problems.add(
+                    "store",
+                    String.valueOf(e.getMessage()),
+                    "Until then the pool mines, but its pages have no history");
+        } catch (JournalException | IllegalArgumentException e) {
+            LOG.debug("{}", e.getMessage()); // the journal is a problem of its own
+        }
+    }
+
+    private void tryToWrite(PostgresStore store, Path journal) {
+        if (hasSegments(journal)) {
+            StorePosition stored = position(); // first: a running pool goes on
+            try (JournalReader records = JournalReader.open(journal)) {
+                store.belongTo(records);
+                store.tryToWrite();
+                boolean lags = settings.replica() != null && stored.sequence() > records.lastSequence();
+                if (!lags && StoreProjector.isForeign(records, stored)) {
+                    problems.add(
+                            "store",
+                            store + " is no copy of this journal, whose first records are deleted",
+                            "If it is another pool's, name this one's with currentSchema=NAME in the address");
+                }
+            }
+            return;
+        }
+        if (settings.replica() == null) { // a machine that joins gets the journal of the others
+            store.belongTo(new InMemoryJournal(2));
+        }
+        store.tryToWrite();
+    }
+
+    /** Asked as a reader, which leaves the tables of an older version as they are. */
+    private StorePosition position() {
+        try (PostgresStore store = Objects.requireNonNull(settings.store()).openToRead()) {
+            return store.position();
+        } catch (StoreException e) {
+            return StorePosition.NONE; // it has no tables of this version, or the try to write says what is wrong
         }
     }
 }

@@ -73,11 +73,15 @@ record NodeReport(
     }
 
     /**
-     * Asks a daemon; blocks up to its time-outs, never throws because of it.
+     * Asks each daemon; blocks up to their time-outs, never throws because of one.
      *
      * @param algorithm that is set; null: the chain's usual one
      */
-    static NodeReport ask(NodeEndpoint endpoint, @Nullable String algorithm) {
+    static List<NodeReport> askAll(List<NodeEndpoint> nodes, @Nullable String algorithm) {
+        return nodes.stream().map(node -> ask(node, algorithm)).toList();
+    }
+
+    private static NodeReport ask(NodeEndpoint endpoint, @Nullable String algorithm) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
 
             List<String> forbidden = new RpcRights(client).forbiddenMethods();

@@ -56,9 +56,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
                 return GroupKey.ofMember(data);
             });
         }
-        List<NodeReport> reports = settings.nodes().stream()
-                .map(node -> NodeReport.ask(node, settings.algorithmName()))
-                .toList();
+        List<NodeReport> reports = NodeReport.askAll(settings.nodes(), settings.algorithmName());
         if (reports.stream().noneMatch(NodeReport::givesWork)) {
             NodeReport.addFailures(reports, problems, new Problems(keyNames));
             reports.stream()
@@ -134,9 +132,8 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
             checkAlgorithm(network);
             checkProxies(network);
         }
-        if (settings.payout() != null) {
-            new ReserveCheck(hints).check(settings.payout(), network, settings.nodes());
-        }
+        AmountsCheck amounts = new AmountsCheck(settings, hints);
+        amounts.checkReserve(network);
         if (settings.wallet() != null) {
             new WalletCheck(settings.wallet(), problems, hints).check(network, settings.address(), told);
         }
@@ -157,7 +154,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
                     provider.port(),
                     "Until it is there the daemons give the work");
         }
-        AmountUnitsCheck.find(settings, hints);
+        amounts.checkUnits();
     }
 
     /** Some test chains are built for another algorithm than their name says. */

@@ -54,7 +54,7 @@ class StoreCheckIT {
         Problems problems = new Problems(key -> key);
         PoolSettings settings =
                 RecordCopy.with(PoolSettings.defaults(), Map.of("data", data, "store", new StoreServer(url)));
-        new StoreCheck(settings, problems).check();
+        new JournalCheck(settings, problems, new Problems(key -> key)).checkStore();
         return problems.list();
     }
 

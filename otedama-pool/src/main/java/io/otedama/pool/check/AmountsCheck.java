@@ -1,43 +1,49 @@
 package io.otedama.pool.check;
 
+import io.otedama.chain.Amount;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.node.rpc.CoinRpc;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
+import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
-import java.util.List;
+import io.otedama.pool.settings.PayingWallet;
+import io.otedama.pool.settings.PoolSettings;
+import java.math.BigDecimal;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the deposit of a scheme that bears the risk, such as {@code pps}, is likely to last. A pool with fee f and a reserve that is worth n blocks loses all of it some day
- * with a probability of exp(-2fn). For one thread; blocks up to the time-outs of the nodes.
+ * Finds amounts that are probably not meant: numbers in the unit of other pools, and a deposit that will not last. For one thread; blocks up
+ * to the time-outs of the nodes.
  */
-record ReserveCheck(Problems hints) {
-    private static final Logger LOG = LoggerFactory.getLogger(ReserveCheck.class);
+record AmountsCheck(PoolSettings settings, Problems hints) {
+    private static final Logger LOG = LoggerFactory.getLogger(AmountsCheck.class);
     private static final double RISK = 0.001;
 
     /** What is proposed to whoever takes none, basis points. */
     private static final int USUAL_FEE = 200;
 
-    /**
-     * @param network that the daemons are on; null when none has told
-     */
-    void check(PayoutTerms terms, @Nullable Network network, List<NodeEndpoint> nodes) {
-        if (terms.bearsRisk()) {
-            check(terms, network == null || !network.hasSubsidyRule() ? 0 : blockValue(network, nodes));
-        }
-    }
+    /** A tenth of a per cent; no pool is known to take less, and many take that many per cent. */
+    private static final int SMALL_FEE = 10;
 
     /**
-     * @param block what one creates, base units; 0 when nobody knows
+     * Whether the deposit of a scheme that bears the risk, such as {@code pps}, is likely to last. A pool with fee f and a reserve that is worth n
+     * blocks loses all of it some day with a probability of exp(-2fn).
+     *
+     * @param network that the daemons are on; null when none has told
      */
-    private void check(PayoutTerms terms, long block) {
+    void checkReserve(@Nullable Network network) {
+        PayoutTerms terms = settings.payout();
+        if (terms == null || !terms.bearsRisk()) {
+            return;
+        }
+        long block = network == null || !network.hasSubsidyRule() ? 0 : blockValue(network);
         long reserve = terms.deposit();
         double fee = terms.feeBasisPoints() / (double) PayoutTerms.ALL_BASIS_POINTS;
         if (reserve == 0) {
@@ -79,8 +85,9 @@ record ReserveCheck(Problems hints) {
                 + ",reserve=" + (block == 0 ? "BASE_UNITS" : blocks * block);
     }
 
-    private static long blockValue(Network network, List<NodeEndpoint> nodes) {
-        for (NodeEndpoint node : nodes) {
+    /** What a block creates, base units; 0 when nobody knows. */
+    private long blockValue(Network network) {
+        for (NodeEndpoint node : settings.nodes()) {
             try (JsonRpcClient client = new JsonRpcClient(node, RpcLimits.DEFAULT)) {
                 return network.subsidy(new CoinRpc(client).chainState().headers() + 1);
             } catch (NodeException e) {
@@ -88,5 +95,44 @@ record ReserveCheck(Problems hints) {
             }
         }
         return 0;
+    }
+
+    /** Thresholds in coins, where base units count, and fees in per cent, where basis points do. */
+    void checkUnits() {
+        PayoutTerms terms = settings.payout();
+        if (terms != null) {
+            findFee("fee", terms.feeBasisPoints());
+            findFee("donation", terms.donationBasisPoints());
+        }
+        find("payments", settings.wallet());
+        settings.merged().forEach(coin -> find(coin.key() + ".payments", coin.wallet()));
+    }
+
+    private void findFee(String name, int basisPoints) {
+        if (basisPoints > 0 && basisPoints <= SMALL_FEE) {
+            String percent =
+                    BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString();
+            hints.add(
+                    "payout",
+                    "takes a " + name + " of " + percent + " %",
+                    "If you meant " + basisPoints + " %, write " + name + "=" + basisPoints + "%");
+        }
+    }
+
+    private void find(String section, @Nullable PayingWallet wallet) {
+        if (wallet != null) {
+            PaymentPolicy policy = wallet.policy();
+            find(section + ".threshold", policy.threshold(), policy.dust());
+            policy.thresholds().values().forEach(units -> find(section + ".thresholds", units, policy.dust()));
+        }
+    }
+
+    private void find(String key, long units, long least) {
+        if (units < least) {
+            hints.add(
+                    key,
+                    "has " + Amount.toCoins(units) + " coins, less than a transaction can pay",
+                    "Write base units: " + Amount.UNITS_PER_COIN + " are one coin");
+        }
     }
 }

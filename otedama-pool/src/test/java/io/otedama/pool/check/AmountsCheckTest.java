@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Other pools take coins where this one takes base units. */
-class AmountUnitsCheckTest {
+class AmountsCheckTest {
     private static final String NODE = "http://u:p@127.0.0.1:1";
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
@@ -31,10 +31,11 @@ class AmountUnitsCheckTest {
                 directory.resolve("pool.yaml"),
                 "nodes: " + NODE + "\naddress: " + ADDRESS + "\nwallet: " + NODE + "/wallet/pool\n" + yaml);
         Problems hints = new Problems(key -> key);
-        AmountUnitsCheck.find(
-                CommandLine.populateCommand(new PoolOptions(), "--config=" + file)
-                        .load(new EnvironmentText(name -> null)),
-                hints);
+        new AmountsCheck(
+                        CommandLine.populateCommand(new PoolOptions(), "--config=" + file)
+                                .load(new EnvironmentText(name -> null)),
+                        hints)
+                .checkUnits();
         return hints.list().toString();
     }
 
