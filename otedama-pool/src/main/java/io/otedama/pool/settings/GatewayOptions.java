@@ -44,7 +44,7 @@ public final class GatewayOptions {
      */
     public Settings load() {
         Map<String, Object> document = YamlFile.document(config);
-        ReadableSecrets.warn(config, document);
+        FileWarnings.ofSecrets(config, document);
         if (store != null) {
             document.put(STORE, store);
         }

@@ -1,7 +1,6 @@
 package io.otedama.pool.settings;
 
 import io.otedama.node.rpc.NodeEndpoint;
-import io.otedama.pool.input.EmptyKeys;
 import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.FlatSettings;
@@ -164,7 +163,7 @@ public final class PoolOptions extends SharedOptions {
         Problems problems = new Problems(this::written);
         Map<String, Object> document =
                 hosted == null ? YamlFile.document(config) : FlatSettings.document(hosted, problems);
-        ReadableSecrets.warn(config, document);
+        FileWarnings.ofSecrets(config, document);
         document.putAll(options());
         if (cookie != null && nodes == null) {
             problems.add("cookie", "stands alone", "Say with --node whose cookie it is");
@@ -177,14 +176,7 @@ public final class PoolOptions extends SharedOptions {
         PoolSettings settings =
                 new SettingsReader(new Section("", document, problems, environment), problems).read(host);
         variables.doubts().forEach(doubt -> LOG.warn("the environment has {}", doubt));
-        List<String> empty = EmptyKeys.of(document);
-        if (!empty.isEmpty()) {
-            LOG.warn(
-                    "{}: nothing stands behind {}, which counts as left out. Write a value there, or the keys of that"
-                            + " section below it, indented",
-                    config,
-                    String.join(", ", empty));
-        }
+        FileWarnings.ofEmptyKeys(config, document);
         environment
                 .quoted()
                 .forEach(name -> LOG.warn(

@@ -122,9 +122,9 @@ class PluginSettingsTest {
     void aPasswordInAFileThatEverybodyReadsIsNoticed() throws IOException {
         Path file = Files.createFile(directory.resolve("open.yaml"));
         assertThat(file.toFile().setReadable(true, false)).isTrue();
-        assertThat(ReadableSecrets.areIn(file, Map.of("login", "customers:password=" + SECRET)))
+        assertThat(FileWarnings.showsSecret(file, Map.of("login", "customers:password=" + SECRET)))
                 .isTrue();
-        assertThat(ReadableSecrets.areIn(file, Map.of("login", "customers:password=${PW}")))
+        assertThat(FileWarnings.showsSecret(file, Map.of("login", "customers:password=${PW}")))
                 .isFalse();
     }
 

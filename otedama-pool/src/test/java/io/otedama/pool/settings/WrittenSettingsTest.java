@@ -123,7 +123,7 @@ class WrittenSettingsTest {
     void aPasswordThatEverybodyCanReadIsFound(String rights, String line, boolean found) throws IOException {
         Path file = Files.writeString(directory.resolve("pool.yaml"), "merged:\n  - " + line + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(rights));
-        assertThat(ReadableSecrets.areIn(file, YamlFile.read(file))).isEqualTo(found);
+        assertThat(FileWarnings.showsSecret(file, YamlFile.read(file))).isEqualTo(found);
     }
 
     @ParameterizedTest

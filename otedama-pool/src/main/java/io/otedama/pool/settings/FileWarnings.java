@@ -1,0 +1,86 @@
+package io.otedama.pool.settings;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Warns of what a settings file may have, though it is seldom meant: a password that everybody can read, a key with nothing behind it. */
+final class FileWarnings {
+    private static final Logger LOG = LoggerFactory.getLogger(PoolOptions.class);
+    private static final Pattern OF_SECRETS = Pattern.compile("(?i)(?:password|passphrase|secret)[^.]*$");
+    private static final Pattern IN_URL =
+            Pattern.compile("://[^/@:]*:(?!\\$\\{[^}]*}@)[^/]+@|(?:password|passphrase|secret)=(?!['\"]?\\$\\{)");
+
+    private FileWarnings() {}
+
+    /**
+     * @param settings of that file alone, before options replace some
+     */
+    static void ofSecrets(@Nullable Path file, Map<?, ?> settings) {
+        if (file != null && showsSecret(file, settings)) {
+            LOG.warn(
+                    "{} has a password, and every user of this machine can read it: chmod 600 {}, or write the password"
+                            + " as ${NAME}",
+                    file,
+                    file);
+        }
+    }
+
+    static boolean showsSecret(Path file, Map<?, ?> settings) {
+        return isForEverybody(file) && values("", settings).anyMatch(Value::isSecret);
+    }
+
+    /** They count as left out. */
+    static void ofEmptyKeys(@Nullable Path file, Map<?, ?> settings) {
+        List<String> empty = values("", settings)
+                .filter(value -> value.text == null)
+                .map(Value::key)
+                .toList();
+        if (!empty.isEmpty()) {
+            LOG.warn(
+                    "{}: nothing stands behind {}, which counts as left out. Write a value there, or the keys of that"
+                            + " section below it, indented",
+                    file,
+                    String.join(", ", empty));
+        }
+    }
+
+    private static boolean isForEverybody(Path file) {
+        try {
+            return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+        } catch (IOException | UnsupportedOperationException e) {
+            return false; // this system has other rights
+        }
+    }
+
+    /** What stands behind a whole key. */
+    private record Value(String key, @Nullable Object text) {
+        boolean isSecret() {
+            String written = String.valueOf(text);
+            boolean named = OF_SECRETS.matcher(key).find();
+            return (named && text != null && !written.startsWith("${"))
+                    || IN_URL.matcher(written).find();
+        }
+    }
+
+    /** In the order of the file. */
+    private static Stream<Value> values(String key, @Nullable Object value) {
+        if (value instanceof Map<?, ?> section) {
+            String prefix = key.isEmpty() ? "" : key + ".";
+            return section.entrySet().stream().flatMap(entry -> values(prefix + entry.getKey(), entry.getValue()));
+        }
+        if (value instanceof List<?> list) {
+            return IntStream.range(0, list.size()).boxed().flatMap(i -> values(key + "[" + i + "]", list.get(i)));
+        }
+        return Stream.of(new Value(key, value));
+    }
+}
