@@ -29,7 +29,7 @@ public final class FollowerNotifier implements AutoCloseable {
 
     private final Outbox outbox;
     private final TroubleNews troubles;
-    private final List<TargetQueue> queues;
+
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-news");
 
     /**
@@ -49,12 +49,11 @@ public final class FollowerNotifier implements AutoCloseable {
 
         this.outbox = new Outbox(file, targets, journal.durableSequence());
         this.troubles = new TroubleNews(outbox, System.currentTimeMillis());
-        this.queues = outbox.newQueues();
     }
 
     /** Also delivers what this machine has left over from the time when it led. */
     public void start() {
-        queues.forEach(TargetQueue::start);
+        outbox.start();
         var unused = thread.scheduleWithFixedDelay(this::look, 0, Notifier.LOOK_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -80,7 +79,6 @@ public final class FollowerNotifier implements AutoCloseable {
     @Override
     public void close() {
         Threads.end(thread, Notifier.CLOSE_MS);
-        queues.forEach(TargetQueue::close);
-        outbox.save();
+        outbox.close();
     }
 }

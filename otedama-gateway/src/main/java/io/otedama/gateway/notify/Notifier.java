@@ -3,6 +3,7 @@ package io.otedama.gateway.notify;
 import io.otedama.Pool;
 import io.otedama.PoolState;
 import io.otedama.error.PoolException;
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.security.RepeatLog;
 import io.otedama.spi.ComponentHealth;
@@ -16,9 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,6 @@ public final class Notifier implements AutoCloseable {
     /** Never waits for the disk: it may have to tell of that very disk. */
     private final ScheduledExecutorService watcher = Threads.scheduler("otedama-news-health");
 
-    private final List<TargetQueue> queues = new CopyOnWriteArrayList<>();
     private final Map<ScheduledExecutorService, String> failures = new ConcurrentHashMap<>();
     private @Nullable Outbox outbox;
     private @Nullable JournalNews blocksAndPayments; // the thread's
@@ -70,14 +70,10 @@ public final class Notifier implements AutoCloseable {
         }
         Outbox box = new Outbox(file, targets, journal.durableSequence());
         outbox = box;
-        List<Duration> silences = targets.stream()
-                .map(NotifyTarget::workerSilence)
-                .filter(silence -> !silence.isZero())
-                .toList();
-        PoolNews said = new PoolNews(pool, box, silences, System.currentTimeMillis());
+
+        PoolNews said = new PoolNews(pool, box, targets, System.currentTimeMillis());
         conduct = said;
-        queues.addAll(box.newQueues());
-        queues.forEach(TargetQueue::start);
+        box.start();
         repeat(watcher, () -> box.add(said.look(System.currentTimeMillis())));
         repeat(thread, () -> {
             box.saveChanges(); // also while the journal cannot be read
@@ -111,7 +107,7 @@ public final class Notifier implements AutoCloseable {
     /** With a part for each target, which has its place in the settings for a name: its address may be a secret. */
     private ComponentHealth health(Outbox box) {
         List<ComponentHealth> parts = new ArrayList<>();
-        for (TargetQueue queue : queues) {
+        for (TargetQueue queue : box.queues()) {
             ComponentHealth its = queue.health();
             parts.add(its.named(its.component() + " " + (parts.size() + 1)));
         }
@@ -126,7 +122,7 @@ public final class Notifier implements AutoCloseable {
         return ComponentHealth.of(
                         NAME,
                         reached == parts.size() ? Status.UP : Status.DEGRADED,
-                        "reach " + reached + " of " + queues.size() + " receivers")
+                        "reach " + reached + " of " + box.queues().size() + " receivers")
                 .withParts(parts);
     }
 
@@ -135,16 +131,13 @@ public final class Notifier implements AutoCloseable {
         if (records == null) {
             records = new JournalNews(pool, journal, box.sequence(), box.sentPayments());
         }
-        blocksAndPayments = null;
-        boolean good = false;
+        blocksAndPayments = records;
         try {
             box.add(records.read(), records.sequence(), records.sentPayments());
-            blocksAndPayments = records;
-            good = true;
-        } finally {
-            if (!good) {
-                records.close(); // the next round begins where the outbox is
-            }
+        } catch (RuntimeException | Error e) {
+            blocksAndPayments = null; // the next round begins where the outbox is
+            records.close();
+            throw e;
         }
     }
 
@@ -155,16 +148,7 @@ public final class Notifier implements AutoCloseable {
         if (!Threads.end(thread, CLOSE_MS)) {
             LOG.warn("news are still being read");
         }
-        queues.forEach(TargetQueue::close);
-        if (conduct != null) {
-            conduct.close();
-        }
-        if (blocksAndPayments != null) {
-            blocksAndPayments.close();
-        }
-        if (outbox != null) {
-            outbox.save();
-        }
+        Stream.of(conduct, blocksAndPayments, outbox).forEach(SafeClose::close);
     }
 
     /**

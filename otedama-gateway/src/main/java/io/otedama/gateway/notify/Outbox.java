@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * kind of news there is one digest: it never holds more than that. Any thread; only the one that reads the journal waits for the disk, so
  * that a disk that hangs can be told of.
  */
-final class Outbox {
+final class Outbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -36,6 +37,7 @@ final class Outbox {
 
     private final Path file;
     private final List<NotifyTarget> targets;
+    private final List<TargetQueue> queues = new CopyOnWriteArrayList<>();
     private final Map<String, Map<Kind, Digest>> waiting = new HashMap<>();
     private Set<String> sentPayments = Set.of();
     private List<Told> toldTroubles = List.of();
@@ -98,11 +100,22 @@ final class Outbox {
         return target.form() + "-" + Integer.toHexString(all.hashCode());
     }
 
-    /** One for each target, not started yet. */
-    List<TargetQueue> newQueues() {
-        return targets.stream()
-                .map(target -> new TargetQueue(target, this, Notifier.PAUSE, PoolClock.system()))
-                .toList();
+    /** Gives each target a queue that brings it its news. */
+    void start() {
+        targets.forEach(target -> queues.add(new TargetQueue(target, this, Notifier.PAUSE, PoolClock.system())));
+        queues.forEach(TargetQueue::start);
+    }
+
+    /** In the order of the targets; none before the start. */
+    List<TargetQueue> queues() {
+        return queues;
+    }
+
+    /** What is under way is sent again by the next start. */
+    @Override
+    public void close() {
+        queues.forEach(TargetQueue::close);
+        save();
     }
 
     /** The last record of the journal that was read. */

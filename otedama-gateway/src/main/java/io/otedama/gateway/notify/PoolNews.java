@@ -8,7 +8,6 @@ import io.otedama.event.PoolListener;
 import io.otedama.gateway.notify.News.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -22,26 +21,25 @@ final class PoolNews implements PoolListener, AutoCloseable {
     /** The fact that says how long a worker has been silent. */
     static final String SECONDS = "seconds";
 
-    /** Alarms that wait to be fetched; the pool has few, and says the same one once an hour. */
-    private static final int MAX_ALARMS = 1_000;
-
     /** Between two looks at all workers, of which there may be a million. */
     private static final long WORKERS_MS = 30_000;
 
     private final Pool pool;
-    private final TreeSet<Duration> silences;
-    private final List<News> alarms = new ArrayList<>(); // guarded by itself
+    private final Outbox outbox;
+
+    /** After which workers are news, in each length that somebody asked for. */
+    private final TreeSet<Duration> silences = new TreeSet<>();
+
     private final TroubleNews troubles;
     private long startMillis;
     private long lookedMillis;
 
-    /**
-     * @param silences after which workers are news, in each length that somebody asked for
-     */
-    PoolNews(Pool pool, Outbox outbox, Collection<Duration> silences, long nowMillis) {
+    PoolNews(Pool pool, Outbox outbox, List<NotifyTarget> targets, long nowMillis) {
         this.pool = pool;
         this.troubles = new TroubleNews(outbox, nowMillis);
-        this.silences = new TreeSet<>(silences);
+        this.outbox = outbox;
+        targets.forEach(target -> silences.add(target.workerSilence()));
+        silences.remove(Duration.ZERO);
         this.startMillis = nowMillis;
         this.lookedMillis = nowMillis;
         pool.addListener(this);
@@ -52,20 +50,13 @@ final class PoolNews implements PoolListener, AutoCloseable {
         if (event instanceof PoolEvent.Alarm alarm) {
             Map<String, Object> facts = Map.of("alarm", alarm.kind(), "subject", alarm.subject());
             String text = alarm.kind() + " " + alarm.subject() + ": " + alarm.detail();
-            synchronized (alarms) {
-                if (alarms.size() < MAX_ALARMS) {
-                    alarms.add(new News(Kind.ALARM, alarm.epochMillis(), text, facts));
-                }
-            }
+            outbox.add(List.of(new News(Kind.ALARM, alarm.epochMillis(), text, facts)));
         }
     }
 
     List<News> look(long nowMillis) {
         List<News> news = new ArrayList<>();
-        synchronized (alarms) {
-            news.addAll(alarms);
-            alarms.clear();
-        }
+
         PoolHealth health = pool.health();
         if (health.live() || health.started()) { // a start that has failed has closed every part
             news.addAll(troubles.look(health, nowMillis));
