@@ -1,5 +1,6 @@
 package io.otedama.gateway.route;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.OfflineCoin;
 import io.otedama.WorkerSnapshot;
 import io.otedama.gateway.http.ApiRequest;
@@ -10,9 +11,7 @@ import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
 import io.otedama.gateway.view.HistoryViews;
-import io.otedama.gateway.view.MinerCoinView;
 import io.otedama.gateway.view.MinerDetailView;
-import io.otedama.gateway.view.MinerPages;
 import io.otedama.gateway.view.MinerTotals;
 import io.otedama.gateway.view.MinerView;
 import io.otedama.gateway.view.Page;
@@ -21,9 +20,8 @@ import io.otedama.gateway.view.PoolPicture;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.gateway.view.Prospects;
 import io.otedama.gateway.view.SeriesView;
-import io.otedama.gateway.view.WorkerDetailView;
+import io.otedama.gateway.view.SortedPages;
 import io.otedama.gateway.view.WorkerOrder;
-import io.otedama.gateway.view.WorkerPages;
 import io.otedama.gateway.view.WorkerView;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.PoolQuery;
@@ -86,10 +84,10 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
 
     private Page<MinerView.Row> list(ApiRequest request) {
         PoolPicture picture = coin(request).picture();
-        String sort = request.word("sort", MinerPages.SORTS);
+        String sort = request.word("sort", SortedPages.MINER_SORTS);
         String search = request.text("search").orElse("");
         int limit = request.limit();
-        return ApiRequest.page(() -> MinerPages.page(picture, sort, search, request.cursor(), limit));
+        return ApiRequest.page(() -> SortedPages.ofMiners(picture, sort, search, request.cursor(), limit));
     }
 
     private MinerDetailView miner(ApiRequest request) {
@@ -101,11 +99,12 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
     }
 
     private Page<WorkerView> workersOf(ApiRequest request) {
-        MinerTotals miner = coin(request).picture().miners().get(request.param("account"));
-        if (miner == null) {
+        List<WorkerSnapshot> workers =
+                coin(request).picture().miner(request.param("account")).workers();
+        if (workers.isEmpty()) {
             miner(request); // it may be in the store, without workers today
         }
-        return workerPage(request, miner == null ? List.of() : miner.workers());
+        return workerPage(request, workers);
     }
 
     /** @param some of them; null: all, whose sorted lists are shared */
@@ -117,11 +116,12 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
         List<WorkerSnapshot> ascending = some == null
                 ? coin(request).picture().workers(order)
                 : some.stream().sorted(order).toList();
-        return ApiRequest.page(() -> WorkerPages.page(ascending, order, descending, search, request.cursor(), limit));
+        return ApiRequest.page(
+                () -> SortedPages.ofWorkers(ascending, order, descending, search, request.cursor(), limit));
     }
 
-    private WorkerDetailView worker(ApiRequest request) {
-        Optional<WorkerDetailView> found = views.worker(request.param("name"));
+    private WorkerView.Detail worker(ApiRequest request) {
+        Optional<WorkerView.Detail> found = views.worker(request.param("name"));
         String account = found.map(one -> one.worker().account()).orElse(null);
         request.access().require(Permission.ACCOUNT, request.caller(), account);
         return found.orElseThrow(() -> ApiRequest.notFound("No such worker is known"));
@@ -184,15 +184,27 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
         return history.ofPool(from, to);
     }
 
+    /**
+     * What a miner has of a coin that is mined along.
+     *
+     * @param account address there that one of its workers has named; null when none has
+     * @param balance null without an address or a store, or when it is not for the one who asks
+     * @param prospects of the miner's workers that name that address
+     */
+    record MinerCoinView(
+            String chain,
+            String ticker,
+            @Nullable String account,
+            MinerView.@Nullable Balance balance,
+            @JsonUnwrapped Prospects prospects) {}
+
     /** What an account of the pool's own coin has of those that are mined along. */
     private List<MinerCoinView> merged(ApiRequest request) {
         String account = request.param("account");
-        CoinViews own = coins.own();
-        MinerTotals miner = own.picture().miners().get(account);
-        if (miner == null && own.miner(account).isEmpty()) {
+        List<WorkerSnapshot> workers = coins.own().picture().miner(account).workers();
+        if (workers.isEmpty() && coins.own().miner(account).isEmpty()) {
             throw unknown();
         }
-        List<WorkerSnapshot> workers = miner == null ? List.of() : miner.workers();
         return coins.merged().stream()
                 .flatMap(coin -> balances(request, coin, workers))
                 .toList();

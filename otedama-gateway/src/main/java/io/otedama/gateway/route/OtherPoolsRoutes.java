@@ -133,7 +133,7 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
 
     /** Nobody is unknown there: an address without machines has none. */
     private Client publicPool(String account) {
-        MinerTotals miner = views.coin().picture().miners().getOrDefault(account, MinerTotals.of(account, List.of()));
+        MinerTotals miner = views.coin().picture().miner(account);
         List<ClientWorker> connected = miner.workers().stream()
                 .filter(WorkerSnapshot::connected)
                 .map(worker -> client(account, worker))

@@ -9,6 +9,8 @@ import io.otedama.chain.Network;
 import io.otedama.error.StoreException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutRun;
+import io.otedama.security.AddressAuthenticator;
+import io.otedama.spi.Admission;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
@@ -146,11 +148,11 @@ public final class CoinViews {
         PoolQuery store = query().orElse(null);
         Optional<StoredAccount> balance =
                 store == null ? Optional.empty() : store.account(account).filter(StoredAccount::miner);
-        MinerTotals known = picture().miners().get(account);
-        if (known == null && balance.isEmpty()) {
+        MinerTotals totals = picture().miner(account);
+        if (totals.workers().isEmpty() && balance.isEmpty()) {
             return Optional.empty();
         }
-        MinerTotals totals = known == null ? MinerTotals.of(account, List.of()) : known;
+
         MinerView.Balance has = store == null ? null : MinerView.Balance.of(balance.orElse(null));
         return Optional.of(new MinerDetailView(
                 totals.view(has),
@@ -170,11 +172,26 @@ public final class CoinViews {
                 .findFirst();
     }
 
+    /**
+     * What a login makes of a user name; one of the two is null. It tells nothing of who mines here.
+     *
+     * @param account that its work is credited to
+     * @param problem why it is refused
+     */
+    public record AddressView(
+            @Nullable String account, @Nullable String problem) {}
+
     /** What a login makes of a name for this coin. */
     public AddressView address(String typed) {
         Optional<Network> chain =
                 outlook().filter(CoinOutlook::hasAddresses).flatMap(coin -> Network.named(name().chain()));
-        return AddressView.of(typed, chain.orElse(null));
+        if (chain.isEmpty()) { // accounts may have any name
+            return new AddressView(typed.strip(), null);
+        }
+        Admission login = new AddressAuthenticator(chain.get()).admit(typed, "");
+        return login instanceof Admission.Admitted admitted
+                ? new AddressView(admitted.owner().account(), null)
+                : new AddressView(null, ((Admission.Refused) login).reason());
     }
 
     /**

@@ -35,6 +35,20 @@ public final class Cursor {
         return parts;
     }
 
+    /**
+     * Key and name of the last row that was shown of a sorted list.
+     *
+     * @param order the parts before them
+     * @throws IllegalArgumentException when the cursor is not one of this order
+     */
+    static List<String> keyAndName(String text, String... order) {
+        List<String> parts = parts(text, order.length + 2);
+        if (!parts.subList(0, order.length).equals(List.of(order))) {
+            throw new IllegalArgumentException("the cursor is of another order");
+        }
+        return parts.subList(order.length, parts.size());
+    }
+
     public static String ofNumber(long number) {
         return of(Long.toString(number));
     }

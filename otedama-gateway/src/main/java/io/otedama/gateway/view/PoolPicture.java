@@ -135,6 +135,11 @@ public final class PoolPicture {
         return miners;
     }
 
+    /** Without workers when the account has none. */
+    public MinerTotals miner(String account) {
+        return miners().getOrDefault(account, MinerTotals.of(account, List.of()));
+    }
+
     /** All workers as those of one account without a name, with the pool's hash rate. */
     public MinerTotals all() {
         return new MinerTotals("", workers, snapshot.hashrate());

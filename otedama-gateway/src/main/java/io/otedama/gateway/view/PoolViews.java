@@ -109,10 +109,10 @@ public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.A
         }
     }
 
-    public Optional<WorkerDetailView> worker(String name) {
+    public Optional<WorkerView.Detail> worker(String name) {
         PoolPicture picture = coin.picture();
         return picture.worker(name)
-                .map(worker -> new WorkerDetailView(
+                .map(worker -> new WorkerView.Detail(
                         WorkerView.of(worker),
                         DifficultyWords.explain(
                                 worker, multiplier(picture.snapshot().algorithm()))));

@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.WorkerSnapshot;
 import io.otedama.metrics.HashrateSnapshot;
 import java.util.Objects;
@@ -30,4 +31,11 @@ public record WorkerView(
                 worker.hashrate(),
                 Prospects.Best.orNull(worker.bestShares().ever()));
     }
+
+    /**
+     * A worker and why its difficulty is what it is.
+     *
+     * @param difficultyExplanation for people, one or two sentences
+     */
+    public record Detail(@JsonUnwrapped WorkerView worker, String difficultyExplanation) {}
 }

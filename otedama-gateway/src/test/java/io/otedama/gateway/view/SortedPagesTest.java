@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class WorkerPagesTest {
+class SortedPagesTest {
     private static final int MANY = 5_000;
 
     private static WorkerSnapshot worker(int i) {
@@ -34,7 +34,7 @@ class WorkerPagesTest {
 
     private static List<WorkerSnapshot> sorted(WorkerOrder order, int count) {
         return IntStream.range(0, count)
-                .mapToObj(WorkerPagesTest::worker)
+                .mapToObj(SortedPagesTest::worker)
                 .sorted(order)
                 .toList();
     }
@@ -43,7 +43,7 @@ class WorkerPagesTest {
         List<WorkerView> seen = new ArrayList<>();
         @Nullable String cursor = null;
         do {
-            Page<WorkerView> page = WorkerPages.page(all, order, descending, "", cursor, limit);
+            Page<WorkerView> page = SortedPages.ofWorkers(all, order, descending, "", cursor, limit);
             seen.addAll(page.items());
             cursor = page.next();
         } while (cursor != null);
@@ -77,21 +77,21 @@ class WorkerPagesTest {
     @Test
     void aCursorHoldsItsPlaceWhileWorkersComeAndGo() {
         List<WorkerSnapshot> all = new ArrayList<>(sorted(WorkerOrder.NAME, 100));
-        Page<WorkerView> first = WorkerPages.page(all, WorkerOrder.NAME, false, "", null, 10);
+        Page<WorkerView> first = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10);
         WorkerSnapshot next = all.get(10);
         all.remove(9); // the last one shown has left
         all.remove(0);
         all.add(worker(0));
         all.add(worker(9_999));
         all.sort(Comparator.comparing(WorkerSnapshot::name));
-        Page<WorkerView> second = WorkerPages.page(all, WorkerOrder.NAME, false, "", first.next(), 10);
+        Page<WorkerView> second = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", first.next(), 10);
         assertThat(second.items().get(0).name()).isEqualTo(next.name());
     }
 
     @Test
     void aSearchFindsPartsOfNamesInAnyCase() {
         List<WorkerSnapshot> all = sorted(WorkerOrder.NAME, MANY);
-        Page<WorkerView> found = WorkerPages.page(all, WorkerOrder.NAME, false, "FARM07.w0", null, 500);
+        Page<WorkerView> found = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "FARM07.w0", null, 500);
         assertThat(found.items()).hasSize(20).allMatch(w -> w.name().startsWith("farm07.w0"));
         assertThat(found.next()).isNull();
     }
@@ -100,15 +100,15 @@ class WorkerPagesTest {
     void aCursorOfAnotherOrderIsRefused() {
         List<WorkerSnapshot> all = sorted(WorkerOrder.NAME, 100);
         @Nullable
-        String cursor =
-                WorkerPages.page(all, WorkerOrder.NAME, false, "", null, 10).next();
+        String cursor = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10)
+                .next();
         for (boolean descending : new boolean[] {true, false}) {
-            assertThatThrownBy(() -> WorkerPages.page(all, WorkerOrder.ACCEPTED, descending, "", cursor, 10))
+            assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.ACCEPTED, descending, "", cursor, 10))
                     .isInstanceOf(IllegalArgumentException.class);
         }
-        assertThatThrownBy(() -> WorkerPages.page(all, WorkerOrder.NAME, true, "", cursor, 10))
+        assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.NAME, true, "", cursor, 10))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> WorkerPages.page(all, WorkerOrder.NAME, false, "", "%%%", 10))
+        assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", "%%%", 10))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Cursor.parts("A".repeat(Cursor.MAX_CHARS + 1), 1))
                 .isInstanceOf(IllegalArgumentException.class);

@@ -1,0 +1,85 @@
+package io.otedama.gateway.view;
+
+import io.otedama.WorkerSnapshot;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pages of workers and of accounts. A cursor carries the sort key and the name of the last one shown, so it holds its place while others
+ * come and go; one whose key changes meanwhile may be seen twice or not at all.
+ */
+public final class SortedPages {
+
+    /** What accounts are sorted by, as written in a query: the fastest first, or by name. */
+    public static final List<String> MINER_SORTS = List.of("hashrate", "account");
+
+    private static final Comparator<MinerView.Row> BY_ACCOUNT = Comparator.comparing(MinerView.Row::account);
+    private static final Comparator<MinerView.Row> BY_HASHRATE =
+            Comparator.comparingDouble(MinerView.Row::hashrate).reversed().thenComparing(MinerView.Row::account);
+
+    private SortedPages() {}
+
+    /**
+     * @param search part of a name or an account, any case; empty: all
+     * @param cursor of the page before, or null
+     * @throws IllegalArgumentException when the cursor is not one of this order
+     */
+    public static Page<WorkerView> ofWorkers(
+            List<WorkerSnapshot> ascending,
+            WorkerOrder order,
+            boolean descending,
+            String search,
+            @Nullable String cursor,
+            int limit) {
+        String wanted = search.toLowerCase(Locale.ROOT);
+        List<String> last = cursor == null ? null : Cursor.keyAndName(cursor, order.word(), String.valueOf(descending));
+        Predicate<WorkerSnapshot> follows =
+                last == null ? worker -> true : behind(order, descending, Long.parseLong(last.get(0)), last.get(1));
+        Stream<WorkerSnapshot> rows = IntStream.range(0, ascending.size())
+                .mapToObj(i -> ascending.get(descending ? ascending.size() - 1 - i : i))
+                .filter(worker -> follows.test(worker) && matches(worker, wanted));
+        Function<WorkerSnapshot, String> cursorAfter =
+                row -> Cursor.of(order.word(), String.valueOf(descending), Long.toString(order.key(row)), row.name());
+        return Page.first(rows, limit, cursorAfter).map(WorkerView::of);
+    }
+
+    private static boolean matches(WorkerSnapshot worker, String wanted) {
+        return wanted.isEmpty()
+                || worker.name().toLowerCase(Locale.ROOT).contains(wanted)
+                || worker.account().toLowerCase(Locale.ROOT).contains(wanted);
+    }
+
+    /** The workers that come after the one with that key and name. */
+    private static Predicate<WorkerSnapshot> behind(WorkerOrder order, boolean descending, long key, String name) {
+        return worker -> {
+            int byKey = Long.compare(order.key(worker), key);
+            int place = byKey != 0 ? byKey : worker.name().compareTo(name);
+            return descending ? place < 0 : place > 0;
+        };
+    }
+
+    /**
+     * @param search part of a name, any case; empty: all
+     * @throws IllegalArgumentException when the cursor is not one of this order
+     */
+    public static Page<MinerView.Row> ofMiners(
+            PoolPicture picture, String sort, String search, @Nullable String cursor, int limit) {
+        Comparator<MinerView.Row> order = sort.equals("account") ? BY_ACCOUNT : BY_HASHRATE;
+        List<String> last = cursor == null ? null : Cursor.keyAndName(cursor, sort);
+        MinerView.Row after =
+                last == null ? null : new MinerView.Row(last.get(1), 0, 0, Double.parseDouble(last.get(0)), 0, 0, null);
+        String wanted = search.toLowerCase(Locale.ROOT);
+        Stream<MinerView.Row> rows = picture.miners().values().stream()
+                .filter(miner -> miner.account().toLowerCase(Locale.ROOT).contains(wanted))
+                .map(MinerTotals::row)
+                .filter(row -> after == null || order.compare(row, after) > 0)
+                .sorted(order);
+        return Page.first(rows, limit, row -> Cursor.of(sort, Double.toString(row.hashrate()), row.account()));
+    }
+}
