@@ -1,6 +1,5 @@
 package io.otedama.gateway;
 
-import io.otedama.PoolSnapshot;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.auth.Authenticator;
@@ -31,7 +30,6 @@ import io.otedama.gateway.route.PoolRoutes;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventTimes;
-import io.otedama.gateway.view.HashrateSamples;
 import io.otedama.gateway.view.HistoryViews;
 import io.otedama.gateway.view.PictureCache;
 import io.otedama.gateway.view.PoolSource;
@@ -62,14 +60,13 @@ final class GatewayAssembly implements AutoCloseable {
 
     private final Vertx vertx;
     private final PoolSource pool;
-    private final PoolClock clock;
+
     private final Authenticator authenticator;
     private final PoolSource.About own;
     private final RequestPools pools;
 
     private final PictureCache pictures;
-    private final HashrateSamples samples = new HashrateSamples();
-    private final EventTimes memory = new EventTimes();
+    private final HistoryViews history;
     private final EventRing events;
     private final List<PoolListener> listeners;
     private final ApiRouter api;
@@ -88,7 +85,7 @@ final class GatewayAssembly implements AutoCloseable {
     GatewayAssembly(GatewayConfig config, GatewayParts parts, Vertx vertx, @Nullable ConnectionWatch watch) {
         this.vertx = vertx;
         this.pool = parts.pool();
-        this.clock = parts.clock();
+        PoolClock clock = parts.clock();
 
         this.authenticator =
                 new Authenticator(config.dataDirectory(), clock, parts.card().name());
@@ -96,11 +93,13 @@ final class GatewayAssembly implements AutoCloseable {
 
         this.pictures = new PictureCache(pool, clock);
         this.events = new EventRing(clock.epochMillis());
+        this.history = new HistoryViews(pool, clock);
+        EventTimes memory = new EventTimes();
         CoinList coins = new CoinList(pool, pictures, memory, clock);
         this.own = new PoolSource.About(parts.card(), clock.epochMillis(), "", null);
         PoolViews views = new PoolViews(coins.own(), memory, this::about);
         ApiTerms terms = terms(config, parts, coins);
-        this.api = new ApiRouter(routes(config, parts, views, coins), terms, config.origins());
+        this.api = new ApiRouter(routes(config, parts, views), terms);
         this.hub = new LiveHub(terms, views, events, clock, config.limits().maxLiveClients());
         this.live = new LiveRoute(hub, terms, clock, watch);
         listeners = List.of(pictures, memory, events); // who is told last shows what the others know
@@ -109,28 +108,30 @@ final class GatewayAssembly implements AutoCloseable {
     }
 
     private ApiTerms terms(GatewayConfig config, GatewayParts parts, CoinList coins) {
-        RequestLimit limit =
-                parts.requestLimit() == null ? new AddressRequestLimit(config.limits(), clock) : parts.requestLimit();
+        RequestLimit limit = parts.requestLimit() == null
+                ? new AddressRequestLimit(config.limits(), parts.clock())
+                : parts.requestLimit();
         return new ApiTerms(
+                coins,
                 new AccessRule(config.access(), coins::known),
                 authenticator,
-                new FailureThrottle(clock, config.limits().refusedCredentials()),
+                new FailureThrottle(parts.clock(), config.limits().refusedCredentials()),
                 new GuardedRequests(pool).with(limit),
                 new OriginRule(config.origins()),
                 config.addresses(),
                 pools);
     }
 
-    private List<ApiRoute> routes(GatewayConfig config, GatewayParts parts, PoolViews views, CoinList coins) {
+    private List<ApiRoute> routes(GatewayConfig config, GatewayParts parts, PoolViews views) {
         Stream<ApiRoute> routes = Stream.of(
-                        new PoolRoutes(pool, views, coins).routes(),
-                        new MinerRoutes(coins, views, new HistoryViews(pool, clock, samples)).routes(),
-                        new OtherPoolsRoutes(views, clock).routes(),
+                        new PoolRoutes(pool, views).routes(),
+                        new MinerRoutes(views, history).routes(),
+                        new OtherPoolsRoutes(views, parts.clock()).routes(),
                         new ControlRoutes(pool).routes(),
-                        new PayoutRoutes(coins).routes(),
-                        new LedgerRoutes(pool, coins).routes(),
-                        new KeyRoutes(authenticator, coins, clock).routes(),
-                        new MetaRoutes(coins, events, new HealthProbe(pool, clock), parts.metrics(), config.access())
+                        new PayoutRoutes().routes(),
+                        new LedgerRoutes(pool).routes(),
+                        new KeyRoutes(authenticator, parts.clock()).routes(),
+                        new MetaRoutes(events, new HealthProbe(pool, parts.clock()), parts.metrics(), config.access())
                                 .routes())
                 .flatMap(List::stream);
         return pool.elsewhere().isEmpty()
@@ -198,7 +199,7 @@ final class GatewayAssembly implements AutoCloseable {
     private void work() {
         try {
             step(this::learnCredentials);
-            step(this::sample);
+            step(() -> history.sample(pictures));
             step(this::alarms);
             step(hub::tick);
             step(authenticator.keys()::saveUse);
@@ -222,15 +223,6 @@ final class GatewayAssembly implements AutoCloseable {
 
     private void learnCredentials() {
         pool.elsewhere().map(PoolSource.About::credentials).ifPresent(authenticator::learn);
-    }
-
-    /** A picture costs a pass over all workers: it is taken once a minute, and by no pool with a store, which has better ones. */
-    private void sample() {
-        long time = clock.epochMillis();
-        if (pool.query().isEmpty() && samples.isDue(time)) {
-            PoolSnapshot now = pictures.current().snapshot();
-            samples.sample(time, now.hashrate().oneMinute(), now.creditedShares());
-        }
     }
 
     /** Alarms that are new since the last look become events, once even when telling fails. */

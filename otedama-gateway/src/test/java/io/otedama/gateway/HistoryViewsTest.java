@@ -3,7 +3,6 @@ package io.otedama.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.otedama.gateway.view.HashrateSamples;
 import io.otedama.gateway.view.HistoryViews;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.StoredWork;
@@ -22,7 +21,7 @@ class HistoryViewsTest {
                 .get(0)
                 .bucketMillis();
         VirtualClock clock = new VirtualClock(begin / 1_000);
-        HistoryViews history = new HistoryViews(PoolSource.of(pool.pool), clock, new HashrateSamples());
+        HistoryViews history = new HistoryViews(PoolSource.of(pool.pool), clock);
         double afterSeconds = rate(history, begin);
         clock.advance(Duration.ofMinutes(2));
         double afterMinutes = rate(history, begin);

@@ -167,7 +167,8 @@ final class ApiDispatcher {
             Map<String, String> query = new HashMap<>();
             given.forEach(entry -> query.putIfAbsent(entry.getKey(), entry.getValue()));
             query.computeIfPresent("account", (n, typed) -> terms.access().known(typed));
-            Reply reply = route.handler().handle(new ApiRequest(path, query, json, caller, terms.access()));
+            Reply reply =
+                    route.handler().handle(new ApiRequest(path, query, json, caller, terms.access(), terms.coins()));
             if (!route.isRead()) {
                 log(asked.request, json, caller, reply);
             }

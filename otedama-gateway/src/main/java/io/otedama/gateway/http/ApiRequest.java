@@ -3,13 +3,19 @@ package io.otedama.gateway.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.Scope;
+import io.otedama.gateway.view.CoinList;
+import io.otedama.gateway.view.CoinViews;
+import io.otedama.gateway.view.Cursor;
+import io.otedama.gateway.view.Page;
 import io.otedama.spi.PoolQuery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +24,15 @@ import org.jspecify.annotations.Nullable;
  * @param path parameters of the path, decoded
  * @param query parameters of the query, decoded; of several with one name the first
  * @param body an object; null when the route takes none
+ * @param coins of the pool, of which the query may name one
  */
 public record ApiRequest(
         Map<String, String> path,
         Map<String, String> query,
         @Nullable JsonNode body,
         Caller caller,
-        AccessRule access) {
+        AccessRule access,
+        CoinList coins) {
     /** Rows of a page unless said otherwise. */
     public static final int DEFAULT_LIMIT = 50;
 
@@ -88,6 +96,64 @@ public record ApiRequest(
 
     public @Nullable String cursor() {
         return text("cursor").orElse(null);
+    }
+
+    /**
+     * The coin that the query names by ticker or chain; the pool's own when it names none.
+     *
+     * @throws ProblemException when the pool does not earn it; names those that it mines along
+     */
+    public CoinViews coin() {
+        return coinAmong(coins.all()).orElseGet(coins::own);
+    }
+
+    /**
+     * Empty when the query names none.
+     *
+     * @throws ProblemException when it is not among these
+     */
+    public Optional<CoinViews> coinAmong(List<CoinViews> among) {
+        return text(ApiRoute.COIN)
+                .map(name -> among.stream()
+                        .filter(coin -> coin.name().isCalled(name))
+                        .findFirst()
+                        .orElseThrow(() -> unknownCoin(name)));
+    }
+
+    private ProblemException unknownCoin(String name) {
+        List<String> tickers =
+                coins.merged().stream().map(coin -> coin.name().ticker()).toList();
+        return notFound("No coin '" + name + "' is mined along"
+                + (tickers.isEmpty() ? "" : ", only " + String.join(", ", tickers))
+                + "; leave coin out for the pool's own");
+    }
+
+    /**
+     * The store of {@link #coin}.
+     *
+     * @throws ProblemException when there is none
+     */
+    public PoolQuery store() {
+        return coin().query()
+                .orElseThrow(() -> new ProblemException(
+                        ProblemType.NO_STORE, "This is told from the pool's store, and it keeps none (--data)"));
+    }
+
+    /**
+     * The page that is asked for of a store's rows.
+     *
+     * @param question gives rows newest first, from before a number, up to a limit
+     * @param number that pages go by
+     */
+    public <T> Page<T> rows(BiFunction<Long, Integer, List<T>> question, ToLongFunction<T> number) {
+        String cursor = cursor();
+        long before = cursor == null ? PoolQuery.NEWEST : page(() -> Cursor.number(cursor));
+        int limit = limit();
+        List<T> rows = question.apply(before, limit);
+        // a full last page is followed by an empty one: asking for one row more would double the pages that are cached
+        return rows.size() < limit
+                ? Page.whole(rows)
+                : new Page<>(rows, Cursor.ofNumber(number.applyAsLong(rows.get(rows.size() - 1))));
     }
 
     /** The page of a list whose cursor may be of another one, or none at all. */

@@ -18,15 +18,14 @@ public final class ApiRouter {
 
     private final List<ApiRoute> routes;
     private final ApiDispatcher dispatcher;
+
+    /** Whose pages may read; none: CORS is off. */
     private final List<String> corsOrigins;
 
-    /**
-     * @param corsOrigins whose pages may read; none: CORS is off
-     */
-    public ApiRouter(List<ApiRoute> routes, ApiTerms terms, List<String> corsOrigins) {
+    public ApiRouter(List<ApiRoute> routes, ApiTerms terms) {
         this.routes = List.copyOf(routes);
         this.dispatcher = new ApiDispatcher(terms);
-        this.corsOrigins = List.copyOf(corsOrigins);
+        this.corsOrigins = terms.origins().allowed();
     }
 
     /** All operations. */

@@ -4,6 +4,7 @@ import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.auth.RefusedException;
+import io.otedama.gateway.view.CoinList;
 import java.net.InetAddress;
 
 /**
@@ -12,6 +13,7 @@ import java.net.InetAddress;
  * @param addresses of those who ask
  */
 public record ApiTerms(
+        CoinList coins,
         AccessRule access,
         Authenticator authenticator,
         FailureThrottle throttle,

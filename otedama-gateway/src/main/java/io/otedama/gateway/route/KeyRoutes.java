@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Keys and tokens. A credential gives no more than it has, and for no longer. */
-public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock clock) {
+public record KeyRoutes(Authenticator authenticator, PoolClock clock) {
     private static final int MAX_SUBJECT_CHARS = 127;
     private static final String KEYS = "/api/v1/admin/keys";
     private static final String TOKENS = "/api/v1/admin/tokens";
@@ -85,13 +85,13 @@ public record KeyRoutes(Authenticator authenticator, CoinList coins, PoolClock c
             if (subject == null) {
                 throw ApiRequest.bad("the scope miner needs a 'subject': the account it is about");
             }
-            requireAccount(request.access().known(subject));
+            requireAccount(request.access().known(subject), request.coins());
         }
         return subject;
     }
 
     /** One that is known, or that a login would open: a credential for anything else opens nothing. */
-    private void requireAccount(String subject) {
+    private static void requireAccount(String subject, CoinList coins) {
         String owner = coins.own()
                 .picture()
                 .worker(subject)

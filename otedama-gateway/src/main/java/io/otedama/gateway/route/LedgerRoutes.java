@@ -10,7 +10,6 @@ import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.Prospects;
 import io.otedama.internal.Timeouts;
@@ -25,7 +24,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What the pool owes of each coin beside what its wallet has, and the operator's hand on balances. */
-public record LedgerRoutes(PoolSource pool, CoinList coins) {
+public record LedgerRoutes(PoolSource pool) {
     /** How long a request waits for the wallets, all at once. */
     private static final long WAIT_MS = 3_000;
 
@@ -38,7 +37,7 @@ public record LedgerRoutes(PoolSource pool, CoinList coins) {
     }
 
     private Reply correct(ApiRequest request) {
-        LedgerCorrections corrections = Coins.of(coins, request).corrections().orElseThrow(ApiRequest::notStarted);
+        LedgerCorrections corrections = request.coin().corrections().orElseThrow(ApiRequest::notStarted);
         String from = request.bodyText("from", ApiRequest.MAX_TEXT_CHARS);
         String to = request.bodyText("to", ApiRequest.MAX_TEXT_CHARS);
         Long amount = request.bodyNumber("amount").orElse(null);

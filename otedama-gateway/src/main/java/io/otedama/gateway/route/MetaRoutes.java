@@ -8,7 +8,6 @@ import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.http.Reply;
 import io.otedama.gateway.http.StaticPages;
 import io.otedama.gateway.metrics.PrometheusExposition;
-import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventView;
@@ -23,8 +22,7 @@ import java.util.function.Supplier;
  * @param metrics in Prometheus' text format
  * @param access with NONE health tells no parts, and metrics need {@code read}
  */
-public record MetaRoutes(
-        CoinList coins, EventRing events, HealthProbe health, Supplier<String> metrics, PublicAccess access) {
+public record MetaRoutes(EventRing events, HealthProbe health, Supplier<String> metrics, PublicAccess access) {
     private static final List<String> TRUE_OR_FALSE = List.of("true", "false");
 
     /** The OpenAPI document. */
@@ -55,14 +53,14 @@ public record MetaRoutes(
     private Page<EventView> events(ApiRequest request) {
         Optional<Long> seen = request.number("cursor").or(() -> request.number("after"));
         int limit = request.limit();
-        CoinViews coin = Coins.of(coins, request);
+        CoinViews coin = request.coin();
         boolean ofAll = request.text(ApiRoute.COIN).isEmpty();
         boolean names = request.access().allows(Permission.MINERS, request.caller(), null);
         boolean jobs = request.word("jobs", TRUE_OR_FALSE).equals("true");
         boolean alarms = request.caller().has(Scope.ADMIN_READ);
         List<EventView> found = events.after(seen.orElse(0L)).events().stream()
                 .filter(event -> ofAll
-                        || event.chain(coins.own().name().chain())
+                        || event.chain(request.coins().own().name().chain())
                                 .equals(coin.name().chain()))
                 .filter(event -> jobs || !event.isJob())
                 .filter(event -> alarms || !event.isForTheOperator())

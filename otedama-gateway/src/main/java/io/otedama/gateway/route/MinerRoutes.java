@@ -7,7 +7,6 @@ import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
-import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
 import io.otedama.gateway.view.HistoryViews;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Miners and what is theirs; workers; payments; the hash rate over time. */
-public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history) {
+public record MinerRoutes(PoolViews views, HistoryViews history) {
     private static final List<String> SORTS =
             Arrays.stream(WorkerOrder.values()).map(WorkerOrder::word).toList();
     private static final List<String> DIRECTIONS = List.of("asc", "desc");
@@ -66,7 +65,7 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
                 ApiRoute.get(
                         "/api/v1/addresses/{address}",
                         Permission.POOL,
-                        request -> coin(request).address(request.param("address"))),
+                        request -> request.coin().address(request.param("address"))),
                 ApiRoute.get("/api/v1/payments", Permission.POOL, this::payments)
                         .inPages(),
                 ApiRoute.get("/api/v1/hashrate", Permission.POOL, this::hashrate)
@@ -78,12 +77,8 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
                 .toList();
     }
 
-    private CoinViews coin(ApiRequest request) {
-        return Coins.of(coins, request);
-    }
-
     private Page<MinerView.Row> list(ApiRequest request) {
-        PoolPicture picture = coin(request).picture();
+        PoolPicture picture = request.coin().picture();
         String sort = request.word("sort", SortedPages.MINER_SORTS);
         String search = request.text("search").orElse("");
         int limit = request.limit();
@@ -91,7 +86,7 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
     }
 
     private MinerDetailView miner(ApiRequest request) {
-        return coin(request).miner(request.param("account")).orElseThrow(MinerRoutes::unknown);
+        return request.coin().miner(request.param("account")).orElseThrow(MinerRoutes::unknown);
     }
 
     static ProblemException unknown() {
@@ -100,7 +95,7 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
 
     private Page<WorkerView> workersOf(ApiRequest request) {
         List<WorkerSnapshot> workers =
-                coin(request).picture().miner(request.param("account")).workers();
+                request.coin().picture().miner(request.param("account")).workers();
         if (workers.isEmpty()) {
             miner(request); // it may be in the store, without workers today
         }
@@ -114,7 +109,7 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
         String search = request.text("search").orElse("");
         int limit = request.limit();
         List<WorkerSnapshot> ascending = some == null
-                ? coin(request).picture().workers(order)
+                ? request.coin().picture().workers(order)
                 : some.stream().sorted(order).toList();
         return ApiRequest.page(
                 () -> SortedPages.ofWorkers(ascending, order, descending, search, request.cursor(), limit));
@@ -128,12 +123,12 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
     }
 
     private Page<PaymentViews.OfPool> payments(ApiRequest request) {
-        PoolQuery store = Coins.store(coin(request));
-        return Coins.page(request, store::paymentTotals, StoredPaymentTotal::id, PaymentViews.OfPool::of);
+        return request.rows(request.store()::paymentTotals, StoredPaymentTotal::id)
+                .map(PaymentViews.OfPool::of);
     }
 
     private PoolQuery storeOfMiner(ApiRequest request) {
-        PoolQuery store = Coins.store(coin(request));
+        PoolQuery store = request.store();
         miner(request);
         return store;
     }
@@ -141,21 +136,17 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
     private Page<PaymentViews.OfAccount> paymentsTo(ApiRequest request) {
         PoolQuery store = storeOfMiner(request);
         String account = request.param("account");
-        return Coins.page(
-                request,
-                (before, limit) -> store.payments(account, before, limit),
-                StoredPayment::id,
-                PaymentViews.OfAccount::of);
+        return request.rows((before, limit) -> store.payments(account, before, limit), StoredPayment::id)
+                .map(PaymentViews.OfAccount::of);
     }
 
     private Page<CreditViews.OfAccount> creditsOf(ApiRequest request) {
         PoolQuery store = storeOfMiner(request);
         String account = request.param("account");
-        return Coins.page(
-                request,
-                (before, limit) -> store.credits(account, before, limit),
-                credit -> credit.block().sequence(),
-                CreditViews::ofAccount);
+        return request.rows(
+                        (before, limit) -> store.credits(account, before, limit),
+                        credit -> credit.block().sequence())
+                .map(CreditViews::ofAccount);
     }
 
     private SeriesView hashrate(ApiRequest request) {
@@ -178,9 +169,9 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
             throw ApiRequest.bad("from is before to, by at most " + most + " ms; both are milliseconds since 1970");
         }
         if (account != null) {
-            return history.ofAccount(Coins.store(coin(request)), account, from, to);
+            return history.ofAccount(request.store(), account, from, to);
         }
-        coin(request); // each is mined with all of the pool's work, but there has to be such a coin
+        request.coin(); // each is mined with all of the pool's work, but there has to be such a coin
         return history.ofPool(from, to);
     }
 
@@ -201,11 +192,12 @@ public record MinerRoutes(CoinList coins, PoolViews views, HistoryViews history)
     /** What an account of the pool's own coin has of those that are mined along. */
     private List<MinerCoinView> merged(ApiRequest request) {
         String account = request.param("account");
-        List<WorkerSnapshot> workers = coins.own().picture().miner(account).workers();
-        if (workers.isEmpty() && coins.own().miner(account).isEmpty()) {
+        List<WorkerSnapshot> workers =
+                request.coins().own().picture().miner(account).workers();
+        if (workers.isEmpty() && request.coins().own().miner(account).isEmpty()) {
             throw unknown();
         }
-        return coins.merged().stream()
+        return request.coins().merged().stream()
                 .flatMap(coin -> balances(request, coin, workers))
                 .toList();
     }

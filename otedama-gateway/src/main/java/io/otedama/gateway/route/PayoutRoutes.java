@@ -7,7 +7,6 @@ import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.Reply;
-import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.PaymentViews;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payment.PayoutStatus;
@@ -18,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The operator's hand on payments. */
-public record PayoutRoutes(CoinList coins) {
+public final class PayoutRoutes {
     /** How long a request waits for the round it asked for; it goes on without it. */
     private static final long WAIT_MS = 5_000;
 
@@ -64,7 +63,7 @@ public record PayoutRoutes(CoinList coins) {
 
     /** Those of the pool's own coin, unless the query names another one. */
     private PayoutRun payments(ApiRequest request) {
-        return Coins.of(coins, request)
+        return request.coin()
                 .payouts()
                 .orElseThrow(() -> new ProblemException(ProblemType.NO_WALLET, "It has no wallet, or has not started"));
     }

@@ -6,7 +6,6 @@ import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.view.BlockView;
-import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
 import io.otedama.gateway.view.LuckView;
@@ -18,13 +17,12 @@ import io.otedama.gateway.view.PoolViews;
 import io.otedama.gateway.view.PublicHealth;
 import io.otedama.gateway.view.RoundView;
 import io.otedama.spi.ComponentHealth;
-import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredRound;
 import java.util.List;
 import java.util.Optional;
 
 /** The pool as a whole: itself, its parts, blocks, rounds, luck. */
-public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) {
+public record PoolRoutes(PoolSource pool, PoolViews views) {
     public List<ApiRoute> routes() {
         return List.of(
                 ApiRoute.get("/api/v1/pool", Permission.POOL, request -> views.pool()),
@@ -46,8 +44,8 @@ public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) {
     }
 
     private List<MergedView> merged(ApiRequest request) {
-        Optional<OfflineCoin> asked = request.text(ApiRoute.COIN)
-                .map(name -> Coins.named(name, coins.merged(), coins).name());
+        Optional<OfflineCoin> asked =
+                request.coinAmong(request.coins().merged()).map(CoinViews::name);
         return pool.merged().stream()
                 .filter(coin -> asked.isEmpty() || asked.get().isCalled(coin.chain()))
                 .map(MergedView::of)
@@ -69,8 +67,7 @@ public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) {
     private Page<BlockView> blocks(ApiRequest request) {
         int limit = request.limit();
         String cursor = request.cursor();
-        return ApiRequest.page(() -> Coins.of(coins, request).blocks(cursor, limit))
-                .map(block -> shown(request, block));
+        return ApiRequest.page(() -> request.coin().blocks(cursor, limit)).map(block -> shown(request, block));
     }
 
     private static BlockView shown(ApiRequest request, BlockView block) {
@@ -78,7 +75,7 @@ public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) {
     }
 
     private BlockView block(ApiRequest request) {
-        return Coins.of(coins, request)
+        return request.coin()
                 .block(hash(request))
                 .orElseThrow(() -> ApiRequest.notFound("This pool found no such block"));
     }
@@ -89,24 +86,18 @@ public record PoolRoutes(PoolSource pool, PoolViews views, CoinList coins) {
 
     private CreditViews.OfBlock credits(ApiRequest request) {
         BlockView block = block(request);
-        PoolQuery store = Coins.store(Coins.of(coins, request));
-        return CreditViews.ofBlock(block, store.credits(hash(request)));
+        return CreditViews.ofBlock(block, request.store().credits(hash(request)));
     }
 
     private Page<RoundView> rounds(ApiRequest request) {
-        CoinViews coin = Coins.of(coins, request);
-        PoolPicture picture = coin.picture();
-        return Coins.page(
-                request,
-                Coins.store(coin)::rounds,
-                StoredRound::firstSequence,
-                round -> RoundView.of(round, picture.heightOf(round.block())));
+        PoolPicture picture = request.coin().picture();
+        return request.rows(request.store()::rounds, StoredRound::firstSequence)
+                .map(round -> RoundView.of(round, picture.heightOf(round.block())));
     }
 
     private LuckView luck(ApiRequest request) {
-        CoinViews coin = Coins.of(coins, request);
-        Coins.store(coin);
-        List<StoredRound> newest = coin.rounds();
+        request.store(); // without one there are no rounds
+        List<StoredRound> newest = request.coin().rounds();
         return LuckView.of(newest.subList(0, Math.min(newest.size(), LuckView.NEEDED)));
     }
 }

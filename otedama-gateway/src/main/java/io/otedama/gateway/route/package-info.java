@@ -2,7 +2,7 @@
  * What the gateway answers: a class for each family of routes.
  *
  * <pre>
- *   ApiRequest --&gt; a route --Coins--&gt; CoinViews: the coin that is asked about --&gt; a record of gateway.view, or a Reply
+ *   ApiRequest --&gt; a route --&gt; CoinViews: the coin that the request names --&gt; a record of gateway.view, or a Reply
  * </pre>
  *
  * <p>{@code openapi.json} describes each route, and a test holds the two together.

@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import io.otedama.PoolSnapshot;
 import io.otedama.error.PoolException;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.PoolClock;
@@ -34,17 +35,25 @@ public final class HistoryViews {
 
     private final PoolSource pool;
     private final PoolClock clock;
-    private final HashrateSamples samples;
+    private final HashrateSamples samples = new HashrateSamples();
     private final Map<List<Long>, Kept> kept = RecentMap.byAge(MAX_KEPT);
 
     private final ReentrantLock looking = new ReentrantLock();
 
     private record Kept(SeriesView series, long atNs) {}
 
-    public HistoryViews(PoolSource pool, PoolClock clock, HashrateSamples samples) {
+    public HistoryViews(PoolSource pool, PoolClock clock) {
         this.pool = pool;
         this.clock = clock;
-        this.samples = samples;
+    }
+
+    /** A picture costs a pass over all workers: it is taken once a minute, and by no pool with a store, which has better ones. */
+    public void sample(PictureCache pictures) {
+        long time = now();
+        if (pool.query().isEmpty() && samples.isDue(time)) {
+            PoolSnapshot taken = pictures.current().snapshot();
+            samples.sample(time, taken.hashrate().oneMinute(), taken.creditedShares());
+        }
     }
 
     public long now() {

@@ -43,7 +43,10 @@ class LiveHubTest {
     private final LiveHub hub = hub(PublicAccess.POOL);
 
     private LiveHub hub(PublicAccess access) {
+        EventTimes memory = new EventTimes();
+        CoinList coins = new CoinList(pool, new PictureCache(pool, clock), memory, clock);
         ApiTerms terms = new ApiTerms(
+                coins,
                 new AccessRule(access, name -> name),
                 authenticator,
                 throttle,
@@ -51,8 +54,6 @@ class LiveHubTest {
                 new OriginRule(List.of()),
                 new Addresses(List.of()),
                 pools);
-        EventTimes memory = new EventTimes();
-        CoinList coins = new CoinList(pool, new PictureCache(pool, clock), memory, clock);
         PoolViews views = new PoolViews(
                 coins.own(), memory, () -> new PoolSource.About(PoolCard.of("test"), clock.epochMillis(), "", null));
         return new LiveHub(terms, views, ring, clock, 10);
