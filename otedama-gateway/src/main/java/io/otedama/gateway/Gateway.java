@@ -2,6 +2,7 @@ package io.otedama.gateway;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.gateway.GatewayBuilder.GatewayParts;
 import io.otedama.gateway.http.Addresses;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;

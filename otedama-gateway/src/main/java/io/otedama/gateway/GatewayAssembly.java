@@ -2,6 +2,7 @@ package io.otedama.gateway;
 
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolListener;
+import io.otedama.gateway.GatewayBuilder.GatewayParts;
 import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.http.AccessRule;

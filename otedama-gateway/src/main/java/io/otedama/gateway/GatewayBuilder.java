@@ -132,4 +132,13 @@ public final class GatewayBuilder {
         }
         return new Gateway(config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit));
     }
+
+    /** What a gateway was given. */
+    record GatewayParts(
+            PoolSource pool,
+            PoolCard card,
+            PoolClock clock,
+            Supplier<String> metrics,
+            @Nullable Consumer<String> oneTimeKey,
+            @Nullable RequestLimit requestLimit) {}
 }

@@ -1,5 +1,7 @@
 package io.otedama.gateway.auth;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.Duration;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -304,6 +307,84 @@ public final class Tokens {
                     "the token key cannot be read: delete it to have a new one made"); // no cause: it quotes
         } catch (JOSEException e) {
             throw new PoolException("no token key can be made", e);
+        }
+    }
+
+    /** Tokens that are not accepted though they have not expired; forgotten once they would have. Any thread. */
+    static final class RevokedTokens {
+        /** Tokens remembered; one more is refused: rather make a new token key. */
+        static final int MAX_TOKENS = 10_000;
+
+        private static final ObjectMapper JSON = new ObjectMapper();
+
+        private final PoolClock clock;
+        private final PrivateFile file;
+
+        private final int maxTokens;
+
+        /** When each would have expired, milliseconds since 1970, by id. */
+        private final Map<String, Long> untilById;
+
+        RevokedTokens(@Nullable Path path, PoolClock clock, int maxTokens) {
+            this.maxTokens = maxTokens;
+            this.clock = clock;
+            this.file = new PrivateFile(path);
+            this.untilById = read();
+        }
+
+        private Map<String, Long> read() {
+            Optional<byte[]> bytes = file.read();
+            if (bytes.isEmpty()) {
+                return new HashMap<>();
+            }
+            try {
+                return JSON.readValue(bytes.get(), new TypeReference<HashMap<String, Long>>() {});
+            } catch (IOException e) {
+                throw new PoolException(
+                        "the list of revoked tokens is damaged: restore it, or delete it together with the"
+                                + " token key, so that no old token is good any more",
+                        e);
+            }
+        }
+
+        /** Those of another machine's list. */
+        synchronized void learn(Map<String, Long> published) {
+            untilById.putAll(published);
+        }
+
+        synchronized Map<String, Long> published() {
+            return Map.copyOf(untilById);
+        }
+
+        synchronized boolean contains(String id) {
+            return untilById.containsKey(id);
+        }
+
+        /**
+         * @param untilMillis when no token of that id can be valid any more
+         * @throws PoolException when the list is full, or the disk does not take it
+         */
+        synchronized void add(String id, long untilMillis) {
+            long now = clock.epochMillis();
+            untilById.values().removeIf(until -> until < now);
+            if (untilById.size() >= maxTokens && !untilById.containsKey(id)) {
+                throw new PoolException(
+                        maxTokens + " tokens are revoked already: delete the token key and restart, then no"
+                                + " old token is good any more");
+            }
+            Long before = untilById.put(id, untilMillis);
+            try {
+                file.write(JSON.writeValueAsBytes(untilById));
+            } catch (IOException | PoolException e) {
+                if (before == null) {
+                    untilById.remove(id);
+                }
+                throw new PoolException("the list of revoked tokens cannot be written", e);
+            }
+        }
+
+        synchronized int size() {
+            return untilById.size();
         }
     }
 }

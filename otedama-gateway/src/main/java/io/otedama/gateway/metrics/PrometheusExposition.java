@@ -2,6 +2,8 @@ package io.otedama.gateway.metrics;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -13,7 +15,14 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.otedama.PoolHealth;
+import io.otedama.spi.ComponentHealth;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that is to be seen at {@code /metrics}, ready to be served: a pool's numbers, its health, its JVM. Give {@link
@@ -36,6 +45,7 @@ public final class PrometheusExposition implements AutoCloseable {
     private final MicrometerMetrics metrics = new MicrometerMetrics(registry);
     private final JvmGcMetrics collections = new JvmGcMetrics();
     private final HealthMeters health = new HealthMeters(registry);
+    private volatile @Nullable Supplier<PoolHealth> watched;
 
     /**
      * @param version of the software that runs here
@@ -71,12 +81,12 @@ public final class PrometheusExposition implements AutoCloseable {
      * @param source asked once a scrape, by the thread that scrapes: {@code pool::health}
      */
     public void watch(Supplier<PoolHealth> source) {
-        health.watch(source);
+        watched = source;
     }
 
     /** All numbers of this moment, in Prometheus' text format. Takes some milliseconds: not on an event loop. */
     public String scrape() {
-        health.refresh();
+        Optional.ofNullable(watched).ifPresent(health::refresh);
         return registry.scrape();
     }
 
@@ -85,5 +95,112 @@ public final class PrometheusExposition implements AutoCloseable {
     public void close() {
         collections.close();
         registry.close();
+    }
+
+    /**
+     * Health as numbers: the pool as a whole, each component and part, and each of their facts that is a number. Asked for once a scrape,
+     * by one thread at a time.
+     *
+     * <pre>
+     *   otedama_pool_live  _ready  _started        1 or 0
+     *   otedama_component_status{component}        1 up, 0.5 degraded, 0 down
+     *   otedama_component_fact{component,fact}     freeBytes, height, tipAgeSeconds, ...
+     *   otedama_trouble{component,cause,remedy}    1 down, 0.5 degraded; one row of 0 without labels when nothing is wrong
+     * </pre>
+     */
+    static final class HealthMeters {
+        /** Components and parts that are shown; only parts of the component with the most of them are ever more. */
+        static final int MAX_COMPONENTS = 64;
+
+        /** Numeric facts of one component that are shown. */
+        static final int MAX_FACTS = 16;
+
+        private final MultiGauge pool;
+        private final MultiGauge status;
+        private final MultiGauge facts;
+        private final MultiGauge troubles;
+
+        /** One for each registry: a second one's rows would not replace those of the first. */
+        HealthMeters(MeterRegistry registry) {
+            this.pool = MultiGauge.builder("otedama.pool.health")
+                    .description("1 when the pool is live, ready, started, as an orchestrator understands it; else 0")
+                    .register(registry);
+            this.status = MultiGauge.builder("otedama.component.status")
+                    .description("1 up, 0.5 degraded, 0 down")
+                    .register(registry);
+            this.facts = MultiGauge.builder("otedama.component.fact")
+                    .description("numbers that components tell of themselves; the unit ends the fact's name")
+                    .register(registry);
+            this.troubles = MultiGauge.builder("otedama.trouble")
+                    .description("what is wrong, and what to do: 1 down, 0.5 degraded, 0 nothing")
+                    .register(registry);
+        }
+
+        synchronized void refresh(Supplier<PoolHealth> source) {
+            PoolHealth health = source.get();
+            pool.register(
+                    List.of(row("live", health.live()), row("ready", health.ready()), row("started", health.started())),
+                    true);
+            List<MultiGauge.Row<?>> statuses = new ArrayList<>();
+            List<MultiGauge.Row<?>> numbers = new ArrayList<>();
+            health.components().stream()
+                    .sorted(Comparator.comparingInt(
+                            component -> component.parts().size())) // the largest hides no other
+                    .forEach(component -> add(component.component(), component, statuses, numbers));
+            status.register(statuses, true);
+            facts.register(numbers, true);
+            List<MultiGauge.Row<?>> wrong = new ArrayList<>();
+            health.troubles().stream()
+                    .limit(MAX_COMPONENTS)
+                    .forEach(
+                            one -> wrong.add(row(one.component(), one.cause(), one.remedy(), 1 - value(one.status()))));
+            troubles.register(wrong.isEmpty() ? List.of(row("", "", "", 0)) : wrong, true);
+        }
+
+        private static MultiGauge.Row<?> row(String component, String cause, String remedy, double weight) {
+            return MultiGauge.Row.of(
+                    Tags.of("component", component.toLowerCase(Locale.ROOT), "cause", cause, "remedy", remedy), weight);
+        }
+
+        private static MultiGauge.Row<?> row(String probe, boolean holds) {
+            return MultiGauge.Row.of(Tags.of("probe", probe), holds ? 1 : 0);
+        }
+
+        private static void add(
+                String name,
+                ComponentHealth health,
+                List<MultiGauge.Row<?>> statuses,
+                List<MultiGauge.Row<?>> numbers) {
+            if (statuses.size() >= MAX_COMPONENTS) {
+                return;
+            }
+            String component = name.toLowerCase(Locale.ROOT);
+            statuses.add(MultiGauge.Row.of(Tags.of("component", component), value(health.status())));
+            int shown = 0;
+            for (var fact : health.facts().entrySet()) {
+                double number = number(fact.getValue());
+                if (!Double.isNaN(number) && shown++ < MAX_FACTS) {
+                    numbers.add(MultiGauge.Row.of(Tags.of("component", component, "fact", fact.getKey()), number));
+                }
+            }
+            health.parts().forEach(part -> add(name + "/" + part.component(), part, statuses, numbers));
+        }
+
+        private static double value(ComponentHealth.Status status) {
+            return switch (status) {
+                case UP -> 1;
+                case DEGRADED -> 0.5;
+                case DOWN -> 0;
+            };
+        }
+
+        /** NaN for words. */
+        private static double number(String text) {
+            try {
+                return Double.parseDouble(text);
+            } catch (NumberFormatException e) {
+                return Double.NaN;
+            }
+        }
     }
 }

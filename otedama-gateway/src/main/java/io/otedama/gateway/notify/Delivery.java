@@ -1,6 +1,7 @@
 package io.otedama.gateway.notify;
 
 import java.io.IOException;
+import java.time.Duration;
 
 /** The way to one target. One thread. */
 interface Delivery {
@@ -13,4 +14,39 @@ interface Delivery {
      * @throws IOException with the reason, fit for the log; a {@link NotTakenException} when the server has answered
      */
     void send(Digest digest) throws IOException, InterruptedException;
+
+    /** A target's server has answered, and has not taken the message. */
+    final class NotTakenException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final Scope scope;
+        private final Duration pause;
+
+        /** What the answer holds for. */
+        enum Scope {
+            /** The server takes nothing for now. */
+            EVERYTHING,
+            /** It may take other messages, and this one once somebody has mended something. */
+            THIS_MESSAGE,
+            /** It may take other messages, and never this one. */
+            THIS_MESSAGE_FOR_GOOD
+        }
+
+        /**
+         * @param pause for so long the server wants to hear nothing; 0: it does not say
+         */
+        NotTakenException(String reason, Scope scope, Duration pause) {
+            super(reason);
+            this.scope = scope;
+            this.pause = pause;
+        }
+
+        Scope scope() {
+            return scope;
+        }
+
+        Duration pause() {
+            return pause;
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.otedama.gateway.notify;
 
-import io.otedama.gateway.notify.NotTakenException.Scope;
+import io.otedama.gateway.notify.Delivery.NotTakenException;
+import io.otedama.gateway.notify.Delivery.NotTakenException.Scope;
 import io.otedama.security.RepeatLog;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;

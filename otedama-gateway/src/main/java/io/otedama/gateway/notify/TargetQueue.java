@@ -1,7 +1,8 @@
 package io.otedama.gateway.notify;
 
+import io.otedama.gateway.notify.Delivery.NotTakenException;
+import io.otedama.gateway.notify.Delivery.NotTakenException.Scope;
 import io.otedama.gateway.notify.News.Kind;
-import io.otedama.gateway.notify.NotTakenException.Scope;
 import io.otedama.gateway.notify.NotifyTarget.Form;
 import io.otedama.internal.Backoff;
 import io.otedama.internal.Threads;

@@ -15,6 +15,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import io.otedama.error.PoolException;
+import io.otedama.gateway.auth.Tokens.RevokedTokens;
 import io.otedama.testkit.VirtualClock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

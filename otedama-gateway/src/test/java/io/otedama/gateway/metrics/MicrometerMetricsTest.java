@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.otedama.gateway.metrics.MicrometerMetrics.MetricNaming;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSinkContract;
 import java.lang.management.ManagementFactory;

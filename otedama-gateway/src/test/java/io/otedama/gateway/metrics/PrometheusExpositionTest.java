@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Counter;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
+import io.otedama.gateway.metrics.PrometheusExposition.HealthMeters;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
