@@ -1,5 +1,14 @@
 package io.otedama.pool;
 
+import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Providers;
+import io.otedama.payout.PayoutScheme;
+import io.otedama.plugin.ListenerPlugin;
+import io.otedama.plugin.LoginPlugin;
+import io.otedama.plugin.MetricsPlugin;
+import io.otedama.pool.input.Problems;
+import io.otedama.pow.ProofOfWork;
+import io.otedama.pow.ProofOfWorkSource;
 import java.io.File;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -10,7 +19,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -22,6 +33,14 @@ import java.util.jar.JarFile;
  */
 public final class PluginFolder {
     private static final String FOLDER = "plugins";
+
+    private static final List<Class<?>> KINDS = List.of(
+            PayoutScheme.class,
+            ProofOfWork.class,
+            ProofOfWorkSource.class,
+            LoginPlugin.class,
+            ListenerPlugin.class,
+            MetricsPlugin.class);
 
     private PluginFolder() {}
 
@@ -84,5 +103,28 @@ public final class PluginFolder {
     /** The pool runs all the same: settings that need a plug-in name it. */
     private static void say(String message) {
         System.err.println("otedama-pool: " + message);
+    }
+
+    /**
+     * Of classes with one name Java takes the first that it finds. So a new jar beside the old one would change nothing, or in a
+     * container one day share rewards otherwise than the day before.
+     *
+     * @throws ConfigurationException when two jars have the same plug-in
+     */
+    static void requireOneOfEach(ClassLoader loader) {
+        Problems problems = new Problems(key -> key);
+        Map<String, String> jars = new HashMap<>();
+        for (Class<?> kind : KINDS) {
+            for (Providers.Entry entry : Providers.entries(kind, loader)) {
+                String first = jars.putIfAbsent(entry.className(), entry.jar());
+                if (first != null && !first.equals(entry.jar())) {
+                    problems.add(
+                            "plugins",
+                            entry.className() + " is in " + first + " and in " + entry.jar(),
+                            "Remove the jar that is out of date");
+                }
+            }
+        }
+        problems.throwIfAny();
     }
 }

@@ -214,7 +214,7 @@ public final class PoolMain extends CommandGroup {
         logFormat.apply();
         try {
             PluginFolder.leftOut(System.getProperty("java.class.path", "")).forEach(output::tell);
-            PluginVersions.requireOneOfEach(PoolMain.class.getClassLoader());
+            PluginFolder.requireOneOfEach(PoolMain.class.getClassLoader());
             readChains();
         } catch (ConfigurationException e) {
             return explain(e);

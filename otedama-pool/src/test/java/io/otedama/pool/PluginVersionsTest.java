@@ -23,8 +23,8 @@ class PluginVersionsTest {
         URL old = plugin("scheme-1.jar");
         try (URLClassLoader one = new URLClassLoader(new URL[] {old, old}, null);
                 URLClassLoader two = new URLClassLoader(new URL[] {old, plugin("scheme-2.jar")}, null)) {
-            assertThatCode(() -> PluginVersions.requireOneOfEach(one)).doesNotThrowAnyException();
-            assertThatThrownBy(() -> PluginVersions.requireOneOfEach(two))
+            assertThatCode(() -> PluginFolder.requireOneOfEach(one)).doesNotThrowAnyException();
+            assertThatThrownBy(() -> PluginFolder.requireOneOfEach(two))
                     .isInstanceOf(ConfigurationException.class)
                     .hasMessageContaining("/scheme-1.jar and in /")
                     .hasMessageContaining("/scheme-2.jar. Remove");

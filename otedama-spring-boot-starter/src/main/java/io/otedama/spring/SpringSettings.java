@@ -1,8 +1,8 @@
 package io.otedama.spring;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.input.FlatSettings;
+import io.otedama.pool.input.Problems;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -211,10 +211,6 @@ final class SpringSettings {
 
     /** The same mistakes under the names of properties. Variables and files keep theirs. */
     static ConfigurationException withPrefix(ConfigurationException wrong) {
-        return new ConfigurationException(wrong.problems().stream()
-                .map(p -> p.key().matches("[a-z][^/:]*")
-                        ? new ConfigProblem(PREFIX + p.key(), p.problem(), p.remedy())
-                        : p)
-                .toList());
+        return Problems.renamed(wrong, key -> key.matches("[a-z][^/:]*") ? PREFIX + key : key);
     }
 }

@@ -2,6 +2,9 @@ package io.otedama.pool.run;
 
 import io.otedama.Pool;
 import io.otedama.PoolBuilder;
+import io.otedama.error.ErrorHandler;
+import io.otedama.error.MemoryShortage;
+import io.otedama.error.PoolException;
 import io.otedama.gateway.notify.Notifier;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
@@ -13,6 +16,7 @@ import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.PoolSettings.ShareDifficulty;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.security.AddressRange;
+import io.otedama.security.RepeatLog;
 import io.otedama.session.PoissonVardiff;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ShareJournal;
@@ -200,6 +204,32 @@ public record PoolAssembly(
                     .sessionStore(FileSessionStore.open(DataDirectory.sessions(settings.data())))
                     .ledgerStore(FileLedgerStore.open(DataDirectory.snapshots(settings.data())))
                     .store(CoinStore.ofPool(settings.data(), settings.store()).open());
+        }
+    }
+
+    /** What goes wrong in the threads that fetch work. Without memory for it miners would stay on an old block: then the pool ends. Any thread. */
+    @SuppressWarnings("removal")
+    static final class WorkFetchErrors implements ErrorHandler {
+
+        private final RepeatLog repeats = new RepeatLog(LOG);
+        private final MemoryShortage memory = new MemoryShortage();
+        private final CompletableFuture<Void> spent = new CompletableFuture<>();
+
+        @Override
+        public void onError(String where, Throwable error, boolean fatal) {
+            if (memory.isLasting(error, System.nanoTime()) && spent.complete(null)) {
+                LOG.error(
+                        "the pool stops: there is too little memory for the work of its node. {}",
+                        MemoryShortage.advice());
+            } else {
+                repeats.warn(
+                        where, where + ": " + (error instanceof PoolException ? error.getMessage() : error.toString()));
+            }
+        }
+
+        /** Completes when there is too little memory, and that does not pass. */
+        CompletableFuture<Void> spent() {
+            return spent;
         }
     }
 }

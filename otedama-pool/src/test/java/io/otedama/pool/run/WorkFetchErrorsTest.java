@@ -3,6 +3,7 @@ package io.otedama.pool.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.error.NodeException;
+import io.otedama.pool.run.PoolAssembly.WorkFetchErrors;
 import org.junit.jupiter.api.Test;
 
 class WorkFetchErrorsTest {
