@@ -14,6 +14,7 @@ import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pool.testkit.SmallDisk;
 import io.otedama.pool.testkit.TestMiner;
 import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.storage.jdbc.PostgresServer;
 import io.otedama.testkit.HttpReceiver;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -81,7 +82,7 @@ class BadEveningIT {
     private void passTheEvening(BrowserTab page, SmallDisk disk) throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
         try (RegtestServer node = RegtestServer.start(chain);
-                EmbeddedPostgres database = EmbeddedPostgres.start();
+                EmbeddedPostgres database = PostgresServer.start();
                 HttpReceiver hears = new HttpReceiver();
                 HttpReceiver refuses = new HttpReceiver();
                 PoolProcess a = disk.start(PoolMain.class, "run", "--config", leader(node, database, hears, refuses));

@@ -16,6 +16,7 @@ import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pool.testkit.RunningCommand;
 import io.otedama.pool.testkit.TestMiner;
 import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.storage.jdbc.PostgresServer;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.URI;
@@ -213,7 +214,7 @@ class GatewayCommandIT {
     @Test
     void aPageGoesOnWhilePoolAndGatewaysDieInTurns() throws Exception {
         RegtestChain chain = RegtestChain.builder().bits(0x1f00ffff).build();
-        try (EmbeddedPostgres server = EmbeddedPostgres.start();
+        try (EmbeddedPostgres server = PostgresServer.start();
                 RegtestServer node = RegtestServer.start(chain);
                 Balancer balancer = new Balancer()) {
             sql(server, USERS);

@@ -12,6 +12,7 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.StoreServer;
 import io.otedama.spi.BootRecord;
+import io.otedama.storage.jdbc.PostgresServer;
 import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
@@ -60,7 +61,7 @@ class StoreCheckIT {
 
     @Test
     void theSchemaOfAnOlderPoolIsRefused(@TempDir Path older, @TempDir Path younger) throws IOException {
-        try (EmbeddedPostgres server = EmbeddedPostgres.start()) {
+        try (EmbeddedPostgres server = PostgresServer.start()) {
             String url = "jdbc:postgresql://localhost:" + server.getPort() + "/postgres?user=postgres&currentSchema=";
             live(older, 1_000, url + "older");
             live(younger, 9_000, url + "younger");

@@ -2,6 +2,7 @@ package io.otedama.pool.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.storage.jdbc.PostgresServer;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ class StoreAnswersIT {
 
     @Test
     void everyRouteAnswersTheSameFromBothStores() throws IOException {
-        try (EmbeddedPostgres server = EmbeddedPostgres.start();
+        try (EmbeddedPostgres server = PostgresServer.start();
                 TwoStores stores = new TwoStores(data, server.getJdbcUrl("postgres", "postgres"), ACCOUNTS, BLOCKS)) {
             int compared = 0;
             for (String route : stores.routes(7)) {

@@ -10,6 +10,7 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.StoreServer;
 import io.otedama.spi.BootRecord;
 import io.otedama.spi.QueryStore;
+import io.otedama.storage.jdbc.PostgresServer;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -32,7 +33,7 @@ class CoinStoreIT {
 
     @Test
     void onAServer() throws IOException {
-        try (EmbeddedPostgres server = EmbeddedPostgres.start()) {
+        try (EmbeddedPostgres server = PostgresServer.start()) {
             String url = "jdbc:postgresql://localhost:" + server.getPort() + "/postgres?user=postgres";
             check(CoinStore.ofPool(data, new StoreServer(url)));
         }

@@ -52,7 +52,7 @@ class PostgresStoreIT extends QueryStoreContract {
 
     @BeforeAll
     static void startServer() throws IOException {
-        server = EmbeddedPostgres.start();
+        server = PostgresServer.start();
     }
 
     @AfterAll
