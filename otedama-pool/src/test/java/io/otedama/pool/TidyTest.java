@@ -89,7 +89,7 @@ class TidyTest {
                     "WorkerSample",
                     "WorkerSnapshot"),
             "a builder, or a record's own defaults and changes, in the order of its components",
-            Set.of("ChainSettings", "NodeTiming", "PoolConfig", "PoolSettings"),
+            Set.of("NodeTiming", "PoolConfig", "PoolSettings"),
             "an answer of the HTTP API, whose fields stand in the order of its JSON",
             Set.of("BlockView", "MergedView", "PoolView", "WorkerView"),
             "the fields of a message or a table's row, in the order in which they are written",

@@ -27,6 +27,7 @@ import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.bench.miner.MinerLoops;
+import io.otedama.node.regtest.UncheckedChain;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcMethods;
 import java.io.IOException;
@@ -43,7 +44,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A scripted coin daemon on loopback. It takes any user and password and believes every block. It serves until {@link #close}; any
+ * An {@link UncheckedChain} as a coin daemon on loopback. It takes any user and password and believes every block. It serves until {@link #close}; any
  * thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // of a timer; a failed write or close ends the connection
@@ -58,7 +59,7 @@ public final class MockNode implements AutoCloseable {
     private final EventLoopGroup serving = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("mock-node-serve", true), NioIoHandler.newFactory());
     private final BlockingQueue<Submission> submissions = new ArrayBlockingQueue<>(MAX_SUBMISSIONS);
-    private final MockChain chain;
+    private final UncheckedChain chain;
     private final MockCalls calls;
     private final int port;
 
@@ -71,8 +72,9 @@ public final class MockNode implements AutoCloseable {
      * @throws IOException when the address cannot be used
      */
     public MockNode(MockNodeConfig config) throws IOException {
-        chain = new MockChain(config, threads);
-        calls = new MockCalls(chain);
+        chain = new UncheckedChain(
+                config.network(), config.bits(), config.seed(), config.transactions(), config.scriptBytes());
+        calls = new MockCalls(chain, config);
         ChannelFuture bound = new ServerBootstrap()
                 .group(serving)
                 .channel(NioServerSocketChannel.class)
@@ -104,7 +106,7 @@ public final class MockNode implements AutoCloseable {
         return "http://user:password@127.0.0.1:" + port;
     }
 
-    public MockChain chain() {
+    public UncheckedChain chain() {
         return chain;
     }
 

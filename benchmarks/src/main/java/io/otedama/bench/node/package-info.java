@@ -1,12 +1,12 @@
 /**
- * The one daemon that is not real: a scripted Bitcoin Core, so that different pools are measured on the same work.
+ * The one daemon that is not real: the regtest chain with checks off, so that different pools are measured on the same work.
  *
  * <pre>
- *   pool --HTTP--&gt; MockNode -&gt; MockCalls -&gt; MockChain: tip, template -&gt; MockPayments
+ *   pool --HTTP--&gt; MockNode -&gt; MockCalls -&gt; regtest.UncheckedChain: the regtest's blocks, templates and calls
  * </pre>
  *
- * It speaks the JSON-RPC of the regtest chain, but keeps no block and judges none. A chain that did would take processor time and memory
- * from the pool that is measured beside it.
+ * Only the socket is its own. The JDK's server, which the regtest chain has, understands no line that ends with a bare line feed, as
+ * those of ckpool do, and does not tell when the first byte of a block came.
  */
 @NullMarked
 package io.otedama.bench.node;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.otedama.bench.run.LoopbackAddress;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
@@ -39,7 +40,11 @@ class MockNodeTest {
 
     private record Fixture(MockNode node, JsonRpcClient client, CoinRpc rpc) implements AutoCloseable {
         static Fixture of(int transactions) throws Exception {
-            MockNode node = new MockNode(MockNodeConfig.of(Network.BITCOIN, transactions));
+            return of(MockNodeConfig.of(Network.BITCOIN, transactions));
+        }
+
+        static Fixture of(MockNodeConfig config) throws Exception {
+            MockNode node = new MockNode(config);
             JsonRpcClient client = new JsonRpcClient(NodeEndpoint.parse(node.url()), RpcLimits.DEFAULT);
             return new Fixture(node, client, new CoinRpc(client));
         }
@@ -69,14 +74,42 @@ class MockNodeTest {
     }
 
     @Test
-    void theSameSeedMakesTheSameTransactions() {
+    void theSameSeedMakesTheSameTransactions() throws Exception {
         assertThat(ids(7)).isEqualTo(ids(7)).isNotEqualTo(ids(8));
     }
 
-    private static List<Hash256> ids(long seed) {
-        return MockPayments.make(seed, 50, 0).stream()
-                .map(entry -> entry.transaction().wtxid())
-                .toList();
+    private static List<Hash256> ids(long seed) throws Exception {
+        MockNodeConfig config = new MockNodeConfig(
+                LoopbackAddress.ANY_PORT,
+                Network.BITCOIN,
+                50,
+                Duration.ZERO,
+                MockNodeConfig.DIFFICULTY_1_BITS,
+                true,
+                seed,
+                0);
+        try (Fixture f = Fixture.of(config)) {
+            return f.rpc().template(RULES).template().transactions().stream()
+                    .map(tx -> tx.wtxid())
+                    .toList();
+        }
+    }
+
+    @Test
+    void theOldestBlocksAreForgottenAndBlockZeroIsNot() throws Exception {
+        try (Fixture f = Fixture.of(MockNodeConfig.of(Network.BITCOIN_REGTEST, 0))) {
+            Hash256 first = f.rpc().bestBlock();
+            for (int i = 1; i < 10_000; i++) {
+                f.node().chain().newBlock();
+            }
+            assertThat(f.rpc().header(first).orElseThrow().confirmations()).isEqualTo(10_000);
+
+            f.node().chain().newBlock();
+
+            assertThat(f.rpc().header(first)).isEmpty();
+            assertThat(f.client().ask("getblockhash", 0).asText())
+                    .isEqualTo(Network.BITCOIN_REGTEST.genesis().toString());
+        }
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.otedama.node.regtest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.merged.AuxPowRules;
@@ -66,37 +65,37 @@ final class AuxBlockCalls {
                 .put("previousblockhash", tip.toString())
                 .put("coinbasevalue", block.coinbase().outputs().get(0).value())
                 .put("bits", Hex.encode8(bits))
-                .put("height", chain.read(s -> s.require(tip).height()) + 1)
+                .put("height", chain.locked(s -> s.require(tip).height()) + 1)
                 .put("target", Hex.encode(target));
     }
 
     private RegtestBlock current(String address, byte[] script) {
         Latest known = latest.get(address);
-        long sequence = chain.read(ChainState::template).mempoolSequence();
+        BlockPlan plan = chain.locked(ChainState::plan);
+        long sequence = plan.mempoolSequence();
         if (known != null
                 && (known.mempoolSequence() == sequence || chain.clock.nanoTime() - known.madeNs() <= REFRESH_NS)) {
             return known.block();
         }
-        RegtestBlock block = chain.auxBlock(script);
+        RegtestBlock block = chain.forge.unsolved(plan, script, chain.consensus.mergedVersion());
         made.put(block.hash(), block);
         latest.put(address, new Latest(block, sequence, chain.clock.nanoTime()));
         return block;
     }
 
-    private synchronized JsonNode submit(RpcArguments arguments) {
+    private synchronized boolean submit(RpcArguments arguments) {
         Hash256 hash = arguments.hash(0, "hash");
         RegtestBlock block = made.get(hash);
         if (block == null) {
             throw new RpcError(RpcError.BAD_PARAMETER, "block hash unknown");
         }
         byte[] proof = proof(arguments.text(1, "auxpow"));
-        String fault = chain.read(s -> s.tree().auxFault(proof, block));
+        String fault = chain.locked(s -> s.tree().auxFault(proof, block));
         if (!fault.isEmpty()) {
             LOG.info("AuxPoW for {} refused: {}", hash, fault);
-            return BooleanNode.FALSE;
+            return false;
         }
-        boolean taken = chain.submit(block.provedBy(proof)).outcome() != Outcome.REJECTED;
-        return BooleanNode.valueOf(taken);
+        return chain.submit(block.provedBy(proof)).outcome() != Outcome.REJECTED;
     }
 
     /** Without what may follow it. */

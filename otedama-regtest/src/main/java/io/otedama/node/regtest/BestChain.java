@@ -9,7 +9,9 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,9 @@ final class BestChain {
     private static final Comparator<ChainEntry> BETTER =
             Comparator.comparing(ChainEntry::work).thenComparing(ChainEntry::arrival, Comparator.reverseOrder());
 
-    private final List<ChainEntry> active = new ArrayList<>();
+    /** By height. */
+    private final NavigableMap<Integer, ChainEntry> active = new TreeMap<>();
+
     private final Set<ChainEntry> candidates = new LinkedHashSet<>();
     private final Collection<ChainEntry> all;
     private final TransactionRules rules;
@@ -39,13 +43,12 @@ final class BestChain {
         this.all = all;
         this.rules = rules;
         this.coins = coins;
-        genesis.connected(List.of());
-        active.add(genesis);
+        append(genesis);
         index.connected(genesis);
     }
 
     ChainEntry tip() {
-        return active.get(active.size() - 1);
+        return active.lastEntry().getValue();
     }
 
     ChainIndex index() {
@@ -54,7 +57,7 @@ final class BestChain {
 
     @Nullable
     ChainEntry at(int height) {
-        return height >= 0 && height < active.size() ? active.get(height) : null;
+        return active.get(height);
     }
 
     boolean contains(ChainEntry entry) {
@@ -63,7 +66,7 @@ final class BestChain {
 
     /** 1 for the tip and one more for each block before it; -1 outside this branch. */
     int confirmations(ChainEntry entry) {
-        return contains(entry) ? active.size() - entry.height() : -1;
+        return contains(entry) ? tip().height() - entry.height() + 1 : -1;
     }
 
     boolean hasFailedAncestor(ChainEntry entry) {
@@ -79,6 +82,16 @@ final class BestChain {
     void consider(ChainEntry arrived) {
         candidates.add(arrived);
         activateBest();
+    }
+
+    /** Makes a block the tip without letting it at the coins. */
+    void append(ChainEntry entry) {
+        entry.connected(List.of());
+        active.put(entry.height(), entry);
+    }
+
+    void forget(ChainEntry entry) {
+        active.remove(entry.height());
     }
 
     /** Condemns a block of the active branch and moves to what is then the best. */
@@ -136,7 +149,7 @@ final class BestChain {
         for (ChainEntry next : path) {
             try {
                 next.connected(connect(next.requireBlock(), next.height()));
-                active.add(next);
+                active.put(next.height(), next);
                 index.connected(next);
             } catch (RejectedException e) {
                 next.fail(e.reason());
@@ -171,6 +184,6 @@ final class BestChain {
         ChainEntry tip = tip();
         coins.undo(tip.requireUndo());
         index.disconnected(tip);
-        active.remove(active.size() - 1);
+        active.remove(tip.height());
     }
 }

@@ -1,13 +1,122 @@
 package io.otedama.node.regtest;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
+import io.otedama.chain.Target;
+import io.otedama.chain.TemplateTransaction;
+import io.otedama.node.regtest.rpc.Json;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
- * A block to be built.
+ * A block to be built: by a pool from its template, or by the chain's own miner.
  *
- * @param transactions without the coinbase
- * @param value what the coinbase pays, base units
- * @param time header time, seconds since 1970
+ * @param entries its transactions, without the coinbase
+ * @param minTime the earliest that its header may say, seconds since 1970
+ * @param time what it should say
+ * @param mempoolSequence tells this choice of transactions from another on the same parent
  */
-record BlockPlan(Hash256 parent, int height, int bits, List<RegtestTransaction> transactions, long value, long time) {}
+record BlockPlan(
+        Consensus consensus,
+        Hash256 parent,
+        int height,
+        List<MempoolEntry> entries,
+        long minTime,
+        long time,
+        long mempoolSequence) {
+    /** What the coinbase pays, base units. */
+    long value() {
+        return consensus.subsidy(height)
+                + entries.stream().mapToLong(MempoolEntry::fee).sum();
+    }
+
+    List<RegtestTransaction> transactions() {
+        return entries.stream().map(MempoolEntry::transaction).toList();
+    }
+
+    /** Tip and a counter, as Bitcoin Core writes it. */
+    String longPollId() {
+        return parent.toString() + mempoolSequence;
+    }
+
+    BlockTemplate toTemplate() {
+        return BlockTemplate.builder()
+                .version(consensus.version())
+                .previousBlock(parent)
+                .height(height)
+                .bits(consensus.bits())
+                .minTime(minTime)
+                .curTime(time)
+                .coinbaseValue(value())
+                .weightLimit(Consensus.MAX_BLOCK_WEIGHT)
+                .transactions(entries.stream().map(BlockPlan::inTemplate).toList())
+                .witnessCommitment(consensus.segwit() ? WitnessCommitment.script(transactions()) : null)
+                .build();
+    }
+
+    private static TemplateTransaction inTemplate(MempoolEntry entry) {
+        RegtestTransaction transaction = entry.transaction();
+        return new TemplateTransaction(
+                transaction.toBytes(), transaction.txid(), transaction.wtxid(), entry.fee(), transaction.weight());
+    }
+
+    /** The answer to {@code getblocktemplate}, key by key in Bitcoin Core's order. */
+    ObjectNode toJson() {
+        boolean segwit = consensus.segwit();
+        ObjectNode out = Json.object();
+        out.putArray("capabilities").add("proposal");
+        out.put("version", consensus.version());
+        out.putPOJO("rules", segwit ? List.of("csv", "!segwit", "taproot") : List.of("csv"));
+        out.putObject("vbavailable");
+        out.put("vbrequired", 0);
+        out.put("previousblockhash", parent.toString());
+        addTransactions(out.putArray("transactions"));
+        out.putObject("coinbaseaux");
+        out.put("coinbasevalue", value());
+        out.put("longpollid", longPollId());
+        out.put("target", Target.ofCompact(consensus.bits()).toString());
+        out.put("mintime", minTime);
+        out.putArray("mutable").add("time").add("transactions").add("prevblock");
+        out.put("noncerange", "00000000ffffffff");
+        int scale = segwit ? 1 : RegtestTransaction.WITNESS_SCALE;
+        out.put("sigoplimit", Consensus.MAX_SIGOP_COST / scale);
+        out.put("sizelimit", Consensus.MAX_BLOCK_WEIGHT / scale);
+        if (segwit) {
+            out.put("weightlimit", Consensus.MAX_BLOCK_WEIGHT);
+        }
+        out.put("curtime", time);
+        out.put("bits", Hex.encode8(consensus.bits()));
+        out.put("height", height);
+        return segwit
+                ? out.put("default_witness_commitment", Hex.encode(WitnessCommitment.script(transactions())))
+                : out;
+    }
+
+    private void addTransactions(ArrayNode out) {
+        Map<Hash256, Integer> positions = new HashMap<>();
+        for (MempoolEntry entry : entries) {
+            RegtestTransaction transaction = entry.transaction();
+            ObjectNode one = out.addObject();
+            one.put("data", Hex.encode(transaction.sharedBytes()));
+            one.put("txid", transaction.txid().toString());
+            one.put("hash", transaction.wtxid().toString());
+            ArrayNode depends = one.putArray("depends");
+            entry.parents()
+                    .map(positions::get)
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .forEach(depends::add);
+            one.put("fee", entry.fee());
+            one.put("sigops", entry.sigopCost());
+            if (consensus.segwit()) {
+                one.put("weight", transaction.weight());
+            }
+            positions.put(transaction.txid(), positions.size() + 1);
+        }
+    }
+}

@@ -4,6 +4,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
+import io.otedama.chain.Work;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,9 @@ final class BlockTree {
     /** Headers kept, valid or not; everything stays in memory. */
     static final int MAX_ENTRIES = 250_000;
 
+    /** Of blocks that nobody has judged; older ones are forgotten, block 0 apart. */
+    static final int MAX_BELIEVED = 10_000;
+
     private final Map<Hash256, ChainEntry> entries = new HashMap<>();
     private final BlockRules rules;
     private final BestChain best;
@@ -33,7 +37,7 @@ final class BlockTree {
     BlockTree(BlockRules rules, CoinSet coins) {
         this.rules = rules;
         RegtestBlock genesis = Genesis.of(rules.consensus().network());
-        ChainEntry root = new ChainEntry(genesis, null);
+        ChainEntry root = new ChainEntry(genesis, null, 0, Work.ZERO);
         root.receive(genesis, arrivals++);
         entries.put(root.hash(), root);
         this.best = new BestChain(root, new TransactionRules(rules.consensus()), coins, entries.values());
@@ -96,6 +100,19 @@ final class BlockTree {
             return "";
         } catch (RejectedException e) {
             return e.reason();
+        }
+    }
+
+    /** Makes a block the tip without any check. Only an {@link UncheckedChain} does, which has no other kind. */
+    void believe(RegtestBlock block, int height) {
+        ChainEntry entry = new ChainEntry(block, null, height, best.tip().work());
+        entry.receive(block, arrivals++);
+        entries.put(entry.hash(), entry);
+        best.append(entry);
+        ChainEntry old = height > MAX_BELIEVED ? best.at(height - MAX_BELIEVED) : null;
+        if (old != null) {
+            best.forget(old);
+            entries.remove(old.hash());
         }
     }
 

@@ -3,41 +3,36 @@ package io.otedama.node.regtest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.otedama.chain.Address;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
-import io.otedama.node.regtest.rpc.CoreAnswers;
+import io.otedama.error.AddressException;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcArguments;
 import io.otedama.node.regtest.rpc.RpcError;
 import io.otedama.node.regtest.rpc.RpcMethod;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** The calls that look at the chain, at waiting transactions and at single outputs. Any thread. */
-final class ChainCalls {
-
-    private final RegtestChain chain;
-
-    ChainCalls(RegtestChain chain) {
-        this.chain = chain;
-    }
+/** The calls that look at the chain, at waiting transactions and at single outputs. Guarded by the chain's lock. */
+record ChainCalls(ChainState state) {
+    private static final int VERSION = 310_000;
+    private static final int PROTOCOL_VERSION = 70_016;
 
     void register(Map<String, RpcMethod> methods) {
         methods.put("getblockhash", this::getBlockHash);
-        methods.put("getbestblockhash", a -> Json.text(chain.tip().hash().toString()));
-        methods.put("getblockcount", a -> Json.number(chain.height()));
+        methods.put("getbestblockhash", a -> state.tip().hash().toString());
+        methods.put("getblockcount", a -> state.tip().height());
         methods.put("getblockheader", this::getBlockHeader);
         methods.put("getblock", this::getBlock);
-        methods.put("getblockchaininfo", a -> chain.read(ChainCalls::blockchain));
-        methods.put("getnetworkinfo", a -> CoreAnswers.network());
-        methods.put("getmempoolinfo", a -> chain.read(ChainCalls::mempool));
-        methods.put(
-                "getrawmempool",
-                a -> chain.read(s -> Json.texts(s.mempool().entries().stream()
-                        .map(entry -> entry.transaction().txid().toString())
-                        .toList())));
-        methods.put("validateaddress", a -> CoreAnswers.address(a, chain.network()));
+        methods.put("getblockchaininfo", a -> blockchain());
+        methods.put("getnetworkinfo", a -> network());
+        methods.put("getmempoolinfo", a -> mempool());
+        methods.put("getrawmempool", a -> waitingIds());
+        methods.put("validateaddress", a -> address(a.text(0, "address")));
         methods.put("estimatesmartfee", ChainCalls::estimateSmartFee);
         methods.put("gettxout", this::getTxOut);
         methods.put("testmempoolaccept", this::testAccept);
@@ -45,49 +40,44 @@ final class ChainCalls {
         methods.put("gettxspendingprevout", this::getSpenders);
     }
 
-    private JsonNode getBlockHash(RpcArguments arguments) {
-        int height = arguments.integer(0, "height");
-        return chain.blockAt(height)
-                .map(block -> Json.text(block.hash().toString()))
-                .orElseThrow(() -> new RpcError(RpcError.BAD_PARAMETER, "Block height out of range"));
+    private String getBlockHash(RpcArguments arguments) {
+        ChainEntry entry = state.best().at(arguments.integer(0, "height"));
+        if (entry == null) {
+            throw new RpcError(RpcError.BAD_PARAMETER, "Block height out of range");
+        }
+        return entry.hash().toString();
     }
 
-    private JsonNode getBlockHeader(RpcArguments arguments) {
+    private Object getBlockHeader(RpcArguments arguments) {
         Hash256 hash = arguments.hash(0, "hash");
         boolean verbose = arguments.flag(1, "verbose", true);
-        return chain.read(s -> {
-            ChainEntry entry = find(s, hash);
-            return verbose
-                    ? describe(s, entry)
-                    : Json.text(Hex.encode(entry.header().toBytes()));
-        });
+        ChainEntry entry = find(hash);
+        return verbose ? describe(entry) : Hex.encode(entry.header().toBytes());
     }
 
-    private JsonNode getBlock(RpcArguments arguments) {
+    private Object getBlock(RpcArguments arguments) {
         Hash256 hash = arguments.hash(0, "blockhash");
         int verbosity = arguments.at(1).isBoolean()
                 ? (arguments.at(1).booleanValue() ? 1 : 0)
                 : arguments.integer(1, "verbosity", 1);
-        return chain.read(s -> {
-            ChainEntry entry = find(s, hash);
-            RegtestBlock block = entry.block();
-            if (block == null) {
-                throw new RpcError(RpcError.MISC, "Block not available (not fully downloaded)");
-            }
-            return verbosity <= 0 ? Json.text(Hex.encode(block.toBytes())) : describe(s, entry, block);
-        });
+        ChainEntry entry = find(hash);
+        RegtestBlock block = entry.block();
+        if (block == null) {
+            throw new RpcError(RpcError.MISC, "Block not available (not fully downloaded)");
+        }
+        return verbosity <= 0 ? Hex.encode(block.toBytes()) : describe(entry, block);
     }
 
-    private static ChainEntry find(ChainState s, Hash256 hash) {
-        ChainEntry entry = s.tree().find(hash);
+    private ChainEntry find(Hash256 hash) {
+        ChainEntry entry = state.tree().find(hash);
         if (entry == null) {
             throw new RpcError(RpcError.UNKNOWN_KEY, "Block not found");
         }
         return entry;
     }
 
-    private static JsonNode blockchain(ChainState s) {
-        ChainEntry tip = s.tip();
+    private JsonNode blockchain() {
+        ChainEntry tip = state.tip();
         ObjectNode out = Json.object();
         out.put("chain", "regtest");
         out.put("blocks", tip.height());
@@ -103,19 +93,55 @@ final class ChainCalls {
         out.put("chainwork", chainWork(tip));
         out.put("size_on_disk", 0);
         out.put("pruned", false);
-        out.set("warnings", Json.array());
+        out.putArray("warnings");
         return out;
     }
 
-    private static JsonNode mempool(ChainState s) {
+    private static JsonNode network() {
+        ObjectNode out = Json.object();
+        out.put("version", VERSION);
+        out.put("subversion", "/OtedamaRegtest/");
+        out.put("protocolversion", PROTOCOL_VERSION);
+        out.put("localrelay", true);
+        out.put("timeoffset", 0);
+        out.put("networkactive", true);
+        out.put("connections", 1);
+        out.put("relayfee", Json.coins(1_000));
+        out.putArray("warnings");
+        return out;
+    }
+
+    private JsonNode address(String text) {
+        ObjectNode out = Json.object();
+        try {
+            byte[] script = Address.parse(text, state.consensus().network()).script();
+            out.put("isvalid", true);
+            out.put("address", text);
+            out.put("scriptPubKey", Hex.encode(script));
+            out.put("isscript", Scripts.isScriptHash(script));
+            out.put("iswitness", Scripts.isWitnessProgram(script));
+        } catch (AddressException e) {
+            out.put("isvalid", false);
+            out.putArray("error_locations");
+            out.put("error", "Invalid or unsupported Segwit (Bech32) or Base58 encoding.");
+        }
+        return out;
+    }
+
+    private List<String> waitingIds() {
+        return state.mempool().entries().stream()
+                .map(entry -> entry.transaction().txid().toString())
+                .toList();
+    }
+
+    private JsonNode mempool() {
+        long bytes = state.mempool().entries().stream()
+                .mapToLong(entry -> RelayRules.virtualBytes(entry.transaction()))
+                .sum();
         ObjectNode out = Json.object();
         out.put("loaded", true);
-        out.put("size", s.mempool().size());
-        out.put(
-                "bytes",
-                s.mempool().entries().stream()
-                        .mapToLong(entry -> RelayRules.virtualBytes(entry.transaction()))
-                        .sum());
+        out.put("size", state.mempool().size());
+        out.put("bytes", bytes);
         out.put("mempoolminfee", Json.coins(1_000));
         return out;
     }
@@ -132,23 +158,21 @@ final class ChainCalls {
         return out;
     }
 
-    private JsonNode getTxOut(RpcArguments arguments) {
+    private @Nullable JsonNode getTxOut(RpcArguments arguments) {
         OutPoint outPoint = new OutPoint(arguments.hash(0, "txid"), arguments.integer(1, "n"));
         boolean withMempool = arguments.flag(2, "include_mempool", true);
-        return chain.read(s -> {
-            Coin coin = withMempool ? s.mempool().find(outPoint) : s.coins().find(outPoint);
-            if (coin == null) {
-                return Json.nothing();
-            }
-            boolean waits = coin.height() == Integer.MAX_VALUE;
-            ObjectNode out = Json.object();
-            out.put("bestblock", s.tip().hash().toString());
-            out.put("confirmations", waits ? 0 : s.tip().height() - coin.height() + 1);
-            out.put("value", Json.coins(coin.value()));
-            out.putObject("scriptPubKey").put("hex", Hex.encode(coin.script()));
-            out.put("coinbase", coin.coinbase());
-            return out;
-        });
+        Coin coin = withMempool ? state.mempool().find(outPoint) : state.coins().find(outPoint);
+        if (coin == null) {
+            return null;
+        }
+        boolean waits = coin.height() == Integer.MAX_VALUE;
+        ObjectNode out = Json.object();
+        out.put("bestblock", state.tip().hash().toString());
+        out.put("confirmations", waits ? 0 : state.tip().height() - coin.height() + 1);
+        out.put("value", Json.coins(coin.value()));
+        out.putObject("scriptPubKey").put("hex", Hex.encode(coin.script()));
+        out.put("coinbase", coin.coinbase());
+        return out;
     }
 
     private JsonNode testAccept(RpcArguments arguments) {
@@ -157,63 +181,57 @@ final class ChainCalls {
             throw new RpcError(RpcError.BAD_PARAMETER, "Array must contain exactly one raw transaction");
         }
         RegtestTransaction transaction = RawTransactionCalls.transaction(new RpcArguments(given));
-        return chain.read(s -> {
-            ArrayNode out = Json.array();
-            ObjectNode one = out.addObject();
-            one.put("txid", transaction.txid().toString());
-            one.put("wtxid", transaction.wtxid().toString());
-            try {
-                MempoolEntry entry = s.judge(transaction);
-                one.put("allowed", true);
-                one.put("vsize", RelayRules.virtualBytes(transaction));
-                one.putObject("fees").put("base", Json.coins(entry.fee()));
-            } catch (RejectedException e) {
-                boolean missing = e.reason().equals("bad-txns-inputs-missingorspent");
-                one.put("allowed", false);
-                one.put("reject-reason", missing ? "missing-inputs" : e.reason());
-            }
-            return out;
-        });
+        ArrayNode out = Json.array();
+        ObjectNode one = out.addObject();
+        one.put("txid", transaction.txid().toString());
+        one.put("wtxid", transaction.wtxid().toString());
+        try {
+            MempoolEntry entry = state.judge(transaction);
+            one.put("allowed", true);
+            one.put("vsize", RelayRules.virtualBytes(transaction));
+            one.putObject("fees").put("base", Json.coins(entry.fee()));
+        } catch (RejectedException e) {
+            boolean missing = e.reason().equals("bad-txns-inputs-missingorspent");
+            one.put("allowed", false);
+            one.put("reject-reason", missing ? "missing-inputs" : e.reason());
+        }
+        return out;
     }
 
     private JsonNode getEntry(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
-        return chain.read(s -> {
-            MempoolEntry entry = s.mempool().find(txid);
-            if (entry == null) {
-                throw new RpcError(RpcError.UNKNOWN_KEY, "Transaction not in mempool");
-            }
-            ObjectNode out = Json.object();
-            out.put("vsize", RelayRules.virtualBytes(entry.transaction()));
-            out.put("weight", entry.transaction().weight());
-            out.put("wtxid", entry.transaction().wtxid().toString());
-            out.putObject("fees").put("base", Json.coins(entry.fee()));
-            return out;
-        });
+        MempoolEntry entry = state.mempool().find(txid);
+        if (entry == null) {
+            throw new RpcError(RpcError.UNKNOWN_KEY, "Transaction not in mempool");
+        }
+        ObjectNode out = Json.object();
+        out.put("vsize", RelayRules.virtualBytes(entry.transaction()));
+        out.put("weight", entry.transaction().weight());
+        out.put("wtxid", entry.transaction().wtxid().toString());
+        out.putObject("fees").put("base", Json.coins(entry.fee()));
+        return out;
     }
 
     private JsonNode getSpenders(RpcArguments arguments) {
         JsonNode given = arguments.at(0);
-        return chain.read(s -> {
-            ArrayNode out = Json.array();
-            for (JsonNode one : given) {
-                OutPoint outPoint = WalletCalls.outPoint(one);
-                MempoolEntry spender = s.mempool().spenderOf(outPoint);
-                ObjectNode answer = out.addObject();
-                answer.put("txid", outPoint.txid().toString()).put("vout", outPoint.index());
-                if (spender != null) {
-                    answer.put("spendingtxid", spender.transaction().txid().toString());
-                }
+        ArrayNode out = Json.array();
+        for (JsonNode one : given) {
+            OutPoint outPoint = WalletCalls.outPoint(one);
+            MempoolEntry spender = state.mempool().spenderOf(outPoint);
+            ObjectNode answer = outPoint.toJson();
+            out.add(answer);
+            if (spender != null) {
+                answer.put("spendingtxid", spender.transaction().txid().toString());
             }
-            return out;
-        });
+        }
+        return out;
     }
 
-    private static ObjectNode describe(ChainState s, ChainEntry entry) {
+    private ObjectNode describe(ChainEntry entry) {
         BlockHeader header = entry.header();
         ObjectNode out = Json.object();
         out.put("hash", entry.hash().toString());
-        out.put("confirmations", s.best().confirmations(entry));
+        out.put("confirmations", state.best().confirmations(entry));
         out.put("height", entry.height());
         out.put("version", header.version());
         out.put("versionHex", Hex.encode8(header.version()));
@@ -227,27 +245,23 @@ final class ChainCalls {
         out.put("chainwork", chainWork(entry));
         RegtestBlock block = entry.block();
         out.put("nTx", block == null ? 0 : block.transactions().size());
-        ChainEntry parent = entry.parent();
-        if (parent != null) {
-            out.put("previousblockhash", parent.hash().toString());
+        if (!header.previousBlock().equals(Hash256.ZERO)) {
+            out.put("previousblockhash", header.previousBlock().toString());
         }
-        ChainEntry next = s.best().contains(entry) ? s.best().at(entry.height() + 1) : null;
+        ChainEntry next = state.best().contains(entry) ? state.best().at(entry.height() + 1) : null;
         if (next != null) {
             out.put("nextblockhash", next.hash().toString());
         }
         return out;
     }
 
-    private static ObjectNode describe(ChainState s, ChainEntry entry, RegtestBlock block) {
-        ObjectNode out = describe(s, entry);
+    private ObjectNode describe(ChainEntry entry, RegtestBlock block) {
+        ObjectNode out = describe(entry);
         out.put("strippedsize", block.baseBytes());
         out.put("size", block.sizeBytes());
         out.put("weight", block.weight());
-        out.set(
-                "tx",
-                Json.texts(block.transactions().stream()
-                        .map(t -> t.txid().toString())
-                        .toList()));
+        ArrayNode ids = out.putArray("tx");
+        block.transactions().forEach(transaction -> ids.add(transaction.txid().toString()));
         return out;
     }
 

@@ -22,13 +22,20 @@ final class ChainEntry {
 
     private @Nullable List<CoinSet.Change> undo;
 
-    ChainEntry(RegtestBlock block, @Nullable ChainEntry parent) {
+    ChainEntry(RegtestBlock block, ChainEntry parent) {
+        this(block, parent, parent.height + 1, parent.work);
+    }
+
+    /**
+     * @param parent null: block 0, or a block whose parent is not kept with it
+     * @param before the work of its branch without it
+     */
+    ChainEntry(RegtestBlock block, @Nullable ChainEntry parent, int height, Work before) {
         this.header = block.header();
         this.hash = block.hash();
         this.parent = parent;
-        this.height = parent == null ? 0 : parent.height + 1;
-        Work own = Work.of(header.target());
-        this.work = parent == null ? own : parent.work.plus(own);
+        this.height = height;
+        this.work = before.plus(Work.of(header.target()));
     }
 
     BlockHeader header() {

@@ -38,23 +38,22 @@ final class ChainState {
     private int starts;
 
     /** @param log null: the chain lives as long as its JVM */
-    ChainState(ChainSettings settings, @Nullable ChainLog log) {
+    ChainState(RegtestChainBuilder settings, @Nullable ChainLog log) {
         this.consensus = settings.consensus();
-        this.names = settings.proofOfWork().blockNames();
-        this.clock = settings.clock();
+        this.names = settings.algorithm().blockNames();
+        this.clock = settings.clock;
         this.log = log;
-        this.transactionsPerBlock = settings.transactionsPerBlock();
-        this.growthNs = settings.transactionInterval().toNanos();
+        this.transactionsPerBlock = settings.transactionsPerBlock;
+        this.growthNs = settings.transactionInterval.toNanos();
         boolean segwit = settings.consensus().segwit();
-        this.faucetLocks = new HashLockRing("faucet", settings.seed(), segwit);
-        this.walletLocks = new HashLockRing("wallet", settings.walletSeed(), segwit);
+        this.faucetLocks = new HashLockRing("faucet", settings.seed, segwit);
+        this.walletLocks = new HashLockRing("wallet", settings.seedOfWallet(), segwit);
         this.coins = new CoinSet(this::ownerOf);
-        this.mempool = new Mempool(coins, consensus, settings.replacesTransactions());
+        this.mempool = new Mempool(coins, consensus, settings.replacesTransactions);
         this.traffic = new SyntheticTraffic(settings, faucetLocks, coins, mempool);
 
-        this.tree =
-                new BlockTree(new BlockRules(consensus, settings.proofOfWork().newHasher()), coins);
-        this.wallet = new RegtestWallet(this, new WalletLock(settings.passphrase(), clock));
+        this.tree = new BlockTree(new BlockRules(consensus, settings.algorithm().newHasher()), coins);
+        this.wallet = new RegtestWallet(this, new WalletLock(settings.walletPassphrase, clock));
     }
 
     /**
@@ -207,11 +206,6 @@ final class ChainState {
         return key;
     }
 
-    TemplateSnapshot template() {
-        growIfDue();
-        return TemplateSnapshot.of(consensus, tip(), mempool, nowSeconds());
-    }
-
     /** Adds synthetic transactions now. */
     int addTransactions(int count) {
         return traffic.add(count, tip());
@@ -219,21 +213,15 @@ final class ChainState {
 
     /** The next block with the waiting transactions. */
     BlockPlan plan() {
-        TemplateSnapshot snapshot = template();
-        return plan(
-                tip(),
-                TemplateSnapshot.transactions(snapshot.entries()),
-                snapshot.template().coinbaseValue());
+        growIfDue();
+        return plan(tip(), mempool.forBlock());
     }
 
-    /** A block with just these transactions on any block; their fees go to nobody. */
-    BlockPlan plan(ChainEntry parent, List<RegtestTransaction> transactions) {
-        return plan(parent, transactions, consensus.subsidy(parent.height() + 1));
-    }
-
-    private BlockPlan plan(ChainEntry parent, List<RegtestTransaction> transactions, long value) {
-        long time = Math.max(parent.medianTimePast() + 1, nowSeconds());
-        return new BlockPlan(parent.hash(), parent.height() + 1, consensus.bits(), transactions, value, time);
+    /** A block with just these transactions on any block. */
+    BlockPlan plan(ChainEntry parent, List<MempoolEntry> entries) {
+        long minTime = parent.medianTimePast() + 1;
+        long time = Math.max(minTime, nowSeconds());
+        return new BlockPlan(consensus, parent.hash(), parent.height() + 1, entries, minTime, time, mempool.sequence());
     }
 
     ChainEntry require(Hash256 hash) {

@@ -1,5 +1,6 @@
 package io.otedama.node.regtest;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,5 +14,16 @@ record FoundTransaction(
     /** 1 in the tip, 0 while it waits. */
     int confirmations(ChainState s) {
         return entry == null ? 0 : s.best().confirmations(entry);
+    }
+
+    /** Adds its confirmations to an answer, and its block if it has one. */
+    void addPlace(ObjectNode out, ChainState s) {
+        out.put("confirmations", confirmations(s));
+        if (entry != null) {
+            out.put("blockhash", entry.hash().toString());
+            out.put("blockheight", entry.height());
+            out.put("blockindex", index);
+            out.put("blocktime", Integer.toUnsignedLong(entry.header().time()));
+        }
     }
 }

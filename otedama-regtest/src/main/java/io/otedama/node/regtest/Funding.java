@@ -43,7 +43,6 @@ final class Funding {
             "lockUnspents",
             "reserveChangeKey",
             "subtractFeeFromOutputs");
-    private static final int SEQUENCE = 0xfffffffd;
 
     private final ChainState state;
 
@@ -79,7 +78,7 @@ final class Funding {
                 throw new RpcError(RpcError.WALLET, "Insufficient funds");
             }
             RegtestWallet.Spendable coin = coins.remove(0);
-            inputs.add(new TxInput(coin.outPoint(), new byte[0], SEQUENCE, List.of()));
+            inputs.add(TxInput.unsigned(coin.outPoint()));
             inputValue += coin.coin().value();
         }
         return finish(raw, payers);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,11 @@ final class Mempool implements CoinView {
 
     /** Standard transactions weigh no more; what is greater is not relayed. */
     static final int MAX_TRANSACTION_WEIGHT = 400_000;
+
+    /** What a block keeps free for its coinbase. */
+    private static final int RESERVED_WEIGHT = 8_000;
+
+    private static final int RESERVED_SIGOP_COST = 400;
 
     private final CoinSet coins;
     private final TransactionRules rules;
@@ -54,6 +60,26 @@ final class Mempool implements CoinView {
         return Collections.unmodifiableCollection(entries.values());
     }
 
+    /** Those that fit into a block, parents first; what depends on something left out is left out too. */
+    List<MempoolEntry> forBlock() {
+        List<MempoolEntry> chosen = new ArrayList<>();
+        Set<Hash256> leftOut = new HashSet<>();
+        long weight = Consensus.MAX_BLOCK_WEIGHT - RESERVED_WEIGHT;
+        int sigops = Consensus.MAX_SIGOP_COST - RESERVED_SIGOP_COST;
+        for (MempoolEntry entry : entries.values()) {
+            RegtestTransaction transaction = entry.transaction();
+            boolean fits = transaction.weight() <= weight && entry.sigopCost() <= sigops;
+            if (!fits || entry.parents().anyMatch(leftOut::contains)) {
+                leftOut.add(transaction.txid());
+                continue;
+            }
+            chosen.add(entry);
+            weight -= transaction.weight();
+            sigops -= entry.sigopCost();
+        }
+        return chosen;
+    }
+
     @Nullable
     MempoolEntry find(Hash256 txid) {
         return entries.get(txid);
@@ -81,12 +107,8 @@ final class Mempool implements CoinView {
         if (parent == null) {
             return coins.find(outPoint);
         }
-        List<TxOutput> outputs = parent.transaction().outputs();
-        if (outPoint.index() < 0 || outPoint.index() >= outputs.size()) {
-            return null;
-        }
-        TxOutput output = outputs.get(outPoint.index());
-        return new Coin(output.value(), output.script(), Integer.MAX_VALUE, false);
+        TxOutput output = parent.transaction().output(outPoint.index());
+        return output == null ? null : new Coin(output.value(), output.script(), Integer.MAX_VALUE, false);
     }
 
     /**

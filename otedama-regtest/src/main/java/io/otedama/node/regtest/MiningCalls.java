@@ -1,6 +1,7 @@
 package io.otedama.node.regtest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Hash256;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcArguments;
@@ -12,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The calls that miners make. Any thread. */
 final class MiningCalls {
     /** Long polls that wait at a time; further ones are answered at once. */
     static final int MAX_LONG_POLLS = 16;
+
+    static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
 
     private static final int MAX_GENERATED = 10_000;
     private static final Duration WAKE_UP = Duration.ofMillis(100);
@@ -41,7 +44,7 @@ final class MiningCalls {
         methods.put("generatetoaddress", this::generateToAddress);
     }
 
-    private JsonNode getBlockTemplate(RpcArguments arguments) throws InterruptedException {
+    private @Nullable Object getBlockTemplate(RpcArguments arguments) throws InterruptedException {
         JsonNode request = arguments.at(0);
         String mode = request.path("mode").asText("template");
         if (mode.equals("proposal")) {
@@ -54,16 +57,18 @@ final class MiningCalls {
         if (request.path("longpollid").isTextual()) {
             awaitNews(request.path("longpollid").asText());
         }
-        return chain.read(ChainState::template).toJson();
+        return chain.locked(ChainState::plan).toJson();
     }
 
     /** A time-out of 0 waits for ever, as a real node does. */
     private JsonNode waitForNewBlock(RpcArguments arguments) throws InterruptedException {
-        long leftMs = arguments.integer(0, "timeout");
-        Hash256 tip = chain.tip().hash();
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(leftMs);
-        while (!chain.awaitTipChange(tip, WAKE_UP) && (leftMs == 0 || System.nanoTime() - deadlineNs < 0)) {}
-        return chain.read(s -> Json.object()
+        long millis = arguments.integer(0, "timeout");
+        chain.awaitTipChange(chain.tip().hash(), millis == 0 ? FOR_EVER : Duration.ofMillis(millis));
+        return tip(chain);
+    }
+
+    static ObjectNode tip(RegtestChain chain) {
+        return chain.locked(s -> Json.object()
                 .put("hash", s.tip().hash().toString())
                 .put("height", s.tip().height()));
     }
@@ -98,7 +103,7 @@ final class MiningCalls {
             long start = chain.clock.nanoTime();
             while (!chain.awaitTipChange(tip, WAKE_UP)) {
                 boolean paused = chain.clock.nanoTime() - start >= mempoolPauseNs;
-                if (paused && !chain.read(ChainState::template).longPollId().endsWith(tip + sequence)) {
+                if (paused && !chain.locked(ChainState::plan).longPollId().endsWith(tip + sequence)) {
                     return;
                 }
             }
@@ -107,22 +112,22 @@ final class MiningCalls {
         }
     }
 
-    private JsonNode propose(String hex) {
+    private @Nullable String propose(String hex) {
         RegtestBlock block = decode(new RpcArguments(Json.array().add(hex)));
-        String fault = chain.read(s -> s.tree().propose(block, s.nowSeconds()));
-        return fault.isEmpty() ? Json.nothing() : Json.text(fault);
+        String fault = chain.locked(s -> s.tree().propose(block, s.nowSeconds()));
+        return fault.isEmpty() ? null : fault;
     }
 
-    private JsonNode submitBlock(RpcArguments arguments) {
+    private @Nullable String submitBlock(RpcArguments arguments) {
         SubmitResult result = chain.submit(decode(arguments));
-        return result.reason().isEmpty() ? Json.nothing() : Json.text(result.reason());
+        return result.reason().isEmpty() ? null : result.reason();
     }
 
     private RegtestBlock decode(RpcArguments arguments) {
         return arguments.decoded(0, "hexdata", chain::parse, "Block decode failed");
     }
 
-    private JsonNode generateToAddress(RpcArguments arguments) {
+    private List<String> generateToAddress(RpcArguments arguments) {
         int count = arguments.integer(0, "nblocks");
         if (count < 0 || count > MAX_GENERATED) {
             throw new RpcError(RpcError.BAD_PARAMETER, "nblocks must be 0 to " + MAX_GENERATED);
@@ -133,6 +138,6 @@ final class MiningCalls {
         for (int i = 0; i < count; i++) {
             hashes.add(chain.mineBlock(script).hash().toString());
         }
-        return Json.texts(hashes);
+        return hashes;
     }
 }

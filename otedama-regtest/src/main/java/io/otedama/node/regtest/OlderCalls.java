@@ -1,12 +1,11 @@
 package io.otedama.node.regtest;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcMethod;
+import io.otedama.node.regtest.rpc.RpcMethods;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 
 /**
  * The wallet's calls as daemons have them that descend from Bitcoin Core 0.14, such as Dogecoin's and Pepecoin's. Any thread.
@@ -28,26 +27,17 @@ final class OlderCalls {
         methods.put("signrawtransaction", Objects.requireNonNull(methods.remove("signrawtransactionwithwallet")));
         NOT_YET.forEach(methods::remove);
         methods.put("estimatesmartfee", a -> Json.object().put("feerate", -1).put("blocks", a.integer(0, "nblocks")));
-        change(methods, "getnetworkinfo", answer -> {
+        RpcMethods.change(methods, "getnetworkinfo", answer -> {
             answer.put("relayfee", Json.coins(RelayRules.OLDER_FEE_PER_KILOBYTE));
             answer.put("incrementalfee", Json.coins(RelayRules.OLDER_FEE_PER_KILOBYTE / 10));
             answer.put("softdustlimit", Json.coins(RelayRules.OLDER_SOFT_DUST));
             answer.put("harddustlimit", Json.coins(RelayRules.OLDER_HARD_DUST));
         });
-        change(methods, "getmempoolinfo", answer -> answer.put("mempoolminfee", Json.coins(0)));
-        change(methods, "getwalletinfo", answer -> {
+        RpcMethods.change(methods, "getmempoolinfo", answer -> answer.put("mempoolminfee", Json.coins(0)));
+        RpcMethods.change(methods, "getwalletinfo", answer -> {
             answer.put("paytxfee", Json.coins(RelayRules.OLDER_WALLET_FEE_PER_KILOBYTE));
             answer.remove(List.of("private_keys_enabled", "avoid_reuse", "scanning", "descriptors", "walletname"));
         });
-        change(methods, "gettransaction", answer -> answer.remove("blockheight"));
-    }
-
-    private static void change(Map<String, RpcMethod> methods, String name, Consumer<ObjectNode> change) {
-        RpcMethod today = Objects.requireNonNull(methods.get(name), name);
-        methods.put(name, arguments -> {
-            ObjectNode answer = (ObjectNode) today.call(arguments);
-            change.accept(answer);
-            return answer;
-        });
+        RpcMethods.change(methods, "gettransaction", answer -> answer.remove("blockheight"));
     }
 }

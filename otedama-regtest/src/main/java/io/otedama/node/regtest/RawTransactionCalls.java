@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
-import io.otedama.chain.Network;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcArguments;
 import io.otedama.node.regtest.rpc.RpcError;
@@ -17,21 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The calls that make, sign, send and show single transactions. Any thread. */
-final class RawTransactionCalls {
-    private static final int SEQUENCE = 0xfffffffd;
-
-    private final RegtestChain chain;
-
-    RawTransactionCalls(RegtestChain chain) {
-        this.chain = chain;
-    }
+/** The calls that make, sign, send and show single transactions. Guarded by the chain's lock. */
+record RawTransactionCalls(ChainState state) {
 
     void register(Map<String, RpcMethod> methods) {
         methods.put("createrawtransaction", this::create);
         methods.put("fundrawtransaction", this::fund);
         methods.put("signrawtransactionwithwallet", this::sign);
-        methods.put("decoderawtransaction", this::decode);
+        methods.put("decoderawtransaction", a -> describe(transaction(a)));
         methods.put("sendrawtransaction", this::send);
         methods.put("getrawtransaction", this::get);
     }
@@ -42,11 +34,11 @@ final class RawTransactionCalls {
         return arguments.decoded(0, "hexstring", RegtestTransaction::parse, failure);
     }
 
-    private JsonNode create(RpcArguments arguments) {
+    private String create(RpcArguments arguments) {
         List<TxInput> inputs = new ArrayList<>();
         for (JsonNode one : arguments.at(0)) {
             OutPoint previous = WalletCalls.outPoint(one);
-            int sequence = one.has("sequence") ? (int) one.path("sequence").asLong() : SEQUENCE;
+            int sequence = one.has("sequence") ? (int) one.path("sequence").asLong() : TxInput.REPLACEABLE;
             inputs.add(new TxInput(previous, new byte[0], sequence, List.of()));
         }
         List<TxOutput> outputs = new ArrayList<>();
@@ -60,7 +52,7 @@ final class RawTransactionCalls {
             outputs.add(output(pair.getKey(), pair.getValue()));
         }));
         int lockTime = arguments.integer(2, "locktime", 0);
-        return Json.text(Hex.encode(new RegtestTransaction(2, inputs, outputs, lockTime).sharedBytes()));
+        return Hex.encode(new RegtestTransaction(2, inputs, outputs, lockTime).sharedBytes());
     }
 
     private TxOutput output(String address, JsonNode amount) {
@@ -70,14 +62,14 @@ final class RawTransactionCalls {
             return new TxOutput(0, script.toBytes());
         }
         String message = "Invalid Bitcoin address: " + address;
-        byte[] script = RpcArguments.script(address, chain.network(), RpcError.UNKNOWN_KEY, message);
+        byte[] script = RpcArguments.script(address, state.consensus().network(), RpcError.UNKNOWN_KEY, message);
         return new TxOutput(Json.baseUnits(amount), script);
     }
 
     private JsonNode fund(RpcArguments arguments) {
         RegtestTransaction raw = transaction(arguments);
-        JsonNode options = arguments.at(1);
-        Funding.Funded funded = chain.change(s -> new Funding(s, options).fund(raw));
+
+        Funding.Funded funded = new Funding(state, arguments.at(1)).fund(raw);
         ObjectNode out = Json.object();
         out.put("hex", Hex.encode(funded.transaction().sharedBytes()));
         out.put("fee", Json.coins(funded.fee()));
@@ -87,80 +79,68 @@ final class RawTransactionCalls {
 
     private JsonNode sign(RpcArguments arguments) {
         RegtestTransaction raw = transaction(arguments);
-        return chain.read(s -> {
-            s.wallet().keys().requireUnlocked();
-            List<TxInput> inputs = new ArrayList<>();
-            ArrayNode errors = Json.array();
-            for (TxInput input : raw.inputs()) {
-                Coin coin = s.mempool().findSpentOrNot(input.previous());
-                TxInput signed = coin == null ? null : s.wallet().sign(input, coin.script());
-                if (signed == null && input.witness().isEmpty() && input.script().length == 0) {
-                    errors.addObject()
-                            .put("txid", input.previous().txid().toString())
-                            .put("vout", Integer.toUnsignedLong(input.previous().index()))
-                            .put("error", coin == null ? "Input not found or already spent" : "Unable to sign input");
-                }
-                inputs.add(signed == null ? input : signed);
+        state.wallet().keys().requireUnlocked();
+        List<TxInput> inputs = new ArrayList<>();
+        ArrayNode errors = Json.array();
+        for (TxInput input : raw.inputs()) {
+            Coin coin = state.mempool().findSpentOrNot(input.previous());
+            TxInput signed = coin == null ? null : state.wallet().sign(input, coin.script());
+            if (signed == null && input.witness().isEmpty() && input.script().length == 0) {
+                String error = coin == null ? "Input not found or already spent" : "Unable to sign input";
+                errors.add(input.previous().toJson().put("error", error));
             }
-            RegtestTransaction whole = new RegtestTransaction(raw.version(), inputs, raw.outputs(), raw.lockTime());
-            ObjectNode out = Json.object();
-            out.put("hex", Hex.encode(whole.sharedBytes()));
-            out.put("complete", errors.isEmpty());
-            if (!errors.isEmpty()) {
-                out.set("errors", errors);
-            }
-            return out;
-        });
+            inputs.add(signed == null ? input : signed);
+        }
+        RegtestTransaction whole = new RegtestTransaction(raw.version(), inputs, raw.outputs(), raw.lockTime());
+        ObjectNode out = Json.object();
+        out.put("hex", Hex.encode(whole.sharedBytes()));
+        out.put("complete", errors.isEmpty());
+        if (!errors.isEmpty()) {
+            out.set("errors", errors);
+        }
+        return out;
     }
 
-    private JsonNode decode(RpcArguments arguments) {
-        return describe(transaction(arguments), chain.network());
-    }
-
-    private JsonNode send(RpcArguments arguments) {
+    private String send(RpcArguments arguments) {
         RegtestTransaction transaction = transaction(arguments);
         String txid = transaction.txid().toString();
-        return chain.change(s -> {
-            if (s.mempool().find(transaction.txid()) != null) {
-                return Json.text(txid);
+        if (state.mempool().find(transaction.txid()) != null) {
+            return txid;
+        }
+        for (int i = 0; i < transaction.outputs().size(); i++) {
+            if (state.coins().find(new OutPoint(transaction.txid(), i)) != null) {
+                throw new RpcError(RpcError.ALREADY_IN_UTXO_SET, "Transaction outputs already in utxo set");
             }
-            for (int i = 0; i < transaction.outputs().size(); i++) {
-                if (s.coins().find(new OutPoint(transaction.txid(), i)) != null) {
-                    throw new RpcError(RpcError.ALREADY_IN_UTXO_SET, "Transaction outputs already in utxo set");
-                }
-            }
-            try {
-                s.send(transaction);
-            } catch (RejectedException e) {
-                boolean missing = e.reason().equals("bad-txns-inputs-missingorspent");
-                throw new RpcError(missing ? RpcError.VERIFY : RpcError.VERIFY_REJECTED, e.reason());
-            }
-            return Json.text(txid);
-        });
+        }
+        try {
+            state.send(transaction);
+        } catch (RejectedException e) {
+            boolean missing = e.reason().equals("bad-txns-inputs-missingorspent");
+            throw new RpcError(missing ? RpcError.VERIFY : RpcError.VERIFY_REJECTED, e.reason());
+        }
+        return txid;
     }
 
-    private JsonNode get(RpcArguments arguments) {
+    private Object get(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
         JsonNode verbose = arguments.at(1);
-        return chain.read(s -> {
-            FoundTransaction found = s.wallet().find(txid);
-            if (found == null) {
-                throw new RpcError(
-                        RpcError.UNKNOWN_KEY,
-                        "No such mempool or blockchain transaction. Use gettransaction for wallet transactions.");
-            }
-            String hex = Hex.encode(found.transaction().sharedBytes());
-            if (!verbose.asBoolean(false)) {
-                return Json.text(hex);
-            }
-            ObjectNode out = describe(found.transaction(), chain.network());
-            out.put("hex", hex);
-            WalletCalls.addPlace(out, s, found);
-            return out;
-        });
+        FoundTransaction found = state.wallet().find(txid);
+        if (found == null) {
+            throw new RpcError(
+                    RpcError.UNKNOWN_KEY,
+                    "No such mempool or blockchain transaction. Use gettransaction for wallet transactions.");
+        }
+        String hex = Hex.encode(found.transaction().sharedBytes());
+        if (!verbose.asBoolean(false)) {
+            return hex;
+        }
+        ObjectNode out = describe(found.transaction());
+        out.put("hex", hex);
+        found.addPlace(out, state);
+        return out;
     }
 
-    private static ObjectNode describe(RegtestTransaction transaction, Network network) {
+    private ObjectNode describe(RegtestTransaction transaction) {
         ObjectNode out = Json.object();
         out.put("txid", transaction.txid().toString());
         out.put("hash", transaction.wtxid().toString());
@@ -170,7 +150,7 @@ final class RawTransactionCalls {
         out.put("weight", transaction.weight());
         out.put("locktime", Integer.toUnsignedLong(transaction.lockTime()));
         addInputs(out.putArray("vin"), transaction);
-        addOutputs(out.putArray("vout"), transaction.outputs(), network);
+        addOutputs(out.putArray("vout"), transaction.outputs());
         return out;
     }
 
@@ -180,20 +160,18 @@ final class RawTransactionCalls {
             if (transaction.isCoinbase()) {
                 one.put("coinbase", Hex.encode(input.script()));
             } else {
-                one.put("txid", input.previous().txid().toString());
-                one.put("vout", Integer.toUnsignedLong(input.previous().index()));
+                one.setAll(input.previous().toJson());
                 one.putObject("scriptSig").put("asm", "").put("hex", Hex.encode(input.script()));
             }
             if (!input.witness().isEmpty()) {
-                one.set(
-                        "txinwitness",
-                        Json.texts(input.witness().stream().map(Hex::encode).toList()));
+                one.putPOJO(
+                        "txinwitness", input.witness().stream().map(Hex::encode).toList());
             }
             one.put("sequence", Integer.toUnsignedLong(input.sequence()));
         }
     }
 
-    private static void addOutputs(ArrayNode out, List<TxOutput> outputs, Network network) {
+    private void addOutputs(ArrayNode out, List<TxOutput> outputs) {
         for (int i = 0; i < outputs.size(); i++) {
             TxOutput output = outputs.get(i);
             ObjectNode one = out.addObject();
@@ -201,7 +179,8 @@ final class RawTransactionCalls {
             one.put("n", i);
             ObjectNode script = one.putObject("scriptPubKey");
             script.put("hex", Hex.encode(output.script()));
-            Address.ofScript(output.script(), network).ifPresent(address -> script.put("address", address.toString()));
+            Address.ofScript(output.script(), state.consensus().network())
+                    .ifPresent(address -> script.put("address", address.toString()));
         }
     }
 }

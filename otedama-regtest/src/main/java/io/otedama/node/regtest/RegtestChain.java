@@ -11,9 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,12 +42,12 @@ public final class RegtestChain implements AutoCloseable {
     final Consensus consensus;
     final PoolClock clock;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private final List<RegtestListener> listeners = new CopyOnWriteArrayList<>();
-    private final ChainState state;
+    /** Its monitor is the chain's lock. */
+    final ChainState state;
 
-    private final BlockForge forge;
+    private final List<RegtestListener> listeners = new CopyOnWriteArrayList<>();
+
+    final BlockForge forge;
 
     private final byte[] ownScript;
 
@@ -56,11 +55,11 @@ public final class RegtestChain implements AutoCloseable {
     private @Nullable UncheckedIOException failure;
 
     /** A new chain, or the one that the log knows. */
-    RegtestChain(ChainSettings settings, @Nullable ChainLog log) {
+    RegtestChain(RegtestChainBuilder settings, @Nullable ChainLog log) {
         this.state = new ChainState(settings, log);
         this.consensus = settings.consensus();
-        this.forge = new BlockForge(settings.proofOfWork(), consensus, state.begin());
-        this.clock = settings.clock();
+        this.forge = new BlockForge(settings.algorithm(), consensus, state.begin());
+        this.clock = settings.clock;
         HashLock own = state.walletLocks().size() > 0 ? state.walletLocks().get(0) : state.newKey();
         this.ownScript = own.outputScript().clone();
     }
@@ -85,42 +84,37 @@ public final class RegtestChain implements AutoCloseable {
 
     /** A block as this chain serialises it. */
     RegtestBlock parse(byte[] rawBlock) {
-        return read(s -> s.parse(rawBlock));
-    }
-
-    /** The next block, for a header of another chain to solve. */
-    RegtestBlock auxBlock(byte[] outputScript) {
-        return forge.unsolved(read(ChainState::plan), outputScript, consensus.mergedVersion());
+        return locked(s -> s.parse(rawBlock));
     }
 
     /** Judges a block; see {@link #submitBlock}. */
     public SubmitResult submit(RegtestBlock block) {
-        return change(s -> s.submit(block));
+        return locked(s -> s.submit(block));
     }
 
     /** The last block of the best chain. */
     public RegtestBlock tip() {
-        return read(s -> s.tip().requireBlock());
+        return locked(s -> s.tip().requireBlock());
     }
 
     /** Height of the tip; 0 is the genesis block. */
     public int height() {
-        return read(s -> s.tip().height());
+        return locked(s -> s.tip().height());
     }
 
     /** A block of any branch, if it was kept. */
     public Optional<RegtestBlock> block(Hash256 hash) {
-        return read(s -> Optional.ofNullable(s.tree().find(hash)).map(ChainEntry::block));
+        return locked(s -> Optional.ofNullable(s.tree().find(hash)).map(ChainEntry::block));
     }
 
     /** The block of the best chain at a height. */
     public Optional<RegtestBlock> blockAt(int height) {
-        return read(s -> Optional.ofNullable(s.best().at(height)).map(ChainEntry::block));
+        return locked(s -> Optional.ofNullable(s.best().at(height)).map(ChainEntry::block));
     }
 
     /** 1 for the tip and one more for each block before it; -1 outside the best chain; 0 when not known at all. */
     public int confirmations(Hash256 blockHash) {
-        return read(s -> {
+        return locked(s -> {
             ChainEntry entry = s.tree().find(blockHash);
             return entry == null ? 0 : s.best().confirmations(entry);
         });
@@ -128,12 +122,12 @@ public final class RegtestChain implements AutoCloseable {
 
     /** What the next block should be. */
     public BlockTemplate template() {
-        return read(ChainState::template).template();
+        return locked(ChainState::plan).toTemplate();
     }
 
     /** Lets up to {@code count} more synthetic transactions arrive; returns how many did. */
     public int addTransactions(int count) {
-        return change(s -> s.addTransactions(count));
+        return locked(s -> s.addTransactions(count));
     }
 
     /** Mines a block with the waiting transactions to the chain's own wallet; returns once it is the tip. */
@@ -144,7 +138,7 @@ public final class RegtestChain implements AutoCloseable {
     /** As {@link #mineBlock()}, paying {@code outputScript}. */
     public RegtestBlock mineBlock(byte[] outputScript) {
         for (int i = 0; i < MINING_ATTEMPTS; i++) {
-            BlockPlan plan = read(ChainState::plan);
+            BlockPlan plan = locked(ChainState::plan);
             RegtestBlock block = forge.forge(plan, outputScript);
             if (submit(block).equals(SubmitResult.ACCEPTED)) {
                 return block;
@@ -172,7 +166,9 @@ public final class RegtestChain implements AutoCloseable {
 
     /** As {@link #mineOn(Hash256)} with exactly these transactions, parents first: what waits elsewhere may be replaced. */
     public RegtestBlock mineOn(Hash256 parent, List<RegtestTransaction> transactions) {
-        RegtestBlock block = forge.forge(read(s -> s.plan(s.require(parent), transactions)), ownScript);
+        List<MempoolEntry> withoutFees =
+                transactions.stream().map(one -> new MempoolEntry(one, 0, 0)).toList();
+        RegtestBlock block = forge.forge(locked(s -> s.plan(s.require(parent), withoutFees)), ownScript);
         SubmitResult result = submit(block);
         if (result.outcome() == SubmitResult.Outcome.REJECTED) {
             throw new IllegalStateException("a block on " + parent + " is refused: " + result.reason());
@@ -188,7 +184,7 @@ public final class RegtestChain implements AutoCloseable {
      * @throws IllegalArgumentException unless 1 ≤ depth ≤ height
      */
     public List<RegtestBlock> reorg(int depth) {
-        Hash256 parent = read(s -> {
+        Hash256 parent = locked(s -> {
             ChainEntry fork = depth < 1 ? null : s.best().at(s.tip().height() - depth);
             if (fork == null) {
                 throw new IllegalArgumentException(
@@ -206,7 +202,7 @@ public final class RegtestChain implements AutoCloseable {
 
     /** Condemns the tip for ever and goes back to the best branch without it; returns the condemned block. */
     public RegtestBlock invalidateTip() {
-        return change(s -> {
+        return locked(s -> {
             RegtestBlock block = s.tip().requireBlock();
             s.invalidate(s.tip());
             return block;
@@ -224,77 +220,61 @@ public final class RegtestChain implements AutoCloseable {
 
     /** Waits until the tip is another than {@code known}; false when the time is over before. */
     public boolean awaitTipChange(Hash256 known, Duration timeout) throws InterruptedException {
-        return await(s -> !s.tip().hash().equals(known), timeout);
+        return await(tip -> !tip.hash().equals(known), timeout);
     }
 
     /** Waits until the best chain has at least this height; false when the time is over before. */
     public boolean awaitHeight(int height, Duration timeout) throws InterruptedException {
-        return await(s -> s.tip().height() >= height, timeout);
+        return await(tip -> tip.height() >= height, timeout);
     }
 
-    /** Looks at the state, locked. */
-    <T> T read(Function<ChainState, T> reader) {
-        lock.lock();
-        try {
-            requireSound();
-            return reader.apply(state);
-        } finally {
-            lock.unlock();
-        }
+    /** What is done with the state while the lock is held. */
+    interface Step<T extends @Nullable Object, E extends Exception> {
+        T on(ChainState state) throws E;
     }
 
-    /** Changes the state, locked, and tells whoever waits and listens. */
-    <T> T change(Function<ChainState, T> writer) {
-        lock.lock();
-        try {
-            requireSound();
-            ChainEntry before = state.tip();
-            T result = writer.apply(state);
-            changed.signalAll();
-            ChainEntry after = state.tip();
-            if (before != after) {
-                listeners.forEach(listener -> listener.onTip(after.requireBlock(), after.height()));
+    /** Looks at the state or changes it. Those that wait and listen are told of a new tip. */
+    <T extends @Nullable Object, E extends Exception> T locked(Step<T, E> step) throws E {
+        synchronized (state) {
+            if (failure != null) {
+                throw new IllegalStateException(
+                        "the chain could not be written down: " + failure.getMessage(), failure);
             }
-            return result;
-        } catch (UncheckedIOException e) {
-            failure = e;
-            throw e;
-        } finally {
-            lock.unlock();
+            try {
+                ChainEntry before = state.tip();
+                T result = step.on(state);
+                ChainEntry after = state.tip();
+                if (before != after) {
+                    state.notifyAll();
+                    listeners.forEach(listener -> listener.onTip(after.requireBlock(), after.height()));
+                }
+                return result;
+            } catch (UncheckedIOException e) {
+                failure = e;
+                throw e;
+            }
         }
     }
 
-    /** Waits until a condition on the locked state holds; it is asked again after every change. */
-    private boolean await(Function<ChainState, Boolean> condition, Duration timeout) throws InterruptedException {
-        long leftNs = timeout.toNanos();
-        lock.lockInterruptibly();
-        try {
-            while (!condition.apply(state)) {
+    private boolean await(Predicate<ChainEntry> ofTip, Duration timeout) throws InterruptedException {
+        long startNs = System.nanoTime();
+        synchronized (state) {
+            while (!ofTip.test(state.tip())) {
+                long leftNs = timeout.toNanos() - (System.nanoTime() - startNs);
                 if (leftNs <= 0) {
                     return false;
                 }
-                leftNs = changed.awaitNanos(leftNs);
+                TimeUnit.NANOSECONDS.timedWait(state, leftNs);
             }
             return true;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void requireSound() {
-        if (failure != null) {
-            throw new IllegalStateException("the chain could not be written down: " + failure.getMessage(), failure);
         }
     }
 
     /** Frees the directory for another process. A chain without a directory needs no close. Repeatable. */
     @Override
     public void close() {
-        lock.lock();
-        try {
+        synchronized (state) {
             state.close();
-        } finally {
-            lock.unlock();
         }
     }
 

@@ -13,6 +13,8 @@ import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.spi.PoolClock;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Settings of a {@link RegtestChain}; {@link #build()} checks them all together. */
@@ -24,15 +26,15 @@ public final class RegtestChainBuilder {
 
     private Network network = Network.BITCOIN_REGTEST;
     private ProofOfWork proofOfWork = new Sha256dProofOfWork();
-    private PoolClock clock = PoolClock.system();
-    private Duration transactionInterval = Duration.ofSeconds(30);
-    private int transactionsPerBlock = 5;
+    PoolClock clock = PoolClock.system();
+    Duration transactionInterval = Duration.ofSeconds(30);
+    int transactionsPerBlock = 5;
     private int bits = Consensus.LIMIT_BITS;
-    private long seed = 1;
+    long seed = 1;
     private @Nullable Long walletSeed;
     private @Nullable Integer coinbaseMaturity; // null: the network's
-    private String walletPassphrase = "";
-    private boolean replacesTransactions;
+    String walletPassphrase = "";
+    boolean replacesTransactions;
     private int chainId;
     private @Nullable Path directory;
 
@@ -153,7 +155,7 @@ public final class RegtestChainBuilder {
             problems.add("transactionInterval", "is not positive", "Choose some seconds");
         }
         int most = network.rules().coinbaseMaturity();
-        int maturity = coinbaseMaturity == null ? most : coinbaseMaturity;
+        int maturity = consensus().coinbaseMaturity();
         if (maturity < 1 || maturity > most) {
             problems.add("coinbaseMaturity", maturity + " is out of range", "Choose 1 to " + most);
         }
@@ -161,29 +163,53 @@ public final class RegtestChainBuilder {
             problems.add("mergedChainId", chainId + " is out of range", "Choose 1 to " + MAX_CHAIN_ID);
         }
         problems.throwIfAny();
-        return open(new ChainSettings(
-                new Consensus(network, bits, maturity, chainId),
-                ProofOfWorks.on(network, proofOfWork),
-                clock,
-                seed,
-                transactionsPerBlock,
-                transactionInterval,
-                walletSeed == null ? seed : walletSeed,
-                walletPassphrase,
-                replacesTransactions));
+        return open();
     }
 
-    private RegtestChain open(ChainSettings settings) {
+    /** Whatever the settings are. */
+    RegtestChain open() {
         if (directory == null) {
-            return new RegtestChain(settings, null);
+            return new RegtestChain(this, null);
         }
-        ChainLog log = ChainLog.open(directory, settings.identity());
+        ChainLog log = ChainLog.open(directory, identity());
         try {
-            return new RegtestChain(settings, log);
+            return new RegtestChain(this, log);
         } catch (RuntimeException e) {
             log.close();
             throw e;
         }
+    }
+
+    Consensus consensus() {
+        int maturity = coinbaseMaturity == null ? network.rules().coinbaseMaturity() : coinbaseMaturity;
+        return new Consensus(network, bits, maturity, chainId);
+    }
+
+    ProofOfWork algorithm() {
+        return ProofOfWorks.on(network, proofOfWork);
+    }
+
+    long seedOfWallet() {
+        return walletSeed == null ? seed : walletSeed;
+    }
+
+    /** What must not change while a chain lives, by name: its blocks make sense under these values only. */
+    private Map<String, String> identity() {
+        Map<String, String> identity = new LinkedHashMap<>();
+        identity.put("network", network.name());
+        identity.put("genesis", network.genesis().toString());
+        identity.put("algorithm", proofOfWork.name());
+        identity.put("bits", Integer.toHexString(bits));
+        identity.put("coinbaseMaturity", Integer.toString(consensus().coinbaseMaturity()));
+        if (chainId != 0) {
+            identity.put("chainId", Integer.toString(chainId));
+        }
+        identity.put("seed", Long.toString(seed));
+        identity.put("transactionsPerBlock", Integer.toString(transactionsPerBlock));
+        if (seedOfWallet() != seed) {
+            identity.put("walletSeed", Long.toString(seedOfWallet()));
+        }
+        return identity;
     }
 
     private void checkNetwork(ConfigChecks problems) {

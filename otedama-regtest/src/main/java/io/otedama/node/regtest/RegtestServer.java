@@ -2,7 +2,6 @@ package io.otedama.node.regtest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.otedama.internal.Threads;
 import io.otedama.node.regtest.rpc.Json;
@@ -20,12 +19,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ThreadPoolExecutor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves a {@link RegtestChain} as a coin daemon would: JSON-RPC over HTTP with basic authentication, on a free port of
@@ -39,6 +43,9 @@ public final class RegtestServer implements AutoCloseable {
 
     /** Requests that wait for a thread; further connections are dropped. */
     public static final int MAX_WAITING = 256;
+
+    /** Faults that wait for a call, over all methods. */
+    private static final int MAX_FAULTS = 10_000;
 
     private static final int PASSWORD_BYTES = 18;
     private static final Duration MEMPOOL_PAUSE = Duration.ofSeconds(60);
@@ -56,31 +63,33 @@ public final class RegtestServer implements AutoCloseable {
     private final RegtestChain chain;
     private final String user;
     private final String password;
-    private final RpcFaults faults = new RpcFaults();
+    private final byte[] authorization;
+    private final RpcMethods methods;
+
+    /** By method: what is to go wrong with its next calls, in the order it was asked for. Guarded by itself. */
+    private final Map<String, Deque<Fault>> faults = new HashMap<>();
+
+    private volatile Set<String> forbidden = Set.of();
+
+    /** What happens to one call. */
+    private interface Fault {
+        /** Null: the connection breaks instead. */
+        RpcMethods.@Nullable Answer answer(JsonNode request) throws InterruptedException;
+    }
 
     private RegtestServer(RegtestChain chain, String user, String password, int port, Duration mempoolPause)
             throws IOException {
         this.chain = chain;
         this.user = user;
         this.password = password;
+        byte[] secret = (user + ':' + password).getBytes(StandardCharsets.UTF_8);
+        this.authorization =
+                ("Basic " + Base64.getEncoder().encodeToString(secret)).getBytes(StandardCharsets.ISO_8859_1);
+        this.methods = new RpcMethods(methods(chain, mempoolPause));
         this.threads = Threads.pool("regtest-rpc", MAX_THREADS, MAX_WAITING);
         this.http =
                 HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
-        Map<String, RpcMethod> methods = new HashMap<>();
-        new MiningCalls(chain, mempoolPause).register(methods);
-        new ChainCalls(chain).register(methods);
-        new RawTransactionCalls(chain).register(methods);
-        if (chain.consensus.isMerged()) {
-            new AuxBlockCalls(chain).register(methods);
-        }
-        new WalletCalls(chain).register(methods);
-        if (chain.consensus.isOlder()) {
-            OlderCalls.register(methods);
-        }
-        methods.put("help", a -> Json.nothing());
-        List<String> names = methods.keySet().stream().sorted().toList();
-        methods.put("help", a -> help(names, Funding.options(chain.consensus), a));
-        http.createContext("/", new RpcEndpoint(new RpcMethods(methods)));
+        http.createContext("/", this::handle);
         http.setExecutor(threads);
         Thread starter =
                 Threads.of("regtest-start", http::start); // the server's own thread is a daemon when this one is
@@ -88,17 +97,35 @@ public final class RegtestServer implements AutoCloseable {
         Threads.awaitEnd(starter);
     }
 
+    /** All calls of a chain's daemon, by name. */
+    static Map<String, RpcMethod> methods(RegtestChain chain, Duration mempoolPause) {
+        Map<String, RpcMethod> methods = new HashMap<>();
+        new ChainCalls(chain.state).register(methods);
+        new RawTransactionCalls(chain.state).register(methods);
+        new WalletCalls(chain.state).register(methods);
+        methods.replaceAll((name, method) -> arguments ->
+                chain.locked(s -> Optional.ofNullable(method.call(arguments))).orElse(null));
+        new MiningCalls(chain, mempoolPause).register(methods);
+        if (chain.consensus.isMerged()) {
+            new AuxBlockCalls(chain).register(methods);
+        }
+        if (chain.consensus.isOlder()) {
+            OlderCalls.register(methods);
+        }
+        methods.put("help", a -> help(new TreeSet<>(methods.keySet()), Funding.options(chain.consensus), a));
+        return methods;
+    }
+
     /** The names of all calls, or what one of them can be told. */
-    private static JsonNode help(List<String> names, Set<String> fundOptions, RpcArguments arguments) {
+    private static String help(Set<String> names, Set<String> fundOptions, RpcArguments arguments) {
         if (!arguments.has(0)) {
-            return Json.text("== Regtest ==\n" + String.join("\n", names));
+            return "== Regtest ==\n" + String.join("\n", names);
         }
         String name = arguments.text(0, "command");
         if (!names.contains(name)) {
-            return Json.text("help: unknown command: " + name + "\n");
+            return "help: unknown command: " + name + "\n";
         }
-        return Json.text(
-                name.equals("fundrawtransaction") ? name + " \"hexstring\" ( options )\n" + fundOptions : name);
+        return name.equals("fundrawtransaction") ? name + " \"hexstring\" ( options )\n" + fundOptions : name;
     }
 
     /** Starts a server with user {@code regtest} and a password of its own. */
@@ -167,23 +194,25 @@ public final class RegtestServer implements AutoCloseable {
      * answering. Faults of one method happen in the order they were asked for.
      */
     public void dropAnswers(String method, int times) {
-        faults.add(method, new RpcFaults.Fault(Duration.ZERO, null, null, true), times);
+        addFault(method, times, request -> {
+            methods.call(request);
+            return null;
+        });
     }
 
     /** For tests: refuses the next {@code times} calls of a method with an error, without working on them. */
     public void failCalls(String method, int times, int code, String message) {
-        faults.add(method, new RpcFaults.Fault(Duration.ZERO, new RpcError(code, message), null, false), times);
+        addFault(method, times, request -> RpcMethods.refusal(request, new RpcError(code, message)));
     }
 
     /** For tests: breaks the connection at the next {@code times} calls of a method, without working on them. */
     public void dropCalls(String method, int times) {
-        RpcError never = new RpcError(RpcError.MISC, "never sent");
-        faults.add(method, new RpcFaults.Fault(Duration.ZERO, never, null, true), times);
+        addFault(method, times, request -> null);
     }
 
     /** For tests: works on the next {@code times} calls of a method only after a while. */
     public void delayCalls(String method, int times, Duration delay) {
-        faults.add(method, new RpcFaults.Fault(delay, null, null, false), times);
+        addFault(method, times, request -> Threads.sleep(delay.toMillis()) ? methods.call(request) : null);
     }
 
     /**
@@ -194,7 +223,7 @@ public final class RegtestServer implements AutoCloseable {
     public void fakeAnswers(String method, int times, String resultJson) {
         try {
             JsonNode lie = Json.parse(resultJson.getBytes(StandardCharsets.UTF_8));
-            faults.add(method, new RpcFaults.Fault(Duration.ZERO, null, lie, false), times);
+            addFault(method, times, request -> RpcMethods.success(request, lie));
         } catch (IOException e) {
             throw new IllegalArgumentException("not JSON: " + resultJson, e);
         }
@@ -202,12 +231,30 @@ public final class RegtestServer implements AutoCloseable {
 
     /** For tests: methods that the user may not call from now on, as {@code rpcwhitelist} has it. */
     public void forbid(Set<String> methods) {
-        faults.forbid(methods);
+        forbidden = Set.copyOf(methods);
     }
 
     /** For tests: forgets the faults that have not happened yet. */
     public void clearFaults() {
-        faults.clear();
+        synchronized (faults) {
+            faults.clear();
+        }
+    }
+
+    private void addFault(String method, int times, Fault fault) {
+        synchronized (faults) {
+            if (times < 0 || faults.values().stream().mapToInt(Deque::size).sum() + times > MAX_FAULTS) {
+                throw new IllegalArgumentException("at most " + MAX_FAULTS + " faults can wait");
+            }
+            faults.computeIfAbsent(method, m -> new ArrayDeque<>()).addAll(Collections.nCopies(times, fault));
+        }
+    }
+
+    private @Nullable Fault nextFault(String method) {
+        synchronized (faults) {
+            Deque<Fault> waiting = faults.get(method);
+            return waiting == null ? null : waiting.poll();
+        }
     }
 
     /** Stops serving, drops every connection, ends every thread. Repeatable. */
@@ -228,87 +275,62 @@ public final class RegtestServer implements AutoCloseable {
     }
 
     /** One HTTP request to one answer: password, size, JSON, call. On the server's threads. */
-    private final class RpcEndpoint implements HttpHandler {
-
-        private final byte[] authorization;
-        private final RpcMethods methods;
-
-        RpcEndpoint(RpcMethods methods) {
-            byte[] secret = (user + ':' + password).getBytes(StandardCharsets.UTF_8);
-            this.authorization =
-                    ("Basic " + Base64.getEncoder().encodeToString(secret)).getBytes(StandardCharsets.ISO_8859_1);
-            this.methods = methods;
-        }
-
-        @Override
-        public void handle(HttpExchange exchange) throws IOException {
-            try (exchange) {
-                if (!isAuthorized(exchange)) {
-                    exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"jsonrpc\"");
-                    exchange.sendResponseHeaders(401, -1);
-                } else if (!exchange.getRequestMethod().equals("POST")) {
-                    send(exchange, 405, "JSONRPC server handles only POST requests".getBytes(StandardCharsets.UTF_8));
-                } else {
-                    answer(exchange);
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // the server closes; the connection with it
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            if (!isAuthorized(exchange)) {
+                exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"jsonrpc\"");
+                exchange.sendResponseHeaders(401, -1);
+            } else if (!exchange.getRequestMethod().equals("POST")) {
+                send(exchange, 405, "JSONRPC server handles only POST requests".getBytes(StandardCharsets.UTF_8));
+            } else {
+                answer(exchange);
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the server closes; the connection with it
         }
+    }
 
-        private boolean isAuthorized(HttpExchange exchange) {
-            String given = exchange.getRequestHeaders().getFirst("Authorization");
-            return given != null && MessageDigest.isEqual(given.getBytes(StandardCharsets.ISO_8859_1), authorization);
-        }
+    private boolean isAuthorized(HttpExchange exchange) {
+        String given = exchange.getRequestHeaders().getFirst("Authorization");
+        return given != null && MessageDigest.isEqual(given.getBytes(StandardCharsets.ISO_8859_1), authorization);
+    }
 
-        private void answer(HttpExchange exchange) throws IOException, InterruptedException {
-            byte[] body;
-            try (InputStream in = exchange.getRequestBody()) {
-                body = in.readNBytes(Json.MAX_REQUEST_BYTES + 1);
-            }
-            if (body.length > Json.MAX_REQUEST_BYTES) {
-                exchange.getResponseHeaders().set("Connection", "close");
-                exchange.sendResponseHeaders(413, -1);
-                return;
-            }
-            JsonNode request;
-            try {
-                request = Json.parse(body);
-            } catch (IOException e) {
-                send(exchange, RpcMethods.unreadable());
-                return;
-            }
-            if (faults.isForbidden(request.path("method").asText(""))) {
-                exchange.sendResponseHeaders(403, -1);
-                return;
-            }
-            RpcFaults.Fault fault = faults.next(request.path("method").asText(""));
-            if (!fault.delay().isZero() && !Threads.sleep(fault.delay().toMillis())) {
-                return; // the server closes
-            }
-            RpcMethods.Answer answer = answer(request, fault);
-            if (!fault.dropped()) {
-                send(exchange, answer);
-            } // else the end of this exchange closes the connection
+    private void answer(HttpExchange exchange) throws IOException, InterruptedException {
+        byte[] body;
+        try (InputStream in = exchange.getRequestBody()) {
+            body = in.readNBytes(Json.MAX_REQUEST_BYTES + 1);
         }
+        if (body.length > Json.MAX_REQUEST_BYTES) {
+            exchange.getResponseHeaders().set("Connection", "close");
+            exchange.sendResponseHeaders(413, -1);
+            return;
+        }
+        JsonNode request;
+        try {
+            request = Json.parse(body);
+        } catch (IOException e) {
+            send(exchange, RpcMethods.unreadable());
+            return;
+        }
+        String method = request.path("method").asText("");
+        if (forbidden.contains(method)) {
+            exchange.sendResponseHeaders(403, -1);
+            return;
+        }
+        Fault fault = nextFault(method);
+        RpcMethods.Answer answer = fault == null ? methods.call(request) : fault.answer(request);
+        if (answer != null) {
+            send(exchange, answer);
+        } // else the end of this exchange closes the connection
+    }
 
-        private RpcMethods.Answer answer(JsonNode request, RpcFaults.Fault fault) throws InterruptedException {
-            RpcError refusal = fault.error();
-            JsonNode lie = fault.lie();
-            if (refusal != null) {
-                return RpcMethods.refusal(request.path("id"), refusal);
-            }
-            return lie != null ? RpcMethods.success(request.path("id"), lie) : methods.call(request);
-        }
+    private static void send(HttpExchange exchange, RpcMethods.Answer answer) throws IOException {
+        exchange.getResponseHeaders().set("Content-Type", "application/json");
+        send(exchange, answer.status(), Json.write(answer.body()));
+    }
 
-        private static void send(HttpExchange exchange, RpcMethods.Answer answer) throws IOException {
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
-            send(exchange, answer.status(), Json.write(answer.body()));
-        }
-
-        private static void send(HttpExchange exchange, int status, byte[] body) throws IOException {
-            exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
-            exchange.getResponseBody().write(body);
-        }
+    private static void send(HttpExchange exchange, int status, byte[] body) throws IOException {
+        exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+        exchange.getResponseBody().write(body);
     }
 }

@@ -3,6 +3,7 @@ package io.otedama.node.regtest;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A transaction, immutable, with its ids computed once.
@@ -116,6 +117,12 @@ public final class RegtestTransaction {
 
     public List<TxOutput> outputs() {
         return outputs;
+    }
+
+    /** Null when it has none at that place. */
+    @Nullable
+    TxOutput output(int index) {
+        return index < 0 || index >= outputs.size() ? null : outputs.get(index);
     }
 
     public int lockTime() {

@@ -147,16 +147,25 @@ final class RegtestWallet {
         return List.copyOf(conflicts.values());
     }
 
-    /** The output an input spends, wherever it is; null when it is not found. */
-    @Nullable
-    TxOutput spentBy(TxInput input) {
-        FoundTransaction parent = find(input.previous().txid());
-        int index = input.previous().index();
-        if (parent == null
-                || index < 0
-                || index >= parent.transaction().outputs().size()) {
-            return null;
+    /** The outputs of a transaction that pay us. */
+    List<TxOutput> received(RegtestTransaction transaction) {
+        return transaction.outputs().stream()
+                .filter(output -> owns(output.script()))
+                .toList();
+    }
+
+    /** The outputs of ours that a transaction spends, as far as they are found. */
+    List<TxOutput> spent(RegtestTransaction transaction) {
+        List<TxOutput> ours = new ArrayList<>();
+        for (TxInput input : transaction.inputs()) {
+            FoundTransaction parent = find(input.previous().txid());
+            TxOutput output = parent == null
+                    ? null
+                    : parent.transaction().output(input.previous().index());
+            if (output != null && owns(output.script())) {
+                ours.add(output);
+            }
         }
-        return parent.transaction().outputs().get(index);
+        return ours;
     }
 }

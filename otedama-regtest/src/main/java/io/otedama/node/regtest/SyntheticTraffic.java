@@ -25,7 +25,6 @@ final class SyntheticTraffic {
     private static final long MAX_PAID = 50_000;
     private static final long MIN_FEE = 200;
     private static final long MAX_FEE = 5_000;
-    private static final int SEQUENCE = 0xfffffffd;
 
     private final Random random;
     private final HashLockRing locks;
@@ -37,10 +36,10 @@ final class SyntheticTraffic {
     /**
      * @param locks the faucet's, empty as yet
      */
-    SyntheticTraffic(ChainSettings settings, HashLockRing locks, CoinSet coins, Mempool mempool) {
-        int transactionsPerBlock = settings.transactionsPerBlock();
+    SyntheticTraffic(RegtestChainBuilder settings, HashLockRing locks, CoinSet coins, Mempool mempool) {
+        int transactionsPerBlock = settings.transactionsPerBlock;
         this.consensus = settings.consensus();
-        this.random = new Random(settings.seed());
+        this.random = new Random(settings.seed);
         this.locks = locks;
         this.coins = coins;
         this.mempool = mempool;
@@ -131,7 +130,7 @@ final class SyntheticTraffic {
         for (OutPoint source : sources) {
             Coin coin = Objects.requireNonNull(mempool.find(source));
             HashLock lock = locks.find(coin.script());
-            TxInput input = new TxInput(source, new byte[0], SEQUENCE, List.of());
+            TxInput input = TxInput.unsigned(source);
             inputs.add(lock == null ? input : lock.open(input));
             sum += coin.value();
         }

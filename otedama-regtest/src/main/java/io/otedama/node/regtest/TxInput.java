@@ -14,8 +14,15 @@ public record TxInput(OutPoint previous, byte[] script, int sequence, List<byte[
     /** Sequence that makes an input final. */
     public static final int FINAL_SEQUENCE = -1;
 
+    /** Sequence that wallets write: the transaction may be replaced, and its lock time holds. */
+    static final int REPLACEABLE = 0xfffffffd;
+
     public TxInput {
         witness = List.copyOf(witness);
+    }
+
+    static TxInput unsigned(OutPoint previous) {
+        return new TxInput(previous, new byte[0], REPLACEABLE, List.of());
     }
 
     TxInput withWitness(List<byte[]> stack) {

@@ -2,8 +2,6 @@ package io.otedama.node.regtest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
@@ -18,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The calls about the wallet: what it is and holds, which coins it must not choose, what it has sent and received. Any thread. */
-final class WalletCalls {
+/** The calls about the wallet: what it is and holds, which coins it must not choose, what it has sent and received. Guarded by the chain's lock. */
+record WalletCalls(ChainState state) {
     private static final int ANY_CONFIRMATIONS = 9_999_999;
     private static final int WALLET_VERSION = 169_900;
 
@@ -28,67 +26,52 @@ final class WalletCalls {
 
     private static final int DEFAULT_COUNT = 10;
 
-    private final RegtestChain chain;
-
-    WalletCalls(RegtestChain chain) {
-        this.chain = chain;
-    }
-
     void register(Map<String, RpcMethod> methods) {
-        RpcMethod newAddress = a -> Json.text(chain.change(s -> s.wallet().newAddress()));
-        methods.put("getnewaddress", newAddress);
-        methods.put("getrawchangeaddress", newAddress);
-        methods.put("getbalance", this::getBalance);
+        methods.put("getnewaddress", a -> state.wallet().newAddress());
+        methods.put("getrawchangeaddress", a -> state.wallet().newAddress());
+        methods.put("getbalance", a -> Json.coins(balance(a.integer(1, "minconf", 1))));
         methods.put("listunspent", this::listUnspent);
         methods.put("gettransaction", this::getTransaction);
         methods.put("listtransactions", this::listTransactions);
         methods.put("lockunspent", this::lockUnspent);
-        methods.put("listlockunspent", a -> chain.read(WalletCalls::locked));
-        methods.put("getwalletinfo", a -> chain.read(WalletCalls::describe));
-        methods.put("getbalances", a -> chain.read(WalletCalls::balances));
-        methods.put("walletpassphrase", this::unlock);
         methods.put(
-                "walletlock",
-                a -> chain.change(s -> {
-                    s.wallet().keys().lock();
-                    return Json.nothing();
-                }));
+                "listlockunspent",
+                a -> state.wallet().locked().stream().map(OutPoint::toJson).toList());
+        methods.put("getwalletinfo", a -> describe());
+        methods.put("getbalances", a -> balances());
+        methods.put("walletpassphrase", a -> {
+            state.wallet().keys().unlock(a.text(0, "passphrase"), a.integer(1, "timeout"));
+            return null;
+        });
+        methods.put("walletlock", a -> {
+            state.wallet().keys().lock();
+            return null;
+        });
     }
 
-    private JsonNode getBalance(RpcArguments arguments) {
-        int least = Math.max(1, arguments.integer(1, "minconf", 1));
-        return DecimalNode.valueOf(Json.coins(chain.read(s -> balance(s, least))));
-    }
-
-    private static long balance(ChainState s, int leastConfirmations) {
-        return s.wallet().coins().stream()
+    private long balance(int leastConfirmations) {
+        return state.wallet().coins().stream()
                 .filter(coin -> coin.confirmations() >= leastConfirmations)
                 .mapToLong(coin -> coin.coin().value())
                 .sum();
     }
 
-    private JsonNode listUnspent(RpcArguments arguments) {
+    private List<ObjectNode> listUnspent(RpcArguments arguments) {
         int least = arguments.integer(0, "minconf", 1);
         int most = arguments.integer(1, "maxconf", ANY_CONFIRMATIONS);
         Set<String> addresses = new HashSet<>();
         arguments.at(2).forEach(address -> addresses.add(address.asText()));
-        return chain.read(s -> {
-            ArrayNode out = Json.array();
-            s.wallet().unlocked().stream()
-                    .filter(coin -> coin.confirmations() >= least && coin.confirmations() <= most)
-                    .map(coin -> unspent(s, coin))
-                    .filter(one -> addresses.isEmpty()
-                            || addresses.contains(one.path("address").asText()))
-                    .forEach(out::add);
-            return out;
-        });
+        return state.wallet().unlocked().stream()
+                .filter(coin -> coin.confirmations() >= least && coin.confirmations() <= most)
+                .map(this::unspent)
+                .filter(one -> addresses.isEmpty()
+                        || addresses.contains(one.path("address").asText()))
+                .toList();
     }
 
-    private static ObjectNode unspent(ChainState s, RegtestWallet.Spendable coin) {
-        ObjectNode one = Json.object();
-        one.put("txid", coin.outPoint().txid().toString());
-        one.put("vout", coin.outPoint().index());
-        one.put("address", s.wallet().address(coin.coin().script()));
+    private ObjectNode unspent(RegtestWallet.Spendable coin) {
+        ObjectNode one = coin.outPoint().toJson();
+        one.put("address", state.wallet().address(coin.coin().script()));
         one.put("scriptPubKey", Hex.encode(coin.coin().script()));
         one.put("amount", Json.coins(coin.coin().value()));
         one.put("confirmations", coin.confirmations());
@@ -97,46 +80,38 @@ final class WalletCalls {
 
     private JsonNode getTransaction(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
-        return chain.read(s -> {
-            FoundTransaction found = s.wallet().find(txid);
-            WalletEffect effect = found == null ? WalletEffect.NONE : WalletEffect.of(found.transaction(), s.wallet());
-            if (found == null || !effect.isOurs()) {
-                throw new RpcError(RpcError.UNKNOWN_KEY, "Invalid or non-wallet transaction id");
-            }
-            ObjectNode out = Json.object();
-            out.put("amount", Json.coins(effect.amount()));
-            if (effect.debit() > 0) {
-                out.put("fee", Json.coins(-effect.fee()));
-            }
-            addPlace(out, s, found);
-            out.put("txid", txid.toString());
-            addConflicts(out, s, found);
-            out.put("hex", Hex.encode(found.transaction().sharedBytes()));
-            return out;
-        });
+        FoundTransaction found = state.wallet().find(txid);
+        long credit = found == null ? 0 : sum(state.wallet().received(found.transaction()));
+        long debit = found == null ? 0 : sum(state.wallet().spent(found.transaction()));
+        if (found == null || credit + debit == 0) {
+            throw new RpcError(RpcError.UNKNOWN_KEY, "Invalid or non-wallet transaction id");
+        }
+        long fee = debit > 0 ? debit - found.transaction().outputValue() : 0; // known only to the one that has spent
+        ObjectNode out = Json.object();
+        out.put("amount", Json.coins(credit - debit + fee));
+        if (debit > 0) {
+            out.put("fee", Json.coins(-fee));
+        }
+        found.addPlace(out, state);
+        out.put("txid", txid.toString());
+        addConflicts(out, found);
+        out.put("hex", Hex.encode(found.transaction().sharedBytes()));
+        return out;
+    }
+
+    private static long sum(List<TxOutput> outputs) {
+        return outputs.stream().mapToLong(TxOutput::value).sum();
     }
 
     /** What spent its inputs instead; once that is in a block, the confirmations are that block's, negative. */
-    private static void addConflicts(ObjectNode out, ChainState s, FoundTransaction found) {
+    private void addConflicts(ObjectNode out, FoundTransaction found) {
         ArrayNode conflicts = out.putArray("walletconflicts");
-        for (FoundTransaction other : s.wallet().conflictsOf(found.transaction())) {
+        for (FoundTransaction other : state.wallet().conflictsOf(found.transaction())) {
             conflicts.add(other.transaction().txid().toString());
             if (found.entry() == null && other.entry() != null) {
-                int deepest = Math.min(out.path("confirmations").intValue(), -other.confirmations(s));
+                int deepest = Math.min(out.path("confirmations").intValue(), -other.confirmations(state));
                 out.put("confirmations", deepest);
             }
-        }
-    }
-
-    /** Confirmations, and the block if there is one. */
-    static void addPlace(ObjectNode out, ChainState s, FoundTransaction found) {
-        out.put("confirmations", found.confirmations(s));
-        ChainEntry entry = found.entry();
-        if (entry != null) {
-            out.put("blockhash", entry.hash().toString());
-            out.put("blockheight", entry.height());
-            out.put("blockindex", found.index());
-            out.put("blocktime", Integer.toUnsignedLong(entry.header().time()));
         }
     }
 
@@ -151,32 +126,30 @@ final class WalletCalls {
 
     // ---- what was sent and received
 
-    private JsonNode listTransactions(RpcArguments arguments) {
+    private List<ObjectNode> listTransactions(RpcArguments arguments) {
         int count = arguments.integer(1, "count", DEFAULT_COUNT);
         int skip = arguments.integer(2, "skip", 0);
         if (count < 0 || skip < 0) {
             throw new RpcError(RpcError.BAD_PARAMETER, count < 0 ? "Negative count" : "Negative from");
         }
-        return chain.read(s -> {
-            List<ObjectNode> newestFirst = collect(s, (long) count + skip);
-            List<ObjectNode> page =
-                    new ArrayList<>(newestFirst.stream().skip(skip).limit(count).toList());
-            Collections.reverse(page);
-            return Json.array().addAll(page);
-        });
+        List<ObjectNode> newestFirst = collect((long) count + skip);
+        List<ObjectNode> page =
+                new ArrayList<>(newestFirst.stream().skip(skip).limit(count).toList());
+        Collections.reverse(page);
+        return page;
     }
 
-    private static List<ObjectNode> collect(ChainState s, long wanted) {
+    private List<ObjectNode> collect(long wanted) {
         List<ObjectNode> entries = new ArrayList<>();
-        List<MempoolEntry> waiting = List.copyOf(s.mempool().entries());
+        List<MempoolEntry> waiting = List.copyOf(state.mempool().entries());
         for (int i = waiting.size() - 1; i >= 0; i--) {
-            add(entries, s, new FoundTransaction(waiting.get(i).transaction(), null, 0));
+            add(entries, new FoundTransaction(waiting.get(i).transaction(), null, 0));
         }
-        ChainEntry block = s.tip();
+        ChainEntry block = state.tip();
         for (int depth = 0; block != null && depth < MAX_BLOCKS && entries.size() < wanted; depth++) {
             List<RegtestTransaction> all = block.requireBlock().transactions();
             for (int i = all.size() - 1; i >= 0; i--) {
-                add(entries, s, new FoundTransaction(all.get(i), block, i));
+                add(entries, new FoundTransaction(all.get(i), block, i));
             }
             block = block.parent();
         }
@@ -184,29 +157,22 @@ final class WalletCalls {
     }
 
     /** As a sender: what others get. As a receiver: what we get. The last output first. */
-    private static void add(List<ObjectNode> entries, ChainState s, FoundTransaction found) {
+    private void add(List<ObjectNode> entries, FoundTransaction found) {
         RegtestTransaction transaction = found.transaction();
-        boolean sent = !transaction.isCoinbase()
-                && transaction.inputs().stream()
-                        .map(s.wallet()::spentBy)
-                        .anyMatch(output -> output != null && s.wallet().owns(output.script()));
+        boolean sent = !state.wallet().spent(transaction).isEmpty();
         for (int i = transaction.outputs().size() - 1; i >= 0; i--) {
             TxOutput output = transaction.outputs().get(i);
-            if (s.wallet().owns(output.script()) == sent) {
+            if (state.wallet().owns(output.script()) == sent) {
                 continue;
             }
             ObjectNode one = Json.object();
-            one.put("address", s.wallet().address(output.script()));
+            one.put("address", state.wallet().address(output.script()));
             one.put("category", sent ? "send" : transaction.isCoinbase() ? "generate" : "receive");
             one.put("amount", Json.coins(sent ? -output.value() : output.value()));
             one.put("vout", i);
-            addPlace(one, s, found);
+            found.addPlace(one, state);
             one.put("txid", transaction.txid().toString());
-            one.put(
-                    "time",
-                    found.entry() == null
-                            ? s.nowSeconds()
-                            : Integer.toUnsignedLong(found.entry().header().time()));
+            one.put("time", one.path("blocktime").asLong(state.nowSeconds()));
             entries.add(one);
         }
     }
@@ -214,38 +180,36 @@ final class WalletCalls {
     // ---- coins that are not to be chosen
 
     /** All of them or none, as in Bitcoin Core. An older daemon takes whatever it is told. */
-    private JsonNode lockUnspent(RpcArguments arguments) {
+    private boolean lockUnspent(RpcArguments arguments) {
         boolean unlock = arguments.flag(0, "unlock", false);
         JsonNode given = arguments.at(1);
         if (arguments.flag(2, "persistent", false)) {
             throw new RpcError(RpcError.BAD_PARAMETER, "Invalid parameter, this wallet keeps no lock over a restart");
         }
-        return chain.change(s -> {
-            if (unlock && given.isMissingNode()) {
-                s.wallet().unlockAll();
-            }
-            List<OutPoint> wanted = new ArrayList<>();
-            given.forEach(one -> wanted.add(outPoint(one)));
-            if (!s.consensus().isOlder()) {
-                wanted.forEach(outPoint -> check(s, outPoint, unlock));
-            }
-            wanted.forEach(unlock ? s.wallet()::unlock : s.wallet()::lock);
-            return BooleanNode.TRUE;
-        });
+        if (unlock && given.isMissingNode()) {
+            state.wallet().unlockAll();
+        }
+        List<OutPoint> wanted = new ArrayList<>();
+        given.forEach(one -> wanted.add(outPoint(one)));
+        if (!state.consensus().isOlder()) {
+            wanted.forEach(outPoint -> check(outPoint, unlock));
+        }
+        wanted.forEach(unlock ? state.wallet()::unlock : state.wallet()::lock);
+        return true;
     }
 
-    private static void check(ChainState s, OutPoint outPoint, boolean unlock) {
-        FoundTransaction found = s.wallet().find(outPoint.txid());
+    private void check(OutPoint outPoint, boolean unlock) {
+        FoundTransaction found = state.wallet().find(outPoint.txid());
         if (found == null) {
             throw invalid("unknown transaction");
         }
         if (outPoint.index() >= found.transaction().outputs().size()) {
             throw invalid("vout index out of bounds");
         }
-        if (s.mempool().find(outPoint) == null) {
+        if (state.mempool().find(outPoint) == null) {
             throw invalid("expected unspent output");
         }
-        boolean isLocked = s.wallet().locked().contains(outPoint);
+        boolean isLocked = state.wallet().locked().contains(outPoint);
         if (unlock != isLocked) {
             throw invalid(unlock ? "expected locked output" : "output already locked");
         }
@@ -255,33 +219,15 @@ final class WalletCalls {
         return new RpcError(RpcError.BAD_PARAMETER, "Invalid parameter, " + problem);
     }
 
-    private static JsonNode locked(ChainState s) {
-        ArrayNode out = Json.array();
-        s.wallet()
-                .locked()
-                .forEach(outPoint ->
-                        out.addObject().put("txid", outPoint.txid().toString()).put("vout", outPoint.index()));
-        return out;
-    }
-
     // ---- the wallet as a whole
 
-    private JsonNode unlock(RpcArguments arguments) {
-        String passphrase = arguments.text(0, "passphrase");
-        int seconds = arguments.integer(1, "timeout");
-        return chain.change(s -> {
-            s.wallet().keys().unlock(passphrase, seconds);
-            return Json.nothing();
-        });
-    }
-
-    private static ObjectNode describe(ChainState s) {
+    private ObjectNode describe() {
         ObjectNode out = Json.object();
         out.put("walletname", "");
         out.put("walletversion", WALLET_VERSION);
         out.put("format", "memory");
-        out.put("keypoolsize", HashLockRing.MAX_LOCKS - s.walletLocks().size());
-        WalletLock keys = s.wallet().keys();
+        out.put("keypoolsize", HashLockRing.MAX_LOCKS - state.walletLocks().size());
+        WalletLock keys = state.wallet().keys();
         if (keys.isEncrypted()) {
             out.put("unlocked_until", keys.unlockedUntil());
         }
@@ -293,63 +239,27 @@ final class WalletCalls {
         return out;
     }
 
-    private static ObjectNode balances(ChainState s) {
+    private ObjectNode balances() {
 
         long immature = 0;
         long waiting = 0;
-        int next = s.tip().height() + 1;
-        for (Coin coin : s.coins().ownedBy(CoinOwner.WALLET).values()) {
-            immature += s.consensus().isMature(coin, next) ? 0 : coin.value();
+        int next = state.tip().height() + 1;
+        for (Coin coin : state.coins().ownedBy(CoinOwner.WALLET).values()) {
+            immature += state.consensus().isMature(coin, next) ? 0 : coin.value();
         }
-        for (MempoolEntry entry : s.mempool().entries()) {
+        for (MempoolEntry entry : state.mempool().entries()) {
             for (int i = 0; i < entry.transaction().outputs().size(); i++) {
                 TxOutput output = entry.transaction().outputs().get(i);
-                boolean free =
-                        !s.mempool().isSpent(new OutPoint(entry.transaction().txid(), i));
-                waiting += free && s.wallet().owns(output.script()) ? output.value() : 0;
+                boolean free = !state.mempool()
+                        .isSpent(new OutPoint(entry.transaction().txid(), i));
+                waiting += free && state.wallet().owns(output.script()) ? output.value() : 0;
             }
         }
         ObjectNode out = Json.object();
         out.putObject("mine")
-                .put("trusted", Json.coins(balance(s, 0)))
+                .put("trusted", Json.coins(balance(0)))
                 .put("untrusted_pending", Json.coins(waiting))
                 .put("immature", Json.coins(immature));
         return out;
-    }
-
-    /**
-     * What a transaction does to the wallet.
-     *
-     * @param credit paid to us
-     * @param debit spent by us
-     * @param fee what we paid to miners, only known when we spent
-     */
-    private record WalletEffect(long credit, long debit, long fee) {
-        static final WalletEffect NONE = new WalletEffect(0, 0, 0);
-
-        static WalletEffect of(RegtestTransaction transaction, RegtestWallet wallet) {
-            long credit = sum(transaction.outputs(), wallet);
-            List<TxOutput> spent = transaction.inputs().stream()
-                    .map(wallet::spentBy)
-                    .filter(output -> output != null)
-                    .toList();
-            long debit = transaction.isCoinbase() ? 0 : sum(spent, wallet);
-            return new WalletEffect(credit, debit, debit > 0 ? debit - transaction.outputValue() : 0);
-        }
-
-        private static long sum(List<TxOutput> outputs, RegtestWallet wallet) {
-            return outputs.stream()
-                    .filter(output -> wallet.owns(output.script()))
-                    .mapToLong(TxOutput::value)
-                    .sum();
-        }
-
-        boolean isOurs() {
-            return credit > 0 || debit > 0;
-        }
-
-        long amount() {
-            return credit - debit + fee;
-        }
     }
 }

@@ -214,14 +214,14 @@ class ChainDirectoryIT {
                             assertThat(isKnown(chain, Hash256.ofDisplay(text))).isTrue();
                     }
                 }
-                String next = chain.change(s -> s.wallet().newAddress());
+                String next = chain.locked(s -> s.wallet().newAddress());
                 assertThat(addresses.add(next)).isTrue();
             }
         }
     }
 
     private static boolean isKnown(RegtestChain chain, Hash256 txid) {
-        return chain.read(s -> {
+        return chain.locked(s -> {
             FoundTransaction found = s.wallet().find(txid);
             return found != null && (found.entry() != null || s.mempool().find(txid) != null);
         });

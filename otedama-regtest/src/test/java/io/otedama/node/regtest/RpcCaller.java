@@ -2,6 +2,7 @@ package io.otedama.node.regtest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.node.regtest.rpc.Json;
 import java.io.IOException;
@@ -91,7 +92,7 @@ final class RpcCaller {
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             byte[] bytes = in == null ? new byte[0] : in.readAllBytes();
             boolean json = "application/json".equals(connection.getContentType());
-            return new Answer(status, json ? Json.parse(bytes) : Json.nothing());
+            return new Answer(status, json ? Json.parse(bytes) : NullNode.getInstance());
         }
     }
 }

@@ -16,7 +16,7 @@ final class RpcTemplates {
 
     static ObjectNode request(String... rules) {
         ObjectNode request = Json.object();
-        request.set("rules", Json.texts(List.of(rules)));
+        request.putPOJO("rules", List.of(rules));
         return request;
     }
 

@@ -12,7 +12,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.util.Collection;
 
 /** JSON as this server reads and writes it: amounts are exact decimals with eight places, never floating point. */
 public final class Json {
@@ -44,24 +43,6 @@ public final class Json {
 
     public static ArrayNode array() {
         return JsonNodeFactory.instance.arrayNode();
-    }
-
-    public static ArrayNode texts(Collection<String> values) {
-        ArrayNode array = array();
-        values.forEach(array::add);
-        return array;
-    }
-
-    public static JsonNode text(String value) {
-        return JsonNodeFactory.instance.textNode(value);
-    }
-
-    public static JsonNode number(long value) {
-        return JsonNodeFactory.instance.numberNode(value);
-    }
-
-    public static JsonNode nothing() {
-        return JsonNodeFactory.instance.nullNode();
     }
 
     /** Base units as coins. */

@@ -3,43 +3,51 @@ package io.otedama.node.regtest.rpc;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the method, calls it, and wraps what it says. Any thread. */
-public final class RpcMethods {
-    private final Map<String, RpcMethod> methods;
-
-    public RpcMethods(Map<String, RpcMethod> methods) {
-        this.methods = Map.copyOf(methods);
-    }
-
+public record RpcMethods(Map<String, RpcMethod> methods) {
     /** A finished answer: its HTTP status and its body. */
     public record Answer(int status, JsonNode body) {}
 
+    /** Lets a method whose result is an object say something more, or less. */
+    public static void change(Map<String, RpcMethod> methods, String name, Consumer<ObjectNode> change) {
+        RpcMethod usual = Objects.requireNonNull(methods.get(name), name);
+        methods.put(name, arguments -> {
+            ObjectNode answer = (ObjectNode) Objects.requireNonNull(usual.call(arguments));
+            change.accept(answer);
+            return answer;
+        });
+    }
+
     public Answer call(JsonNode request) throws InterruptedException {
-        JsonNode id = request.path("id");
         try {
-            return success(id, dispatch(request));
+            return success(request, dispatch(request));
         } catch (RpcError e) {
-            return refusal(id, e);
+            return refusal(request, e);
         } catch (RuntimeException e) {
-            return refusal(id, new RpcError(RpcError.MISC, String.valueOf(e.getMessage())));
+            return refusal(request, new RpcError(RpcError.MISC, String.valueOf(e.getMessage())));
         }
     }
 
-    public static Answer success(JsonNode id, JsonNode result) {
-        return new Answer(200, envelope(id, result, null));
+    public static Answer success(JsonNode request, @Nullable Object result) {
+        return new Answer(
+                200, Json.object().putPOJO("result", result).putNull("error").set("id", request.get("id")));
     }
 
-    public static Answer refusal(JsonNode id, RpcError error) {
-        return new Answer(status(error.code()), envelope(id, Json.nothing(), error));
+    public static Answer refusal(JsonNode request, RpcError error) {
+        ObjectNode body = Json.object().putNull("result");
+        body.putObject("error").put("code", error.code()).put("message", error.getMessage());
+        return new Answer(status(error.code()), body.set("id", request.get("id")));
     }
 
     public static Answer unreadable() {
-        return refusal(Json.nothing(), new RpcError(RpcError.PARSE, "Parse error"));
+        return refusal(Json.object(), new RpcError(RpcError.PARSE, "Parse error"));
     }
 
-    private JsonNode dispatch(JsonNode request) throws InterruptedException {
+    private @Nullable Object dispatch(JsonNode request) throws InterruptedException {
         if (!request.isObject()) {
             throw new RpcError(RpcError.INVALID_REQUEST, "Invalid Request object");
         }
@@ -55,18 +63,6 @@ public final class RpcMethods {
             throw new RpcError(RpcError.METHOD_NOT_FOUND, "Method not found");
         }
         return method.call(new RpcArguments(parameters));
-    }
-
-    private static ObjectNode envelope(JsonNode id, JsonNode result, @Nullable RpcError error) {
-        ObjectNode out = Json.object();
-        out.set("result", result);
-        if (error == null) {
-            out.putNull("error");
-        } else {
-            out.putObject("error").put("code", error.code()).put("message", error.getMessage());
-        }
-        out.set("id", id.isMissingNode() ? Json.nothing() : id);
-        return out;
     }
 
     private static int status(int code) {

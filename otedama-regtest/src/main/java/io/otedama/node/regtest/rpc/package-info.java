@@ -4,7 +4,6 @@
  *
  * <pre>
  *   request --&gt; RpcMethods: finds the RpcMethod, which reads its RpcArguments --&gt; a result, or an RpcError
- *   CoreAnswers: results that any such daemon writes alike
  * </pre>
  */
 @NullMarked

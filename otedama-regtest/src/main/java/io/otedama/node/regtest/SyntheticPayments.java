@@ -1,0 +1,77 @@
+package io.otedama.node.regtest;
+
+import io.otedama.chain.Hash256;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Payments as wallets make them, for an {@link UncheckedChain}: one to three P2WPKH inputs, one or two outputs, witness of a signature
+ * and a key. They have the shape and size of real ones; their signatures are noise.
+ *
+ * @param scriptBytes of a script in the first witness of each, 0 to 252: none when 0
+ */
+record SyntheticPayments(SplittableRandom random, int scriptBytes) {
+    private static final int SIGNATURE_BYTES = 72;
+    private static final int KEY_BYTES = 33;
+    private static final int KEY_HASH_BYTES = 20;
+    private static final int MAX_FEE_RATE = 40;
+    private static final long MAX_VALUE = 50_000_000;
+
+    /** One in so many spends an output of an earlier one. */
+    private static final int CHAINED_ONE_IN = 10;
+
+    /** @param seed the same seed gives the same payments */
+    static List<MempoolEntry> make(long seed, int count, int scriptBytes) {
+        SyntheticPayments payments = new SyntheticPayments(new SplittableRandom(seed), scriptBytes);
+        List<MempoolEntry> made = new ArrayList<>(count);
+        while (made.size() < count) {
+            made.add(payments.next(made));
+        }
+        return made;
+    }
+
+    private MempoolEntry next(List<MempoolEntry> earlier) {
+        boolean chained = !earlier.isEmpty() && random.nextInt(CHAINED_ONE_IN) == 0;
+        OutPoint first = chained
+                ? new OutPoint(
+                        earlier.get(random.nextInt(earlier.size()))
+                                .transaction()
+                                .txid(),
+                        0)
+                : unknownOutput();
+        int kind = random.nextInt(100);
+        List<TxInput> inputs = new ArrayList<>();
+        for (int i = 0; i < (kind < 65 ? 1 : kind < 90 ? 2 : 3); i++) {
+            List<byte[]> witness = witness(i == 0 ? scriptBytes : 0);
+            inputs.add(TxInput.unsigned(i == 0 ? first : unknownOutput()).withWitness(witness));
+        }
+        List<TxOutput> outputs = new ArrayList<>();
+        for (int left = random.nextInt(100) < 25 ? 1 : 2; left > 0; left--) {
+            outputs.add(new TxOutput(random.nextLong(1_000, MAX_VALUE), Scripts.witnessKeyHash(noise(KEY_HASH_BYTES))));
+        }
+        RegtestTransaction payment = new RegtestTransaction(2, inputs, outputs, 0);
+        long fee = RelayRules.virtualBytes(payment) * (1 + random.nextInt(MAX_FEE_RATE));
+        return new MempoolEntry(payment, fee, inputs.size());
+    }
+
+    private OutPoint unknownOutput() {
+        return new OutPoint(Hash256.ofInternal(noise(Hash256.BYTES)), random.nextInt(4));
+    }
+
+    private List<byte[]> witness(int script) {
+        byte[] signature = noise(SIGNATURE_BYTES);
+        signature[0] = 0x30; // DER sequence
+        signature[1] = 0x45;
+        signature[SIGNATURE_BYTES - 1] = 1; // SIGHASH_ALL
+        byte[] key = noise(KEY_BYTES);
+        key[0] = (byte) (2 + (key[0] & 1));
+        return script == 0 ? List.of(signature, key) : List.of(signature, key, noise(script));
+    }
+
+    private byte[] noise(int length) {
+        byte[] bytes = new byte[length];
+        random.nextBytes(bytes);
+        return bytes;
+    }
+}
