@@ -9,17 +9,15 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Sha256d;
 import io.otedama.internal.Answers;
+import io.otedama.internal.Timeouts;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcMethod;
 import io.otedama.node.regtest.rpc.RpcMethods;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +36,7 @@ public final class UncheckedChain {
     private static final long AGE_SECONDS = 1_800;
 
     /** Not in the first moment of a block, when pools want the processor. */
-    private static final Executor LATER =
-            CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS, ForkJoinPool.commonPool());
+    private static final long PREPARE_AFTER_MILLIS = 500;
 
     /** Of a block. A pool would draw conclusions from what the empty one says of these. */
     private static final List<String> UNKNOWN = List.of(
@@ -187,7 +184,8 @@ public final class UncheckedChain {
             byte[] rendered = Json.write(json.path("transactions"));
             return json.putRawValue("transactions", new RawValue(new String(rendered, StandardCharsets.US_ASCII)));
         });
-        LATER.execute(task);
+        Timeouts.after(PREPARE_AFTER_MILLIS)
+                .execute(() -> ForkJoinPool.commonPool().execute(task));
         return task;
     }
 }
