@@ -217,18 +217,11 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     private Hash256 blockAt(int height) {
-        try {
-            return rpc.blockAt(height);
-        } catch (RpcException e) {
-            if (e.code() != RpcException.BAD_PARAMETER) {
-                throw e;
-            }
-            throw new WalletException(
-                    Reason.NOT_ASKED,
-                    "the wallet's daemon " + rpc.name() + " still downloads the block chain: block " + height
-                            + " is not there yet",
-                    e);
-        }
+        return WalletRpc.unless(RpcException.BAD_PARAMETER, () -> rpc.blockAt(height))
+                .orElseThrow(() -> new WalletException(
+                        Reason.NOT_ASKED,
+                        "the wallet's daemon " + rpc.name() + " still downloads the block chain: block " + height
+                                + " is not there yet"));
     }
 
     /** The circuit of its daemon, with the same facts as a node's. */
@@ -267,10 +260,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
             throw new IllegalArgumentException("these bytes are transaction " + transaction.txid() + ", not " + txid);
         }
         try {
-            Hash256 answer = rpc.send(raw);
-            if (!answer.equals(txid)) {
-                throw rpc.nonsense("sendrawtransaction", "the id " + answer + " for what is " + txid);
-            }
+            rpc.send(raw, txid);
             return BroadcastResult.ACCEPTED;
         } catch (RpcException e) {
             return refused(e, transaction);
@@ -306,11 +296,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     /** The connection broke or the time was over: perhaps before, perhaps after the daemon took it. */
     private boolean arrivedAllTheSame(PaymentTransaction transaction, WalletException cause) {
         try {
-            return switch (tracker.find(transaction.txid(), transaction.inputs())
-                    .status()) {
-                case CONFIRMED, IN_MEMPOOL -> true;
-                case CONFLICTED, UNKNOWN -> false;
-            };
+            return judge("", transaction).isSuccess();
         } catch (RpcException | WalletException e) {
             cause.addSuppressed(e);
             return false;

@@ -21,11 +21,6 @@ import java.util.List;
  * @param fee base units
  */
 record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<PaymentOutput> change, long fee) {
-    FundedPlan {
-        inputs = List.copyOf(inputs);
-        payments = List.copyOf(payments);
-        change = List.copyOf(change);
-    }
 
     /**
      * @param funded what the daemon made of the plan

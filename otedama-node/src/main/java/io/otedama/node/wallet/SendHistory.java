@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Address;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
-import io.otedama.error.AddressException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.internal.RecentMap;
@@ -46,12 +45,7 @@ final class SendHistory {
         return rpc.find(txid).map(known -> {
             String hex = known.path("hex").asText();
             JsonNode decoded = rpc.call("decoderawtransaction", hex); // ours does not know every kind there is
-            List<TxOutPoint> inputs = new ArrayList<>();
-            decoded.path("vin").forEach(one -> {
-                if (one.path("vout").isIntegralNumber()) {
-                    inputs.add(rpc.outPoint("decoderawtransaction", one));
-                }
-            });
+            List<TxOutPoint> inputs = rpc.outPoints("decoderawtransaction", decoded.path("vin"));
             List<PaymentOutput> outputs = new ArrayList<>();
             decoded.path("vout").forEach(one -> {
                 JsonNode script = one.path("scriptPubKey").path("hex");
@@ -133,14 +127,11 @@ final class SendHistory {
         }
         Draft draft = sends.computeIfAbsent(txid(one), txid -> new Draft(millis(one), height(one), new TreeMap<>()));
         long amount = Math.abs(rpc.units("listtransactions", one.path("amount")));
-        try {
-            byte[] script = Address.parse(one.path("address").asText(), network).script();
-            if (amount > 0) {
-                long place = one.path("vout").asLong(-1 - draft.outputs.size());
-                draft.outputs.put(place, new PaymentOutput(script, amount));
-            }
-        } catch (AddressException e) {
-            // into the extension block, or to a script that no address stands for: nobody's account
+        // what goes into the extension block, or to a script that no address stands for, is nobody's account
+        Optional<Address> payee = Address.tryParse(one.path("address").asText(), network);
+        if (payee.isPresent() && amount > 0) {
+            long place = one.path("vout").asLong(-1 - draft.outputs.size());
+            draft.outputs.put(place, new PaymentOutput(payee.get().script(), amount));
         }
     }
 

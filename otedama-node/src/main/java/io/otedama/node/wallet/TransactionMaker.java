@@ -2,7 +2,6 @@ package io.otedama.node.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.ChainRules;
-import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.PaymentTooDearException;
@@ -57,8 +56,9 @@ final class TransactionMaker {
         long rate = rate(plan.feeRate());
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             FundedPlan funded = choose(plan, rate);
-            if (take(funded.inputs())) {
-                return sign(funded, funded.inputs());
+            Optional<PreparedTransaction> signed = lockAndSign(funded, funded.inputs());
+            if (signed.isPresent()) {
+                return signed.get();
             }
         }
         throw new WalletException(
@@ -166,7 +166,10 @@ final class TransactionMaker {
                 List<TxOutPoint> inputs = new ArrayList<>(last.inputs());
                 inputs.addAll(added);
                 long paid = rest.isEmpty() ? dearest + left : dearest;
-                return lockAndSign(new FundedPlan(inputs, plan.outputs(), rest, paid), added);
+                return lockAndSign(new FundedPlan(inputs, plan.outputs(), rest, paid), added)
+                        .orElseThrow(() -> new WalletException(
+                                Reason.REFUSED,
+                                "somebody else has taken the coins meanwhile; nothing was sent, try again"));
             }
             more = more == null ? new CoinSelection(rpc.unspent()) : more;
             more.takeOne();
@@ -183,30 +186,17 @@ final class TransactionMaker {
 
     /**
      * @param added coins of it that are not locked yet
+     * @return empty when one of them is somebody else's by now: another program may use the same wallet
      */
-    private PreparedTransaction lockAndSign(FundedPlan funded, List<TxOutPoint> added) {
-        if (!take(added)) {
-            throw new WalletException(
-                    Reason.REFUSED, "somebody else has taken the coins meanwhile; nothing was sent, try again");
-        }
-        return sign(funded, added);
-    }
-
-    /** False when one of them is somebody else's by now: another program may use the same wallet. */
-    private boolean take(List<TxOutPoint> coins) {
+    private Optional<PreparedTransaction> lockAndSign(FundedPlan funded, List<TxOutPoint> added) {
+        boolean areLocked = false;
         try {
-            return locks.take(coins);
-        } catch (WalletException e) { // no answer: perhaps they are locked
-            release(coins, e);
-            throw e;
-        }
-    }
-
-    private PreparedTransaction sign(FundedPlan funded, List<TxOutPoint> taken) {
-        try {
-            return sign(funded);
+            areLocked = locks.take(added);
+            return areLocked ? Optional.of(sign(funded)) : Optional.empty();
         } catch (RuntimeException | Error e) {
-            release(taken, e);
+            if (areLocked || e instanceof WalletException) { // without an answer they may be
+                release(added, e);
+            }
             throw e;
         }
     }
@@ -232,7 +222,7 @@ final class TransactionMaker {
         if (!signed.inputs().equals(funded.inputs()) || !signed.outputs().equals(funded.allOutputs())) {
             throw rpc.nonsense(method, "another transaction than it was given");
         }
-        requireSameId(raw, signed.txid());
+        rpc.requireId(raw, signed.txid());
         requireRelay(signed, raw, funded.fee());
         return new PreparedTransaction(
                 signed.txid(),
@@ -242,13 +232,6 @@ final class TransactionMaker {
                 funded.change().stream().mapToLong(PaymentOutput::amount).sum(),
                 funded.fee(),
                 signed.weight());
-    }
-
-    private void requireSameId(byte[] raw, Hash256 txid) {
-        Hash256 theirs = rpc.decode(raw);
-        if (!theirs.equals(txid)) {
-            throw rpc.nonsense("decoderawtransaction", "the id " + theirs + " for what is " + txid);
-        }
     }
 
     /**

@@ -86,13 +86,15 @@ final class WalletRpc {
     }
 
     List<TxOutPoint> locked() {
-        List<TxOutPoint> locked = new ArrayList<>();
-        for (JsonNode one : call("listlockunspent")) {
-            if (one.path("vout").isIntegralNumber()) {
-                locked.add(outPoint("listlockunspent", one));
-            }
-        }
-        return locked;
+        return outPoints("listlockunspent", call("listlockunspent"));
+    }
+
+    /** Without coins of Litecoin's extension block. */
+    List<TxOutPoint> outPoints(String method, JsonNode list) {
+        return list.valueStream()
+                .filter(one -> one.path("vout").isIntegralNumber())
+                .map(one -> outPoint(method, one))
+                .toList();
     }
 
     JsonNode lockUnspent(boolean unlock, List<TxOutPoint> coins) {
@@ -118,7 +120,7 @@ final class WalletRpc {
 
     /** An output that nobody has spent yet, wherever it is; empty when it is spent or does not exist. */
     Optional<JsonNode> unspentOutput(Hash256 txid, int index) {
-        JsonNode found = call("gettxout", txid.toString(), index, true);
+        JsonNode found = call("gettxout", txid.toString(), Integer.toUnsignedLong(index), true);
         return found.isNull() ? Optional.empty() : Optional.of(found);
     }
 
@@ -152,22 +154,24 @@ final class WalletRpc {
         }
     }
 
-    /** The id that the daemon gives these bytes. */
-    Hash256 decode(byte[] raw) {
-        return hash(
-                "decoderawtransaction",
-                call("decoderawtransaction", Hex.encode(raw)).path("txid"));
+    /** Makes sure that the daemon gives these bytes the same id. */
+    void requireId(byte[] raw, Hash256 txid) {
+        JsonNode decoded = call("decoderawtransaction", Hex.encode(raw));
+        requireId("decoderawtransaction", decoded.path("txid"), txid);
     }
 
-    Hash256 send(byte[] raw) {
+    private void requireId(String method, JsonNode answer, Hash256 txid) {
+        Hash256 theirs = hash(method, answer);
+        if (!theirs.equals(txid)) {
+            throw nonsense(method, "the id " + theirs + " for what is " + txid);
+        }
+    }
+
+    void send(byte[] raw, Hash256 txid) {
         String hex = Hex.encode(raw);
-        JsonNode answer = abilities.judges()
-                ? call("sendrawtransaction", hex)
-                : call(
-                        "sendrawtransaction",
-                        hex,
-                        true); // its own limit of fees would show only now, and the plan has one
-        return hash("sendrawtransaction", answer);
+        // an older daemon's own limit of fees would show only now, and the plan has one
+        JsonNode answer = abilities.judges() ? call("sendrawtransaction", hex) : call("sendrawtransaction", hex, true);
+        requireId("sendrawtransaction", answer, txid);
     }
 
     /** What {@code gettransaction} says; empty when the wallet has never heard of it. */
@@ -209,8 +213,7 @@ final class WalletRpc {
 
     /** True when a transaction, waiting or in the chain, has spent the coin, or the coin does not exist. */
     boolean isSpent(TxOutPoint coin) {
-        return call("gettxout", coin.txid().toString(), Integer.toUnsignedLong(coin.index()), true)
-                .isNull();
+        return unspentOutput(coin.txid(), coin.index()).isEmpty();
     }
 
     /** Whether it has heard of a block, in its chain or not. */
