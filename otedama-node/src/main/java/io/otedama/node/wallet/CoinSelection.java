@@ -3,6 +3,7 @@ package io.otedama.node.wallet;
 import io.otedama.error.PaymentRefusedException;
 import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
+import io.otedama.node.wallet.WalletRpc.UnspentCoin;
 import io.otedama.spi.TxOutPoint;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -16,6 +16,7 @@ import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
+import io.otedama.node.wallet.WalletRpc.UnspentCoin;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.BroadcastResult.Outcome;
 import io.otedama.spi.ComponentHealth;
@@ -75,7 +76,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         this.network = network;
         this.rpc = new WalletRpc(client, network.rules());
         this.locks = new CoinLocks(rpc, new LockNotes(lockNotes));
-        this.maker = new TransactionMaker(rpc, locks, new KeyUnlock(rpc, passphrase));
+        this.maker = new TransactionMaker(rpc, locks, passphrase);
         this.history = new SendHistory(rpc, network);
         this.lag = new WalletLag(rpc);
         this.tracker = new TransactionTracker(rpc, lag);

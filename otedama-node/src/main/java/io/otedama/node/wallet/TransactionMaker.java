@@ -16,10 +16,15 @@ import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TxOutPoint;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Plan to signed transaction. The daemon reckons fee and change for coins that we chose; everything it answers is compared
@@ -43,13 +48,14 @@ final class TransactionMaker {
 
     private final WalletRpc rpc;
     private final CoinLocks locks;
-    private final KeyUnlock keys;
+    private final @Nullable Supplier<char[]> passphrase;
+    private final KeyUnlock keys = new KeyUnlock();
     private final FeeRules fees = new FeeRules();
 
-    TransactionMaker(WalletRpc rpc, CoinLocks locks, KeyUnlock keys) {
+    TransactionMaker(WalletRpc rpc, CoinLocks locks, @Nullable Supplier<char[]> passphrase) {
         this.rpc = rpc;
         this.locks = locks;
-        this.keys = keys;
+        this.passphrase = passphrase;
     }
 
     PreparedTransaction make(TransactionPlan plan) {
@@ -335,6 +341,58 @@ final class TransactionMaker {
         private long told(String method, String field, long otherwise) {
             JsonNode rate = rpc.call(method).path(field);
             return rate.isNumber() ? rpc.units(method, rate) : otherwise;
+        }
+    }
+
+    /**
+     * Lets the wallet use its keys for one call. An encrypted wallet is unlocked just before, for at most ten seconds, and
+     * locked straight after, whatever happened; one that its owner had unlocked is locked then, too.
+     */
+    private final class KeyUnlock {
+        /** Should we die in between, the wallet locks itself. */
+        static final int SECONDS = 10;
+
+        private static final Logger LOG = LoggerFactory.getLogger(CoreWallet.class);
+
+        <T> T whileUnlocked(Supplier<T> call) {
+            if (!unlock()) {
+                return call.get();
+            }
+            try {
+                return call.get();
+            } finally {
+                lock();
+            }
+        }
+
+        /** False when there is nothing to unlock. */
+        private boolean unlock() {
+            if (passphrase == null) {
+                return false;
+            }
+            char[] secret = passphrase.get();
+            try {
+                rpc.call("walletpassphrase", new String(secret), SECONDS);
+                return true;
+            } catch (RpcException e) {
+                if (e.code() == WalletErrors.WRONG_ENCRYPTION_STATE) {
+                    return false; // not encrypted
+                }
+                throw e;
+            } catch (WalletException e) {
+                lock(); // no answer: perhaps it is open
+                throw e;
+            } finally {
+                Arrays.fill(secret, '\0');
+            }
+        }
+
+        private void lock() {
+            try {
+                rpc.call("walletlock");
+            } catch (RpcException | WalletException e) {
+                LOG.warn("the wallet could not be locked, it locks itself within {} s: {}", SECONDS, e.getMessage());
+            }
         }
     }
 }
