@@ -58,6 +58,6 @@ public final class PplnsScheme implements PayoutScheme {
         boolean keeps =
                 !parameters.blockChoice(UNDERFULL, "keep", "scale", NAMED).equals("scale");
         parameters.finish();
-        return new WindowBook(SlidingWindow.byScore(context, factor), keeps, DirectPayment.NONE);
+        return new WorkWindow(context, factor, new ScoreTable(), keeps, DirectPayment.NONE);
     }
 }

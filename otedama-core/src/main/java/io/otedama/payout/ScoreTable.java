@@ -26,8 +26,6 @@ final class ScoreTable {
     private int results;
     private int found;
 
-    ScoreTable() {}
-
     /** Computes the score that {@link #hi()} and {@link #lo()} then give. */
     void look(CreditedShare share) {
         long mixed = (share.workLo() * 0x9E3779B97F4A7C15L + share.workHi()) * 0xBF58476D1CE4E5B9L + share.bits();

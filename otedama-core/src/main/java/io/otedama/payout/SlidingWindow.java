@@ -1,13 +1,19 @@
 package io.otedama.payout;
 
+import io.otedama.chain.Work;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import io.otedama.ledger.WorkSums;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Object2IntHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +68,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
      * shares that had left come back. Of the oldest share only the part that fits counts.
      */
     public static SlidingWindow byWork(SchemeContext context, BigDecimal blocks) {
-        return new WorkWindow(context, blocks, null);
+        return new WorkWindow(context, blocks, null, false, DirectPayment.NONE);
     }
 
     /**
@@ -70,7 +76,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
      * block weighs 2<sup>96</sup>. Of the oldest share only the part that fits counts.
      */
     public static SlidingWindow byScore(SchemeContext context, BigDecimal blocks) {
-        return new WorkWindow(context, blocks, new ScoreTable());
+        return new WorkWindow(context, blocks, new ScoreTable(), false, DirectPayment.NONE);
     }
 
     /**
@@ -103,7 +109,7 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
 
     /** Those who are inside share all of the block; the finder has it when nobody is. */
     @Override
-    public final BlockWeights weigh(int finder) {
+    public BlockWeights weigh(int finder) {
         return sums.isEmpty() ? BlockWeights.single(finder) : weights(BigInteger.ZERO);
     }
 
@@ -240,6 +246,90 @@ public abstract sealed class SlidingWindow implements PayoutBook permits WorkWin
         @Override
         public int compareTo(Worker other) {
             return ORDER.compare(this, other);
+        }
+    }
+
+    /**
+     * A window's sums by worker. The numbers are places in memory, and differ after a restart: they are never written, and order nothing.
+     * Allocates nothing for a worker that it knows. It forgets those without a share inside when they are many. One thread.
+     */
+    private static final class WorkerSums {
+        private static final int NEW = -1;
+
+        /** Workers that it may know in any case. */
+        private static final int LEAST_ROOM = 1_024;
+
+        /** Room for each worker that is inside: one that only pauses keeps its place. */
+        private static final int ROOM_FACTOR = 4;
+
+        private final WorkSums sums = new WorkSums();
+        private final Int2ObjectHashMap<Object2IntHashMap<String>> numbersByAccount = new Int2ObjectHashMap<>();
+        private final List<Worker> workers = new ArrayList<>();
+
+        private int room = LEAST_ROOM;
+
+        void add(int account, String name, long hi, long lo) {
+            sums.add(number(account, name), hi, lo);
+            if (workers.size() > room) {
+                forgetThoseOutside();
+            }
+        }
+
+        void subtract(int account, String name, long hi, long lo) {
+            sums.subtract(number(account, name), hi, lo);
+        }
+
+        void clear() {
+            sums.clear();
+        }
+
+        private void forgetThoseOutside() {
+            SortedMap<Worker, BigInteger> inside = weights();
+            sums.clear();
+            numbersByAccount.clear();
+            workers.clear();
+            room = Math.max(LEAST_ROOM, ROOM_FACTOR * inside.size());
+            inside.forEach((worker, sum) -> {
+                Work work = Work.of(sum);
+                add(worker.account(), worker.name(), work.hi(), work.lo());
+            });
+        }
+
+        private int number(int account, String name) {
+            Object2IntHashMap<String> numbers =
+                    numbersByAccount.computeIfAbsent(account, a -> new Object2IntHashMap<>(NEW));
+            int number = numbers.getValue(name);
+            if (number == NEW) {
+                number = workers.size();
+                numbers.put(name, number);
+                workers.add(new Worker(account, name));
+            }
+            return number;
+        }
+
+        /** Of those that are inside. */
+        SortedMap<Worker, BigInteger> weights() {
+            SortedMap<Worker, BigInteger> weights = new TreeMap<>();
+            for (int i = 0; i < workers.size(); i++) {
+                BigInteger weight = sums.get(i);
+                if (weight.signum() > 0) {
+                    weights.put(workers.get(i), weight);
+                }
+            }
+            return weights;
+        }
+
+        void write(StateWriter out) {
+            out.putAll(
+                    weights(),
+                    (worker, sum) ->
+                            out.putInt(worker.account()).putText(worker.name()).putWork(Work.of(sum)));
+        }
+
+        void read(StateReader in) {
+            for (int i = in.getInt(); i > 0; i--) {
+                add(in.getInt(), in.getText(), in.getLong(), in.getLong());
+            }
         }
     }
 }

@@ -30,7 +30,6 @@ public final class TidesScheme implements PayoutScheme {
         BigDecimal factor = parameters.decimal("window", "8", "0.01", "1000");
         boolean direct = parameters.blockChoice("direct", "yes", "no").equals("yes");
         parameters.finish();
-        return new WindowBook(
-                SlidingWindow.byWork(context, factor), false, direct ? DirectPayment.BY_WEIGHT : DirectPayment.NONE);
+        return new WorkWindow(context, factor, null, false, direct ? DirectPayment.BY_WEIGHT : DirectPayment.NONE);
     }
 }

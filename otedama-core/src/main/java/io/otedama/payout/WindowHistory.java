@@ -5,7 +5,7 @@ import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
-import java.util.Iterator;
+import java.util.Collections;
 
 /**
  * Where in the journal a window of any size begins: every so many shares, the sequence and all work before it. Lets a window
@@ -38,7 +38,7 @@ final class WindowHistory {
 
     private final ArrayDeque<Mark> marks = new ArrayDeque<>();
     private final ArrayDeque<Work> limits = new ArrayDeque<>();
-    private BigInteger greatestLimit = BigInteger.ZERO;
+
     private long step = STEP;
     private long untilNextMark;
     private long totalHi;
@@ -47,20 +47,12 @@ final class WindowHistory {
     /** Work before the share that {@link #isInside} will be asked about next. */
     private BigInteger walked = BigInteger.ZERO;
 
-    WindowHistory() {}
-
     /** The window has this limit from now on. */
     void onLimit(Work limit) {
         limits.add(limit);
         if (limits.size() > LIMITS) {
             limits.remove();
         }
-        findGreatest();
-    }
-
-    private void findGreatest() {
-        greatestLimit =
-                limits.stream().map(Work::toBigInteger).reduce(BigInteger::max).orElse(BigInteger.ZERO);
     }
 
     void onShare(long sequence, long workHi, long workLo) {
@@ -105,16 +97,13 @@ final class WindowHistory {
         if (limits.isEmpty()) {
             return;
         }
-        BigInteger begin = total().subtract(greatestLimit.multiply(BigInteger.valueOf(GROWTH)));
-        Iterator<Mark> others = marks.iterator();
-        others.next();
-        int drop = 0;
-        while (others.hasNext() && others.next().workBefore.compareTo(begin) <= 0) {
-            drop++;
+        BigInteger greatest = Collections.max(limits).toBigInteger();
+        BigInteger begin = total().subtract(greatest.multiply(BigInteger.valueOf(GROWTH)));
+        Mark first = marks.removeFirst();
+        while (!marks.isEmpty() && marks.getFirst().workBefore.compareTo(begin) <= 0) {
+            first = marks.removeFirst();
         }
-        for (int i = 0; i < drop; i++) {
-            marks.removeFirst();
-        }
+        marks.addFirst(first);
     }
 
     private void thin() {
@@ -164,7 +153,6 @@ final class WindowHistory {
         for (int i = in.getInt(); i > 0; i--) {
             marks.add(new Mark(in.getLong(), in.getBigInteger()));
         }
-        findGreatest();
     }
 
     private record Mark(long sequence, BigInteger workBefore) {}

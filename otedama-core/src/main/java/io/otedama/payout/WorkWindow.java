@@ -18,18 +18,30 @@ final class WorkWindow extends SlidingWindow {
     /** Remembers what was before the window, so that the limit can grow; null for scores, whose limit is fixed. */
     private final @Nullable WindowHistory history;
 
+    private final boolean keepsUnfilled;
+    private final DirectPayment direct;
     private int bits;
 
     // no limit until the first job says how much work a block is
     private long limitHi = -1;
     private long limitLo = -1;
 
-    WorkWindow(SchemeContext context, BigDecimal blocks, @Nullable ScoreTable scores) {
+    /**
+     * @param keepsUnfilled whether the reserve has the part of a block for which there are no shares yet
+     */
+    WorkWindow(
+            SchemeContext context,
+            BigDecimal blocks,
+            @Nullable ScoreTable scores,
+            boolean keepsUnfilled,
+            DirectPayment direct) {
         super(context, scores);
         if (blocks.signum() <= 0) {
             throw new IllegalArgumentException("a window is longer than 0 blocks, found " + blocks);
         }
         this.blocks = blocks;
+        this.keepsUnfilled = keepsUnfilled;
+        this.direct = direct;
         this.history = scores == null ? new WindowHistory() : null;
         if (scores != null) {
             setLimit(BigInteger.ONE.shiftLeft(ScoreTable.SCALE_BITS));
@@ -106,6 +118,16 @@ final class WorkWindow extends SlidingWindow {
         }
         moveTail(oldest);
         shrink();
+    }
+
+    @Override
+    public BlockWeights weigh(int finder) {
+        return keepsUnfilled ? weights() : super.weigh(finder);
+    }
+
+    @Override
+    public DirectPayment direct() {
+        return direct;
     }
 
     @Override
