@@ -2,9 +2,9 @@ package io.otedama.payout;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.Providers;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,61 +62,54 @@ public record PayoutTerms(
     public static PayoutTerms parse(String text) {
         int colon = text.indexOf(':');
         String scheme = colon < 0 ? text : text.substring(0, colon);
-        List<ConfigProblem> problems = new ArrayList<>();
+        ConfigChecks checks = new ConfigChecks("payout." + scheme);
         TreeMap<String, String> given = new TreeMap<>();
         for (String pair : colon < 0 ? new String[0] : text.substring(colon + 1).split(",", -1)) {
             int equals = pair.indexOf('=');
             if (equals <= 0) {
-                problems.add(
-                        new ConfigProblem("payout." + scheme, "\"" + pair + "\" is no key=value", "Write key=value"));
+                checks.add("", "\"" + pair + "\" is no key=value", "Write key=value");
             } else if (given.put(pair.substring(0, equals), pair.substring(equals + 1)) != null) {
-                problems.add(new ConfigProblem(
-                        "payout." + scheme + "." + pair.substring(0, equals), "is given twice", "Give it once"));
+                checks.add("." + pair.substring(0, equals), "is given twice", "Give it once");
             }
         }
-        int fee = basisPoints(scheme, FEE, given, problems);
-        int donation = basisPoints(scheme, DONATION, given, problems);
+        int fee = basisPoints(FEE, given, checks);
+        int donation = basisPoints(DONATION, given, checks);
         String to = given.containsKey(DONATION_TO) ? given.remove(DONATION_TO) : "";
         PayoutTerms terms = new PayoutTerms(scheme, given, fee, donation, to);
-        problems.addAll(terms.problems());
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        checks.addAll(terms.problems()).throwIfAny();
         return terms;
     }
 
-    private static int basisPoints(String scheme, String key, Map<String, String> given, List<ConfigProblem> problems) {
+    private static int basisPoints(String key, Map<String, String> given, ConfigChecks checks) {
         String text = given.containsKey(key) ? given.remove(key) : "0";
         if (text.matches("[0-9]{1,5}") && Integer.parseInt(text) <= ALL_BASIS_POINTS) {
             return Integer.parseInt(text);
         }
-        problems.add(new ConfigProblem(
-                "payout." + scheme + "." + key, "is \"" + text + "\"", "Give basis points, 0 to 10000; 100 are 1 %"));
+        checks.add("." + key, "is \"" + text + "\"", "Give basis points, 0 to 10000; 100 are 1 %");
         return 0;
     }
 
     /** Everything that is wrong with these terms. */
     public List<ConfigProblem> problems() {
-        List<ConfigProblem> problems = new ArrayList<>();
-        if (feeBasisPoints < 0 || donationBasisPoints < 0 || feeBasisPoints + donationBasisPoints > ALL_BASIS_POINTS) {
-            problems.add(new ConfigProblem(
-                    "payout." + scheme + ".fee",
-                    "fee and donation take " + (feeBasisPoints + donationBasisPoints) + " basis points",
-                    "Leave something to the miners: both together take at most " + ALL_BASIS_POINTS));
-        }
+        ConfigChecks checks = new ConfigChecks("payout." + scheme + ".");
+        int taken = feeBasisPoints + donationBasisPoints;
+        checks.require(
+                feeBasisPoints >= 0 && donationBasisPoints >= 0 && taken <= ALL_BASIS_POINTS,
+                FEE,
+                "fee and donation take " + taken + " basis points",
+                "Leave something to the miners: both together take at most " + ALL_BASIS_POINTS);
         if (donationBasisPoints > 0 && donationAccount.isEmpty()) {
-            problems.add(new ConfigProblem(donationKey(), "is missing", "Say which address the donation goes to"));
+            checks.add(DONATION_TO, "is missing", "Say which address the donation goes to");
         }
         try {
             var unused = book();
         } catch (ConfigurationException e) {
-            problems.addAll(e.problems());
+            checks.addAll(e.problems());
         } catch (RuntimeException | LinkageError e) {
-            problems.addAll(Providers.broken(
-                            "payout", Providers.describe(PayoutSchemes.byName(scheme)) + " cannot be opened", e)
-                    .problems());
+            String what = Providers.describe(PayoutSchemes.byName(scheme)) + " cannot be opened";
+            checks.addAll(Providers.broken("payout", what, e).problems());
         }
-        return problems;
+        return checks.problems();
     }
 
     /** By which problems name {@link #donationAccount}. */
@@ -177,12 +170,17 @@ public record PayoutTerms(
      * @throws ConfigurationException when the scheme is not there, or does not take its parameters
      */
     public PayoutTerms withDefaults() {
+        return with(meaning());
+    }
+
+    /** With these parameters, beside or in place of its own. */
+    PayoutTerms with(Map<String, String> changed) {
         Map<String, String> all = new TreeMap<>(parameters);
-        all.putAll(parametersOf(meaning()));
+        all.putAll(changed);
         return new PayoutTerms(scheme, all, feeBasisPoints, donationBasisPoints, donationAccount);
     }
 
-    private String meaning() {
+    private Map<String, String> meaning() {
         SchemeParameters read = new SchemeParameters(scheme, parameters);
         var unused = PayoutSchemes.byName(scheme).open(read, new NoContext());
         return read.meaning();

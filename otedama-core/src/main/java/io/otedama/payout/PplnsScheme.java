@@ -2,7 +2,7 @@ package io.otedama.payout;
 
 import io.otedama.payout.PayoutBook.DirectPayment;
 import java.math.BigDecimal;
-import java.util.TreeMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,17 +27,9 @@ public final class PplnsScheme implements PayoutScheme {
 
     /** For a coin of which only those get a part that have named an address: terms of this scheme keep the right part of a block. */
     public static PayoutTerms amongNamed(PayoutTerms terms) {
-        if (!terms.scheme().equals(NAME) || "scale".equals(terms.parameters().get(UNDERFULL))) {
-            return terms;
-        }
-        TreeMap<String, String> parameters = new TreeMap<>(terms.parameters());
-        parameters.put(UNDERFULL, NAMED);
-        return new PayoutTerms(
-                terms.scheme(),
-                parameters,
-                terms.feeBasisPoints(),
-                terms.donationBasisPoints(),
-                terms.donationAccount());
+        boolean keeps = terms.scheme().equals(NAME)
+                && !"scale".equals(terms.parameters().get(UNDERFULL));
+        return keeps ? terms.with(Map.of(UNDERFULL, NAMED)) : terms;
     }
 
     /** Whether they are such terms: the part that is kept must not grow when those without an address are left out. */

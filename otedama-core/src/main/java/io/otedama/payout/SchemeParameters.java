@@ -1,7 +1,7 @@
 package io.otedama.payout;
 
-import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ConfigChecks;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,19 +18,18 @@ public final class SchemeParameters {
     /** The journal keeps no other characters. */
     private static final int MAX_ASCII = 127;
 
-    private final String scheme;
     private final TreeMap<String, String> given;
     private final TreeMap<String, String> unread;
     private final TreeMap<String, String> meant = new TreeMap<>();
     private final List<String> known = new ArrayList<>();
-    private final List<ConfigProblem> problems = new ArrayList<>();
+    private final ConfigChecks checks;
 
     /**
      * @param scheme name of the scheme, for messages
      * @param given values by key
      */
     public SchemeParameters(String scheme, Map<String, String> given) {
-        this.scheme = scheme;
+        this.checks = new ConfigChecks("payout." + scheme + ".");
         this.given = new TreeMap<>(given);
         this.unread = new TreeMap<>(given);
     }
@@ -92,8 +91,7 @@ public final class SchemeParameters {
     }
 
     private void problem(String key, String text, String expected) {
-        problems.add(new ConfigProblem(
-                "payout." + scheme + "." + key, "is \"" + text + "\"", "Give " + expected + ", or leave it out"));
+        checks.add(key, "is \"" + text + "\"", "Give " + expected + ", or leave it out");
     }
 
     /**
@@ -104,28 +102,22 @@ public final class SchemeParameters {
     public void finish() {
         for (String key : unread.keySet()) {
             String choices = String.join(", ", known) + (known.isEmpty() ? "" : ", ");
-            problems.add(new ConfigProblem(
-                    "payout." + scheme + "." + key,
+            checks.add(
+                    key,
                     "is no parameter of this scheme",
-                    "Leave it out: it takes " + choices + PayoutTerms.OF_EVERY_SCHEME));
+                    "Leave it out: it takes " + choices + PayoutTerms.OF_EVERY_SCHEME);
         }
-        if (!problems.isEmpty()) {
-            throw new ConfigurationException(problems);
-        }
+        checks.throwIfAny();
     }
 
     /** How shares count: every parameter that says so, those that were left out with their defaults. Equal when it means the same. */
-    String meaning() {
-        return text(meant);
+    Map<String, String> meaning() {
+        return meant;
     }
 
     /** {@code key=value,key=value} in the order of the keys: what the journal remembers. */
     public String canonicalText() {
-        return text(given);
-    }
-
-    private static String text(Map<String, String> values) {
-        return values.entrySet().stream()
+        return given.entrySet().stream()
                 .map(e -> e.getKey() + "=" + e.getValue())
                 .collect(Collectors.joining(","));
     }
