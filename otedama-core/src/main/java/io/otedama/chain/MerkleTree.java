@@ -55,11 +55,8 @@ public final class MerkleTree {
     }
 
     private static Hash256 pair(Hash256 left, Hash256 right, Sha256d sha) {
-        byte[] both = new byte[2 * Hash256.BYTES];
-        left.writeTo(both, 0);
-        right.writeTo(both, Hash256.BYTES);
-        byte[] parent = new byte[Hash256.BYTES];
-        sha.hash(both, 0, both.length, parent, 0);
-        return Hash256.ofInternal(parent);
+        sha.update(left.shared(), 0, Hash256.BYTES);
+        sha.update(right.shared(), 0, Hash256.BYTES);
+        return sha.finish();
     }
 }

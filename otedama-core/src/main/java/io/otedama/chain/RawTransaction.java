@@ -140,18 +140,12 @@ public final class RawTransaction {
         sha.update(bytes, start, VERSION_BYTES);
         sha.update(bytes, bodyAt, bodyEnd - bodyAt);
         sha.update(bytes, end - LOCK_TIME_BYTES, LOCK_TIME_BYTES);
-        return finish(sha);
+        return sha.finish();
     }
 
     private Hash256 wtxid(Sha256d sha) {
         sha.update(bytes, start, length());
-        return finish(sha);
-    }
-
-    private static Hash256 finish(Sha256d sha) {
-        byte[] hash = new byte[Sha256d.HASH_BYTES];
-        sha.finish(hash, 0);
-        return Hash256.ofInternal(hash);
+        return sha.finish();
     }
 
     private long weight() {

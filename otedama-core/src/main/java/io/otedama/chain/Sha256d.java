@@ -1,7 +1,6 @@
 package io.otedama.chain;
 
 import io.otedama.internal.Sha256;
-import java.security.DigestException;
 import java.security.MessageDigest;
 
 /**
@@ -34,13 +33,16 @@ public final class Sha256d {
             digest.reset();
             throw new IllegalArgumentException("no room for 32 bytes at " + outOffset);
         }
-        try {
-            digest.digest(out, outOffset, HASH_BYTES);
-            digest.update(out, outOffset, HASH_BYTES);
-            digest.digest(out, outOffset, HASH_BYTES);
-        } catch (DigestException e) {
-            throw new IllegalStateException("32 bytes hold a SHA-256", e);
-        }
+        Sha256.finish(digest, out, outOffset);
+        digest.update(out, outOffset, HASH_BYTES);
+        Sha256.finish(digest, out, outOffset);
+    }
+
+    /** As {@link #finish(byte[], int)}; allocates its result. */
+    Hash256 finish() {
+        byte[] hash = new byte[HASH_BYTES];
+        finish(hash, 0);
+        return Hash256.ofInternal(hash);
     }
 
     /** Hashes one range in one call; {@code out} may be {@code bytes}. */

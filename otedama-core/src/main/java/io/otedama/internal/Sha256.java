@@ -1,5 +1,6 @@
 package io.otedama.internal;
 
+import java.security.DigestException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -38,6 +39,15 @@ public final class Sha256 {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+
+    /** Ends the message of a {@link #digest} without allocating; {@code out} has room for its hash. */
+    public static void finish(MessageDigest digest, byte[] out, int offset) {
+        try {
+            digest.digest(out, offset, HASH_BYTES);
+        } catch (DigestException e) {
+            throw new IllegalStateException("32 bytes hold a SHA-256", e);
         }
     }
 }

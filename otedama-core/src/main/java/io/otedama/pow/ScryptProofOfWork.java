@@ -4,7 +4,6 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Sha256;
 import java.lang.reflect.Constructor;
-import java.security.DigestException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
@@ -95,6 +94,8 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
 
         @Override
         public void hash(byte[] header, int headerOffset, byte[] out, int outOffset) {
+            // before anything is hashed: a digest that was left half-way would spoil the next hash
+            PowHasher.requireRanges(header, headerOffset, out, outOffset);
             frames[0].expand(header, headerOffset, singleWords, 0, 1);
             single.mix(singleWords);
             frames[0].reduce(singleWords, 0, 1, out, outOffset);
@@ -122,6 +123,7 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
         private void mixTogether(byte[][] headers, byte[][] out, int from, int count) {
             int lanes = frames.length;
             for (int i = 0; i < count; i++) {
+                PowHasher.requireRanges(headers[from + i], 0, out[from + i], 0);
                 frames[i].expand(headers[from + i], 0, words, i, lanes);
             }
             mixer.mix(words);
@@ -163,7 +165,7 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
 
         /** Writes what is to be mixed to one lane of {@code words}. */
         void expand(byte[] header, int headerOffset, int[] words, int lane, int lanes) {
-            requireRange("header", header, headerOffset, BlockHeader.BYTES);
+
             prepareKey(header, headerOffset);
             System.arraycopy(header, headerOffset, inner, PAD_BYTES, BlockHeader.BYTES);
             for (int block = 0; block < MIXED_BYTES / HASH_BYTES; block++) {
@@ -177,18 +179,11 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
 
         /** Makes the hash of the header that was expanded last from what its lane has become. */
         void reduce(int[] words, int lane, int lanes, byte[] out, int outOffset) {
-            requireRange("result", out, outOffset, HASH_BYTES);
+
             for (int i = 0; i < ScryptMixer.BLOCK_WORDS; i++) {
                 LittleEndian.INTS.set(last, PAD_BYTES + 4 * i, words[i * lanes + lane]);
             }
             hmac(last, out, outOffset);
-        }
-
-        /** Before anything is hashed, because a digest that was left half-way would spoil the next hash. */
-        private static void requireRange(String what, byte[] bytes, int offset, int length) {
-            if (offset < 0 || bytes.length - offset < length) {
-                throw new IllegalArgumentException("no " + length + " bytes for the " + what + " at " + offset);
-            }
         }
 
         private void prepareKey(byte[] header, int headerOffset) {
@@ -209,11 +204,7 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
 
         private void sha256(byte[] in, int offset, int length, byte[] out, int outOffset) {
             sha.update(in, offset, length);
-            try {
-                sha.digest(out, outOffset, HASH_BYTES);
-            } catch (DigestException e) {
-                throw new IllegalStateException("32 bytes hold a SHA-256", e);
-            }
+            Sha256.finish(sha, out, outOffset);
         }
     }
 }

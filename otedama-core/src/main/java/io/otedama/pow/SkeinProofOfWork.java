@@ -2,7 +2,6 @@ package io.otedama.pow;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.internal.Sha256;
-import java.security.DigestException;
 import java.security.MessageDigest;
 
 /** SHA-256 of Skein-512 (version 1.3, 512 bits) of the header; one of DigiByte's. */
@@ -24,11 +23,7 @@ public final class SkeinProofOfWork extends BuiltInProofOfWork {
             PowHasher.requireRanges(header, headerOffset, out, outOffset);
             skein.hash(header, headerOffset, BlockHeader.BYTES, middle);
             sha.update(middle);
-            try {
-                sha.digest(out, outOffset, Sha256.HASH_BYTES);
-            } catch (DigestException e) {
-                throw new IllegalArgumentException(e);
-            }
+            Sha256.finish(sha, out, outOffset);
         };
     }
 }
