@@ -1,5 +1,6 @@
 package io.otedama.chain;
 
+import io.otedama.internal.LittleEndian;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
@@ -26,9 +27,7 @@ public final class CompactSize {
             return;
         }
         out.write(size == 3 ? 0xfd : size == 5 ? 0xfe : 0xff);
-        for (int i = 0; i < size - 1; i++) {
-            out.write((int) (value >>> (8 * i)) & 0xff);
-        }
+        LittleEndian.write(out, value, size - 1);
     }
 
     /**

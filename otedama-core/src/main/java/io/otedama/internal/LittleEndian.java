@@ -1,5 +1,6 @@
 package io.otedama.internal;
 
+import java.io.ByteArrayOutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -17,5 +18,12 @@ public final class LittleEndian {
 
     public static ByteBuffer bytes(int capacity) {
         return ByteBuffer.allocate(capacity).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Appends so many of the lowest bytes of a number. */
+    public static void write(ByteArrayOutputStream out, long value, int count) {
+        for (int i = 0; i < count; i++) {
+            out.write((int) (value >>> (Byte.SIZE * i)));
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.job;
 
 import io.otedama.chain.CompactSize;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.LittleEndian;
 import io.otedama.spi.CoinbaseSplitSource.Output;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -40,15 +41,12 @@ final class CoinbaseBytes extends ByteArrayOutputStream {
     }
 
     void writeInt(int value) {
-        for (int i = 0; i < Integer.BYTES; i++) {
-            write(value >>> (8 * i));
-        }
+        LittleEndian.write(this, value, Integer.BYTES);
     }
 
     /** Value in base units, length of the script, script. */
     void writeOutput(long value, byte[] script) {
-        writeInt((int) value);
-        writeInt((int) (value >>> 32));
+        LittleEndian.write(this, value, Long.BYTES);
         CompactSize.write(this, script.length);
         writeBytes(script);
     }

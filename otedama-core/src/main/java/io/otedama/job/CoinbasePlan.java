@@ -7,6 +7,7 @@ import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.JobVariant;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -19,7 +20,7 @@ import java.util.List;
  * </pre>
  */
 final class CoinbasePlan {
-    private static final byte[] COMMITMENT = {0x6a, 0x24, (byte) 0xaa, 0x21, (byte) 0xa9, (byte) 0xed};
+    ;
 
     private final ClientClass clientClass;
     private final CoinbaseFrame frame;
@@ -59,9 +60,7 @@ final class CoinbasePlan {
         if (output.value() <= 0) {
             throw new IllegalArgumentException("split " + splitId + " pays " + output.value());
         }
-        byte[] script = output.script();
-        if (script.length >= COMMITMENT.length
-                && Arrays.equals(script, 0, COMMITMENT.length, COMMITMENT, 0, COMMITMENT.length)) {
+        if (WitnessCommitment.beginsAt(output.script(), 0)) {
             throw new IllegalArgumentException("split " + splitId + " has an output that reads as witness commitment");
         }
     }
@@ -87,21 +86,18 @@ final class CoinbasePlan {
      * @param owner account, empty for the pool
      */
     JobVariant payRestTo(String owner, byte[] script) {
-        boolean restIsPaid = rest > 0 || outputs.isEmpty();
+
+        List<Output> all = new ArrayList<>();
+        if (rest > 0 || outputs.isEmpty()) {
+            all.add(new Output(script, rest));
+        }
+        all.addAll(outputs);
+        all.addAll(frame.demanded());
         CoinbaseBytes out = new CoinbaseBytes(256);
         out.writeBytes(frame.scriptTail());
         out.writeInt(CoinbaseFrame.SEQUENCE);
-        CompactSize.write(
-                out, outputs.size() + (restIsPaid ? 1L : 0L) + frame.demanded().size());
-        if (restIsPaid) {
-            out.writeOutput(rest, script);
-        }
-        for (Output output : outputs) {
-            out.writeOutput(output.value(), output.script());
-        }
-        for (Output output : frame.demanded()) {
-            out.writeOutput(output.value(), output.script());
-        }
+        CompactSize.write(out, all.size());
+        all.forEach(output -> out.writeOutput(output.value(), output.script()));
         out.writeBytes(frame.end());
         JobVariant variant = new JobVariant(clientClass, owner, splitId, frame.prefix(), out.toByteArray());
         CoinbaseAudit.assertSum(

@@ -3,6 +3,7 @@ package io.otedama.job;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
+import io.otedama.job.OwnerCache.OwnerVariants;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;

@@ -1,9 +1,14 @@
 package io.otedama.job;
 
+import io.otedama.spi.JobVariant;
+import io.otedama.spi.Owner;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * Bounds how many coinbases of single owners are kept, in all jobs together. When a job is added and more than half of the
@@ -26,13 +31,13 @@ final class OwnerCache {
         while (!jobs.isEmpty() && (kept.get() > maxKept / 2 || jobs.size() >= JobTable.MAX_JOBS)) {
             kept.addAndGet(-jobs.removeFirst().forget());
         }
-        OwnerVariants newest = new OwnerVariants(plans, this);
+        OwnerVariants newest = new OwnerVariants(plans);
         jobs.addLast(newest);
         return newest;
     }
 
     /** Any thread: true when there is room for one more, which is taken then. */
-    boolean tryKeep() {
+    private boolean tryKeep() {
         if (kept.incrementAndGet() <= maxKept) {
             return true;
         }
@@ -42,5 +47,57 @@ final class OwnerCache {
 
     int kept() {
         return kept.get();
+    }
+
+    /**
+     * The coinbases of one job that pay single owners, each made when first asked for. What is found is returned without a lock
+     * and without allocation. Any thread.
+     *
+     * <p>Kept ones are counted over all jobs; one that could not be kept is made anew each time, with
+     * the same bytes: that costs time, never correctness.
+     */
+    final class OwnerVariants {
+        private final List<CoinbasePlan> plans;
+        private final List<Map<Owner, JobVariant>> byPlan;
+
+        private boolean forgotten; // guarded by this
+
+        OwnerVariants(List<CoinbasePlan> plans) {
+            this.plans = plans;
+
+            this.byPlan = Stream.<Map<Owner, JobVariant>>generate(ConcurrentHashMap::new)
+                    .limit(plans.size())
+                    .toList();
+        }
+
+        /**
+         * @param plan which of the plans
+         * @param owner one with a script
+         */
+        JobVariant of(int plan, Owner owner) {
+            JobVariant known = byPlan.get(plan).get(owner);
+            return known != null
+                    ? known
+                    : keep(plan, owner, plans.get(plan).payRestTo(owner.account(), owner.script()));
+        }
+
+        private synchronized JobVariant keep(int plan, Owner owner, JobVariant made) {
+            JobVariant other = byPlan.get(plan).get(owner);
+            if (other != null) {
+                return other; // another thread was first
+            }
+            if (!forgotten && tryKeep()) {
+                byPlan.get(plan).put(owner, made);
+            }
+            return made;
+        }
+
+        /** Keeps nothing any more; says how many it had kept. */
+        synchronized int forget() {
+            forgotten = true;
+            int count = byPlan.stream().mapToInt(Map::size).sum();
+            byPlan.forEach(Map::clear);
+            return count;
+        }
     }
 }

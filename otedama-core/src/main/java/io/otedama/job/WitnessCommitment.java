@@ -40,10 +40,15 @@ public final class WitnessCommitment {
         return own;
     }
 
+    /** True when a script that begins there reads as one. */
+    static boolean beginsAt(byte[] bytes, int at) {
+        return Arrays.equals(PREFIX, 0, PREFIX.length, bytes, at, Math.min(bytes.length, at + PREFIX.length));
+    }
+
     /** True when an output of this coinbase is a commitment: its input then has a witness. */
     public static boolean isIn(byte[] coinbase) {
         for (int i = coinbase.length - PREFIX.length - Hash256.BYTES; i >= 0; i--) {
-            if (Arrays.equals(PREFIX, 0, PREFIX.length, coinbase, i, i + PREFIX.length)) {
+            if (beginsAt(coinbase, i)) {
                 return true;
             }
         }

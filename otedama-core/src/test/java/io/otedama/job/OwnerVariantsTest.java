@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.job.OwnerCache.OwnerVariants;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;

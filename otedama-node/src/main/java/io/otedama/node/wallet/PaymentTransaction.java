@@ -56,27 +56,22 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
     /** An unsigned one. */
     static byte[] serialise(List<TxOutPoint> inputs, List<PaymentOutput> outputs) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        writeInt(out, VERSION);
+        LittleEndian.write(out, VERSION, Integer.BYTES);
         CompactSize.write(out, inputs.size());
         for (TxOutPoint input : inputs) {
             out.writeBytes(input.txid().toBytes());
-            writeInt(out, input.index());
+            LittleEndian.write(out, input.index(), Integer.BYTES);
             out.write(0); // no script yet
-            writeInt(out, SEQUENCE);
+            LittleEndian.write(out, SEQUENCE, Integer.BYTES);
         }
         CompactSize.write(out, outputs.size());
         for (PaymentOutput output : outputs) {
-            out.writeBytes(
-                    LittleEndian.bytes(Long.BYTES).putLong(output.amount()).array());
+            LittleEndian.write(out, output.amount(), Long.BYTES);
             CompactSize.write(out, output.script().length);
             out.writeBytes(output.script());
         }
-        writeInt(out, 0);
+        LittleEndian.write(out, 0, Integer.BYTES);
         return out.toByteArray();
-    }
-
-    private static void writeInt(ByteArrayOutputStream out, int value) {
-        out.writeBytes(LittleEndian.bytes(Integer.BYTES).putInt(value).array());
     }
 
     /** Virtual ones: what fee rates are about. */
