@@ -9,6 +9,7 @@ import java.util.Optional;
 /** An address of one network and the output script that pays it. */
 public final class Address {
     private static final int HASH_BYTES = 20;
+    private static final byte OP_HASH160 = (byte) 0xa9;
     private static final int OP_1 = 0x51;
     private static final int OP_16 = 0x60;
 
@@ -99,11 +100,11 @@ public final class Address {
 
     /** Empty when no address of the network has this script. */
     private static String write(byte[] script, Network network) {
-        if (fits(script, "76a914", 3, "88ac")) {
-            return hash(script, 3, network.p2pkhVersion(), false, network);
-        }
-        if (fits(script, "a914", 2, "87")) {
-            return hash(script, 2, network.p2shVersions().get(0), true, network);
+        boolean ofScript = script.length > 0 && script[0] == OP_HASH160;
+        int from = Math.min(script.length, ofScript ? 2 : 3);
+        byte[] hash = Arrays.copyOfRange(script, from, from + HASH_BYTES);
+        if (Arrays.equals(script, hashScript(ofScript, hash))) {
+            return write(ofScript, hash, network);
         }
         int op = script.length < 4 || script.length > 42 || script[1] != script.length - 2 ? -1 : script[0] & 0xff;
         boolean witness = op == 0 || (op >= OP_1 && op <= OP_16);
@@ -115,16 +116,14 @@ public final class Address {
         return Bech32.encode(network.bech32Prefix(), digits, op == 0 ? Bech32.Variant.BECH32 : Bech32.Variant.BECH32M);
     }
 
-    private static boolean fits(byte[] script, String head, int from, String tail) {
-        byte[] end = Hex.decode(tail);
-        return script.length == from + HASH_BYTES + end.length
-                && Arrays.equals(script, 0, from, Hex.decode(head), 0, from)
-                && Arrays.equals(script, from + HASH_BYTES, script.length, end, 0, end.length);
+    /** The script that pays to the hash of a key, or of a script. */
+    static byte[] hashScript(boolean ofScript, byte[] hash) {
+        return ByteArrays.concat(Hex.decode(ofScript ? "a914" : "76a914"), hash, Hex.decode(ofScript ? "87" : "88ac"));
     }
 
-    private static String hash(byte[] script, int from, int version, boolean ofScript, Network network) {
+    private static String write(boolean ofScript, byte[] hash, Network network) {
         String prefix = network.rules().cashaddrPrefix();
-        byte[] hash = Arrays.copyOfRange(script, from, from + HASH_BYTES);
+        int version = ofScript ? network.p2shVersions().get(0) : network.p2pkhVersion();
         return prefix.isEmpty()
                 ? Base58.encodeChecked(ByteArrays.concat(new byte[] {(byte) version}, hash))
                 : CashAddress.encode(prefix, ofScript, hash);

@@ -82,11 +82,8 @@ final class AddressDecoder {
 
     /** Of base58 texts with one version byte the first two characters move within narrow bounds. */
     private boolean beginsWith(int version) {
-        byte[] payload = new byte[1 + HASH160_BYTES];
-        payload[0] = (byte) version;
-        String least = Base58.encodeChecked(payload);
-        Arrays.fill(payload, 1, payload.length, (byte) 0xff);
-        String most = Base58.encodeChecked(payload);
+        String least = base58(version, 0);
+        String most = base58(version, 0xff);
         return text.length() >= MIN_CHARS
                 && text.length() >= least.length() - 1
                 && text.length() <= most.length() + 1
@@ -134,7 +131,7 @@ final class AddressDecoder {
 
     private byte[] cashScript(Network of) {
         byte[] payload = CashAddress.decode(text, of.rules().cashaddrPrefix());
-        return payload[0] == 0 ? keyHashScript(payload) : scriptHashScript(payload);
+        return hashScript(payload[0] != 0, payload);
     }
 
     private byte[] witnessScript(Network of) {
@@ -181,31 +178,20 @@ final class AddressDecoder {
             throw new IllegalArgumentException("it holds " + payload.length + " bytes instead of 21");
         }
         int version = payload[0] & 0xff;
-        if (version == network.p2pkhVersion()) {
-            return keyHashScript(payload);
+        Predicate<Network> hasIt =
+                n -> version == n.p2pkhVersion() || n.p2shVersions().contains(version);
+        if (hasIt.test(network)) {
+            return hashScript(version != network.p2pkhVersion(), payload);
         }
-        if (network.p2shVersions().contains(version)) {
-            return scriptHashScript(payload);
-        }
-        List<Network> others =
-                knownWhere(n -> version == n.p2pkhVersion() || n.p2shVersions().contains(version));
+        List<Network> others = knownWhere(hasIt);
         if (!others.isEmpty()) {
             throw foreign(others);
         }
         throw refusal("is of a network unknown here (version byte 0x" + Integer.toHexString(version) + ")");
     }
 
-    private static byte[] keyHashScript(byte[] payload) {
-        return hashScript(
-                new byte[] {0x76, (byte) 0xa9, HASH160_BYTES}, payload, new byte[] {(byte) 0x88, (byte) 0xac});
-    }
-
-    private static byte[] scriptHashScript(byte[] payload) {
-        return hashScript(new byte[] {(byte) 0xa9, HASH160_BYTES}, payload, new byte[] {(byte) 0x87});
-    }
-
-    private static byte[] hashScript(byte[] head, byte[] payload, byte[] tail) {
-        return ByteArrays.concat(head, Arrays.copyOfRange(payload, 1, 1 + HASH160_BYTES), tail);
+    private static byte[] hashScript(boolean ofScript, byte[] payload) {
+        return Address.hashScript(ofScript, Arrays.copyOfRange(payload, 1, 1 + HASH160_BYTES));
     }
 
     private boolean hasPrefixOf(Network n) {
@@ -248,9 +234,15 @@ final class AddressDecoder {
         if (!network.rules().cashaddrPrefix().isEmpty()) {
             return network.rules().cashaddrPrefix() + ":";
         }
+        return base58(network.p2pkhVersion(), 0).substring(0, 1);
+    }
+
+    /** The address of a hash whose bytes are all the same. */
+    private static String base58(int version, int each) {
         byte[] payload = new byte[1 + HASH160_BYTES];
-        payload[0] = (byte) network.p2pkhVersion();
-        return Base58.encodeChecked(payload).substring(0, 1);
+        Arrays.fill(payload, (byte) each);
+        payload[0] = (byte) version;
+        return Base58.encodeChecked(payload);
     }
 
     /** The text, made safe for logs: it may come from a stranger. */
