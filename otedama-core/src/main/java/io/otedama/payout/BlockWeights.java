@@ -113,30 +113,9 @@ public final class BlockWeights {
 
     /** Both together, weight by weight. */
     public BlockWeights plus(BlockWeights other) {
-        int most = accounts.length + other.accounts.length;
-        int[] all = new int[most];
-        BigInteger[] sums = new BigInteger[most];
-        int count = 0;
-        int mine = 0;
-        int its = 0;
-        while (mine < accounts.length || its < other.accounts.length) {
-            long next = Math.min(accountAt(mine), other.accountAt(its));
-            BigInteger sum = BigInteger.ZERO;
-            if (accountAt(mine) == next) {
-                sum = weightAt(mine++);
-            }
-            if (other.accountAt(its) == next) {
-                sum = sum.add(other.weightAt(its++));
-            }
-            all[count] = (int) next;
-            sums[count++] = sum;
-        }
-        return of(all, sums, count, retained.add(other.retained));
-    }
-
-    /** Greater than any account behind the last one. */
-    private long accountAt(int place) {
-        return place < accounts.length ? accounts[place] : Long.MAX_VALUE;
+        Map<Integer, BigInteger> sums = byAccount();
+        other.forEach((weight, account) -> sums.merge(account, weight, BigInteger::add));
+        return of(sums, retained.add(other.retained));
     }
 
     private BigInteger weightAt(int place) {
