@@ -1,5 +1,6 @@
 package io.otedama.pool.data;
 
+import io.otedama.chain.Hex;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.console.CommandOutput;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -44,13 +44,13 @@ final class BackupKey {
     NioDisk disk(Path directory) throws IOException {
         if (file == null) {
             String variable = variable(System.getenv());
-            return variable == null ? new NioDisk(directory) : new EncryptedDisk(directory, () -> parse(variable));
+            return variable == null ? new NioDisk(directory) : new EncryptedDisk(directory, () -> Hex.decode(variable));
         }
         String text = SavedText.decode(content(file)).strip();
         if (!TEXT.matcher(text).matches()) {
             throw noKey(OPTION, file + " holds no key");
         }
-        return new EncryptedDisk(directory, () -> parse(text));
+        return new EncryptedDisk(directory, () -> Hex.decode(text));
     }
 
     private static byte[] content(Path file) throws IOException {
@@ -60,10 +60,6 @@ final class BackupKey {
             throw new ConfigurationException(
                     OPTION, file + " does not exist", "Name the key that the backup was made with");
         }
-    }
-
-    private static byte[] parse(String text) {
-        return HexFormat.of().parseHex(text);
     }
 
     private static ConfigurationException noKey(String where, String problem) {
@@ -102,7 +98,7 @@ final class BackupKey {
         }
         byte[] bytes = new byte[KeySource.KEY_BYTES];
         new SecureRandom().nextBytes(bytes);
-        SecretFile.create(key, (HexFormat.of().formatHex(bytes) + '\n').getBytes(StandardCharsets.US_ASCII));
+        SecretFile.create(key, (Hex.encode(bytes) + '\n').getBytes(StandardCharsets.US_ASCII));
         output.note("otedama-pool: the key is new, in " + key
                 + ". Keep a copy of it elsewhere: without it nobody can read the backup");
     }

@@ -87,30 +87,25 @@ public final class FederationCommands extends CommandGroup {
             }
             if (isJson()) {
                 output().contract(notes.toString());
-            } else if (starting) {
-                output().contract(key(notes));
-            } else {
+                return ExitCode.OK;
+            }
+            output().contract("key: " + notes.path("key").asText());
+            if (!starting) {
                 show(notes);
             }
             return ExitCode.OK;
         }
 
-        private static String key(JsonNode notes) {
-            return "key: " + notes.path("key").asText();
-        }
-
         private void show(JsonNode notes) {
-            output().contract(key(notes));
-            output().contract(
-                            "listens: " + notes.path("listen").asText("nowhere").replace("null", "nowhere"));
+
+            output().contract("listens: " + notes.path("listen").asText("nowhere"));
             TextTable table = new TextTable("member", "address", "linked", ">height", "state");
             for (JsonNode member : notes.path("members")) {
                 int height = member.path("height").asInt(-1);
+                String address = member.path("address").asText();
                 table.row(
                         member.path("key").asText(),
-                        member.path("address").asText().isEmpty()
-                                ? "-"
-                                : member.path("address").asText(),
+                        address.isEmpty() ? "-" : address,
                         member.path("linked").asBoolean() ? "yes" : "no",
                         height < 0 ? "-" : height,
                         member.path("detail").asText());

@@ -10,6 +10,7 @@ import io.otedama.pool.data.text.CoinVerdict;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.pool.store.StoreOption;
 import io.otedama.storage.journal.JournalReader;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,47 +51,40 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         }
     }
 
-    /**
-     * @param trouble why the coin's store cannot be read
-     */
-    private record Audited(CoinVerdict verdict, @Nullable String trouble) {}
-
-    private Audited audit(OfflineCoin coin, JournalReader journal) {
-        StoreAudit store = null;
-        String trouble = null;
-        try {
-            store = readStore(option.in(data()).ofCoin(coin), journal);
-        } catch (StoreException e) {
-            trouble = "otedama-pool: " + e.getMessage();
-        }
-
+    private CoinVerdict audit(OfflineCoin coin, JournalReader journal) {
+        StoreAudit store = readStore(coin, journal);
         LedgerAudit done = LedgerAudit.run(
                 coin.journal(journal), coin.snapshots(snapshots()), store, progress(journal), this::note);
-        return new Audited(CoinVerdict.of(done, store), trouble);
+        return CoinVerdict.of(done, store);
     }
 
     /** Null without a store, or when it cannot be compared. */
-    private @Nullable StoreAudit readStore(CoinStore store, JournalReader journal) {
-        if (!store.exists()) {
-            return null;
-        }
-        if (journal.firstSequence() != 1) {
+    private @Nullable StoreAudit readStore(OfflineCoin coin, JournalReader journal) {
+        try {
+            CoinStore store = option.in(data()).ofCoin(coin);
+            if (!store.exists()) {
+                return null;
+            }
+            if (journal.firstSequence() == 1) {
+                return store.read();
+            }
             note("the store is not compared: the journal begins at record " + journal.firstSequence()
                     + ", what was before it was deleted as the settings say");
-            return null;
+        } catch (StoreException e) {
+            isIncomplete = true;
+            note("otedama-pool: " + e.getMessage());
         }
-        return store.read();
+        return null;
     }
 
     @Override
     protected int ask(JournalReader journal) {
-        Audited first = audit(coin(), journal);
-        if (first.trouble() != null) {
-            note(first.trouble());
+        CoinVerdict first = audit(coin(), journal);
+        if (isIncomplete) {
             return ExitCode.UNREADABLE;
         }
-        String difference = first.verdict().difference();
-        return difference == null ? show(first.verdict(), journal) : differs(difference);
+        String difference = first.difference();
+        return difference == null ? show(first, journal) : differs(difference);
     }
 
     /** Scripts were promised a line "ledger:" for the coin that is asked about, and "merged:" for each that its journal wraps. */
@@ -98,12 +92,14 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         Map<String, CoinVerdict> merged = merged(journal);
         if (isJson()) {
             Map<String, Object> all = first.object();
-            if (!merged.isEmpty()) {
-                all.put(
-                        "merged",
-                        merged.entrySet().stream()
-                                .map(LedgerVerifyCommand::object)
-                                .toList());
+            List<Map<String, Object>> others = new ArrayList<>();
+            merged.forEach((chain, verdict) -> {
+                Map<String, Object> one = verdict.object();
+                one.put("chain", chain);
+                others.add(one);
+            });
+            if (!others.isEmpty()) {
+                all.put("merged", others);
             }
             output().json(all);
         } else {
@@ -119,12 +115,6 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         return isIncomplete || !first.isReadable() ? ExitCode.UNREADABLE : ExitCode.OK;
     }
 
-    private static Map<String, Object> object(Map.Entry<String, CoinVerdict> merged) {
-        Map<String, Object> all = merged.getValue().object();
-        all.put("chain", merged.getKey());
-        return all;
-    }
-
     private Map<String, CoinVerdict> merged(JournalReader journal) {
         Map<String, CoinVerdict> all = new TreeMap<>();
         List<OfflineCoin> coins = OfflineCoin.all(coin().journal(journal), coin().snapshots(snapshots()), chain -> {
@@ -133,12 +123,7 @@ public final class LedgerVerifyCommand extends LedgerDataCommand {
         });
         for (OfflineCoin coin : coins) {
             try {
-                Audited its = audit(coin, journal);
-                if (its.trouble() != null) {
-                    isIncomplete = true;
-                    note(its.trouble());
-                }
-                all.put(coin.chain(), its.verdict());
+                all.put(coin.chain(), audit(coin, journal));
             } catch (IllegalStateException | ArithmeticException e) {
                 all.put(coin.chain(), CoinVerdict.differs(String.valueOf(e.getMessage())));
             }

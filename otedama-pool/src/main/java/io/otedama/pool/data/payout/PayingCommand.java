@@ -117,31 +117,25 @@ abstract class PayingCommand extends StoppedPoolCommand {
      * @param done such as {@code cancelled}
      * @param subject to what it was done
      */
-    protected final int await(CompletableFuture<PayoutStatus> order, String done, Object subject) {
-        return await(order, done, status -> subject);
-    }
-
-    /** As that, for an order about transactions: {@code all} may be none. */
-    protected final int awaitExplained(CompletableFuture<PayoutStatus> order, String done, String transaction) {
-        return await(order, done, status -> {
-            if (status.explained() == 0) {
-                output().tell(status.reason() + ". A coin that is mined along needs --coin");
-            }
-            return status.explained() == 0 ? "none" : transaction;
-        });
-    }
-
-    private int await(CompletableFuture<PayoutStatus> order, String done, Function<PayoutStatus, Object> toWhat) {
-        Object subject;
+    protected final int await(
+            CompletableFuture<PayoutStatus> order, String done, Function<PayoutStatus, Object> subject) {
         try {
-            subject = toWhat.apply(order.join());
+            report("payout", Map.of(done, subject.apply(order.join())));
+            return ExitCode.OK;
         } catch (CompletionException e) {
             if (e.getCause() instanceof PoolException refused) {
                 return fail(ExitCode.FAILURE, refused.getMessage());
             }
             throw e;
         }
-        report("payout", Map.of(done, subject));
-        return ExitCode.OK;
+    }
+
+    /** The subject of an order about transactions: {@code all} may be none. */
+    protected final String explained(PayoutStatus status, String transaction) {
+        if (status.explained() > 0) {
+            return transaction;
+        }
+        output().tell(status.reason() + ". A coin that is mined along needs --coin");
+        return "none";
     }
 }

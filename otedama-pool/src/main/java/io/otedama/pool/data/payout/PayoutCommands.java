@@ -54,7 +54,7 @@ public final class PayoutCommands extends CommandGroup {
 
         @Override
         protected int pay(PayoutRun run) {
-            return await(run.raise(payment), "raised", payment);
+            return await(run.raise(payment), "raised", status -> payment);
         }
     }
 
@@ -75,7 +75,7 @@ public final class PayoutCommands extends CommandGroup {
 
         @Override
         protected int pay(PayoutRun run) {
-            return await(run.cancel(payment), "cancelled", payment);
+            return await(run.cancel(payment), "cancelled", status -> payment);
         }
     }
 
@@ -97,7 +97,7 @@ public final class PayoutCommands extends CommandGroup {
 
         @Override
         protected int pay(PayoutRun run) {
-            return awaitExplained(run.bookSends(transactions(transaction)), "booked", transaction);
+            return await(run.bookSends(transactions(transaction)), "booked", status -> explained(status, transaction));
         }
     }
 
@@ -119,7 +119,10 @@ public final class PayoutCommands extends CommandGroup {
 
         @Override
         protected int pay(PayoutRun run) {
-            return awaitExplained(run.ignoreSends(transactions(transaction), reason), "ignored", transaction);
+            return await(
+                    run.ignoreSends(transactions(transaction), reason),
+                    "ignored",
+                    status -> explained(status, transaction));
         }
     }
 

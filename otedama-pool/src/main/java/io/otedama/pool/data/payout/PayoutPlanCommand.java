@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.otedama.OfflineLedger;
 import io.otedama.chain.Amount;
+import io.otedama.chain.Network;
 import io.otedama.payment.PaymentPlanner;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutPlan;
@@ -30,13 +31,12 @@ public final class PayoutPlanCommand extends LedgerDataCommand {
     @Override
     protected int ask(JournalReader journal) {
         OfflineLedger ledger = books(journal);
-        PaymentPolicy policy = coin().network(ledger)
-                .map(chain -> options.policy(coin(), chain))
-                .orElseGet(options::policy);
+        Network chain = coin().network(ledger).orElse(null);
+        PaymentPolicy policy = chain == null ? options.policy() : options.policy(coin(), chain);
         long recently = System.currentTimeMillis() - PaymentPlanner.REFUSED_REST.toMillis();
-        PayoutPlan plan = coin().network(ledger)
-                .map(network -> new PaymentPlanner(policy, network).plan(ledger.owed(), ledger.refusedPayees(recently)))
-                .orElse(new PayoutPlan(List.of(), List.of()));
+        PayoutPlan plan = chain == null
+                ? new PayoutPlan(List.of(), List.of())
+                : new PaymentPlanner(policy, chain).plan(ledger.owed(), ledger.refusedPayees(recently));
         List<Row> rows = rows(plan);
         if (isJson()) {
             output().json(new Report(

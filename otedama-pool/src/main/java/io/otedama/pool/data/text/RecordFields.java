@@ -1,6 +1,5 @@
 package io.otedama.pool.data.text;
 
-import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.BlockRecord;
@@ -120,12 +119,11 @@ public final class RecordFields {
     }
 
     private static void share(Map<String, Object> fields, ShareRecord share) {
-        byte[] hash = new byte[Hash256.BYTES];
-        share.headerHash(hash);
+
         fields.put("job", share.jobNumber());
         fields.put("worker", share.workerId());
         fields.put("block", share.isBlock());
-        String digits = Hash256.ofInternal(hash).toString();
+        String digits = share.headerHash().toString();
         fields.put(
                 "hash",
                 share.hasWholeHash() ? digits : digits.substring(digits.length() - 2 * ShareRecord.KEPT_HASH_BYTES));
