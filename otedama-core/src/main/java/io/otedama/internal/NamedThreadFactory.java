@@ -14,8 +14,6 @@ public final class NamedThreadFactory implements ThreadFactory {
 
     @Override
     public Thread newThread(Runnable task) {
-        Thread thread = new Thread(task, prefix + "-" + next.getAndIncrement());
-        thread.setDaemon(true);
-        return thread;
+        return Threads.of(prefix + "-" + next.getAndIncrement(), task);
     }
 }
