@@ -34,10 +34,9 @@ import io.otedama.stratum.v2.message.MiningMessages.SetExtranoncePrefix;
 import io.otedama.stratum.v2.message.MiningMessages.SetNewPrevHash;
 import io.otedama.stratum.v2.message.MiningMessages.SetTarget;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
-import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
-import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.Protocol;
 import io.otedama.stratum.v2.message.SetupFlags;
+import io.otedama.stratum.v2.message.SubmittedShare;
 import io.otedama.stratum.v2.noise.HandshakeException;
 import io.otedama.stratum.v2.noise.NoiseKeys;
 import java.net.InetSocketAddress;
@@ -138,11 +137,8 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
     @Override
     void submit(long id, ShareKind kind, byte[] extranonce2, int nonce) {
         long job = kind == ShareKind.STALE ? UNKNOWN_JOB : jobId;
-        if (terms.extended() != (kind == ShareKind.MALFORMED)) {
-            SubmitSharesExtended.encode(buffers.out, channelId, id, job, nonce, tip.time(), version, extranonce2);
-        } else {
-            SubmitSharesStandard.encode(buffers.out, channelId, id, job, nonce, tip.time(), version);
-        }
+        byte[] rolled = terms.extended() != (kind == ShareKind.MALFORMED) ? extranonce2 : null;
+        SubmittedShare.write(buffers.out, channelId, id, job, nonce, tip.time(), version, rolled);
         seal();
     }
 

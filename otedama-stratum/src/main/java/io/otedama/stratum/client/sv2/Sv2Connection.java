@@ -24,10 +24,9 @@ import io.otedama.stratum.v2.message.MiningMessages.OpenExtendedMiningChannelSuc
 import io.otedama.stratum.v2.message.MiningMessages.OpenMiningChannelError;
 import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannel;
 import io.otedama.stratum.v2.message.MiningMessages.OpenStandardMiningChannelSuccess;
-import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
-import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.Protocol;
 import io.otedama.stratum.v2.message.SetupFlags;
+import io.otedama.stratum.v2.message.SubmittedShare;
 import java.net.InetSocketAddress;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -96,11 +95,8 @@ final class Sv2Connection extends MessageLink {
                 long id = job.channel().id();
                 int version = job.rolledVersion(versionBits);
                 shareWriter.reset();
-                if (job.channel().kind() == ChannelKind.EXTENDED) {
-                    SubmitSharesExtended.encode(shareWriter, id, number, job.id(), nonce, time, version, extranonce);
-                } else {
-                    SubmitSharesStandard.encode(shareWriter, id, number, job.id(), nonce, time, version);
-                }
+                byte[] rolled = job.channel().kind() == ChannelKind.EXTENDED ? extranonce : null;
+                SubmittedShare.write(shareWriter, id, number, job.id(), nonce, time, version, rolled);
                 open.writeAndFlush(framesOf(shareWriter, open), open.voidPromise());
                 return;
             }

@@ -79,12 +79,6 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext ctx) {
-        close();
-        ctx.fireChannelInactive();
-    }
-
-    @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         if (message instanceof ByteBuf bytes) {
             feed(bytes);

@@ -48,19 +48,7 @@ public final class FrameHeader {
         return extensionType & ~CHANNEL_BIT;
     }
 
-    /** True when the payload is said to start with a channel_id. */
-    public static boolean hasChannelBit(int extensionType) {
-        return (extensionType & CHANNEL_BIT) != 0;
-    }
-
-    /** Writes a header; the numbers are in range, the caller has seen to it. */
-    static void write(byte[] out, int at, int extensionType, int messageType, int payloadBytes) {
-        out[at] = (byte) extensionType;
-        out[at + 1] = (byte) (extensionType >>> 8);
-        out[at + 2] = (byte) messageType;
-        writeLength(out, at, payloadBytes);
-    }
-
+    /** The length is in range, the caller has seen to it. */
     static void writeLength(byte[] out, int at, int payloadBytes) {
         out[at + 3] = (byte) payloadBytes;
         out[at + 4] = (byte) (payloadBytes >>> 8);

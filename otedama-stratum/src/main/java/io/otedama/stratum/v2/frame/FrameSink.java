@@ -12,7 +12,7 @@ public interface FrameSink {
      * One frame, of a known extension or not.
      *
      * @param extensionType first two bytes of the header, channel bit included: see {@link FrameHeader#extensionId} and
-     *     {@link FrameHeader#hasChannelBit}
+     *     {@link FrameHeader#CHANNEL_BIT}
      * @param payload holds other bytes too; valid during the call only
      * @param length plain bytes of the payload from {@code offset}, 0 to the decoder's limit
      */

@@ -2,7 +2,6 @@ package io.otedama.stratum.v2.frame;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
-import io.otedama.internal.LittleEndian;
 import java.util.Arrays;
 import java.util.List;
 
@@ -23,6 +22,7 @@ public final class FrameWriter {
     public static final long ABSENT = Long.MIN_VALUE;
 
     private static final int INITIAL_BYTES = 256;
+    private static final int U24_BYTES = 3;
     private static final int U256_BYTES = 32;
 
     private byte[] bytes = new byte[INITIAL_BYTES];
@@ -40,12 +40,10 @@ public final class FrameWriter {
         if (extensionId < 0 || extensionId >= FrameHeader.CHANNEL_BIT) {
             throw new IllegalArgumentException("an extension id has 15 bits, found " + extensionId);
         }
-        requireU8(messageType);
         at = end;
-        int start = room(FrameHeader.BYTES);
-        FrameHeader.write(
-                bytes, start, channelBit ? extensionId | FrameHeader.CHANNEL_BIT : extensionId, messageType, 0);
-        return this;
+        return putU16(channelBit ? extensionId | FrameHeader.CHANNEL_BIT : extensionId)
+                .putU8(messageType)
+                .put(0, U24_BYTES);
     }
 
     /**
@@ -90,45 +88,29 @@ public final class FrameWriter {
     // ---- numbers
 
     public FrameWriter putBool(boolean value) {
-        int start = room(1);
-        bytes[start] = (byte) (value ? 1 : 0);
-        return this;
+        return putU8(value ? 1 : 0);
     }
 
     public FrameWriter putU8(int value) {
-        requireU8(value);
-        int start = room(1);
-        bytes[start] = (byte) value;
-        return this;
+        return putChecked(value, Byte.BYTES);
     }
 
     public FrameWriter putU16(int value) {
-        if (value >>> 16 != 0) {
-            throw new IllegalArgumentException("not a number of 16 bits: " + value);
-        }
-        int start = room(2);
-        LittleEndian.SHORTS.set(bytes, start, (short) value);
-        return this;
+        return putChecked(value, Short.BYTES);
     }
 
     /** The low 32 bits. */
     public FrameWriter putU32(long value) {
-        int start = room(4);
-        LittleEndian.INTS.set(bytes, start, (int) value);
-        return this;
+        return put(value, Integer.BYTES);
     }
 
     /** All 64 bits, unsigned. */
     public FrameWriter putU64(long value) {
-        int start = room(8);
-        LittleEndian.LONGS.set(bytes, start, value);
-        return this;
+        return put(value, Long.BYTES);
     }
 
     public FrameWriter putF32(float value) {
-        int start = room(4);
-        LittleEndian.INTS.set(bytes, start, Float.floatToRawIntBits(value));
-        return this;
+        return putU32(Float.floatToRawIntBits(value));
     }
 
     public FrameWriter putU256(Hash256 value) {
@@ -196,55 +178,39 @@ public final class FrameWriter {
 
     /** STR0_255: UTF-8 with a length of one byte; control characters are refused. */
     public FrameWriter putString255(String value) {
-        return putBytes255(Text.encode(value));
+        return putBytes(Text.encode(value), 0xff);
     }
 
-    /** Of B0_255, at most 8: the start of a coinbase that a template prescribes. */
-    public FrameWriter putBytes8(byte[] value) {
-        requireLength(value.length, Long.BYTES);
-        return putBytes255(value);
-    }
-
-    /** B0_32. */
-    public FrameWriter putBytes32(byte[] value) {
-        requireLength(value.length, U256_BYTES);
-        return putBytes255(value);
-    }
-
-    /** B0_255. */
-    public FrameWriter putBytes255(byte[] value) {
-        requireLength(value.length, 0xff);
-        return putU8(value.length).putRaw(value, 0, value.length);
-    }
-
-    /** B0_64K. */
-    public FrameWriter putBytes64K(byte[] value) {
-        requireLength(value.length, 0xffff);
-        return putU16(value.length).putRaw(value, 0, value.length);
+    /** At most {@code max} bytes behind their number: B0_32 to B0_16M. */
+    public FrameWriter putBytes(byte[] value, int max) {
+        if (value.length > max) {
+            throw new IllegalArgumentException("the field takes at most " + max + " bytes, found " + value.length);
+        }
+        int lengthBytes = max <= 0xff ? Byte.BYTES : max <= 0xffff ? Short.BYTES : U24_BYTES;
+        return put(value.length, lengthBytes).putRaw(value, 0, value.length);
     }
 
     /** SEQ0_64K[B0_16M]. */
     public FrameWriter putTransactions(List<byte[]> transactions) {
         putU16(transactions.size());
-        for (byte[] transaction : transactions) {
-            requireLength(transaction.length, 0xffffff);
-            putU16(transaction.length & 0xffff)
-                    .putU8(transaction.length >>> 16)
-                    .putRaw(transaction, 0, transaction.length);
-        }
+        transactions.forEach(transaction -> putBytes(transaction, FrameHeader.MAX_PAYLOAD_BYTES));
         return this;
     }
 
-    private static void requireU8(int value) {
-        if (value >>> 8 != 0) {
-            throw new IllegalArgumentException("not a number of 8 bits: " + value);
+    private FrameWriter putChecked(int value, int count) {
+        if (value >>> (Byte.SIZE * count) != 0) {
+            throw new IllegalArgumentException("not a number of " + Byte.SIZE * count + " bits: " + value);
         }
+        return put(value, count);
     }
 
-    private static void requireLength(int length, int max) {
-        if (length > max) {
-            throw new IllegalArgumentException("the field takes at most " + max + " bytes, found " + length);
+    /** The low bytes of a number. */
+    private FrameWriter put(long value, int count) {
+        int start = room(count);
+        for (int i = 0; i < count; i++) {
+            bytes[start + i] = (byte) (value >>> (Byte.SIZE * i));
         }
+        return this;
     }
 
     /** Makes room and returns where it starts; {@code bytes} may be another array afterwards. It never becomes much longer than the longest frame allowed. */

@@ -2,6 +2,7 @@ package io.otedama.stratum.v2.message;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
+import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -20,10 +21,10 @@ enum FieldType {
     U256(Hash256.class, FrameWriter::putU256, MessageReader::hash),
     U256_TARGET(Target.class, FrameWriter::putU256, MessageReader::target),
     STR0_255(String.class, FrameWriter::putString255, MessageReader::text),
-    B0_64K(byte[].class, FrameWriter::putBytes64K, (in, name) -> in.bytes(name, in.u16(name))),
-    B0_255(byte[].class, FrameWriter::putBytes255, (in, name) -> in.bytes(name, in.u8(name))),
-    B0_32(byte[].class, FrameWriter::putBytes32, (in, name) -> in.bytes(name, in.count(name, 32))),
-    B0_8(byte[].class, FrameWriter::putBytes8, (in, name) -> in.bytes(name, in.count(name, 8))),
+    B0_64K(0xffff),
+    B0_255(0xff),
+    B0_32(32),
+    B0_8(8),
     SEQ0_64K_U16(int[].class, FrameWriter::putU16s, MessageReader::u16s),
     SEQ0_64K_U32(long[].class, FrameWriter::putU32s, MessageReader::u32s),
     SEQ0_255_U256(List.class, FrameWriter::putHashes255, (in, name) -> in.hashes(name, in.u8(name))),
@@ -32,7 +33,7 @@ enum FieldType {
 
     /** Reads the next field; the name is for the error. */
     private interface Getter<T> {
-        T get(MessageReader in, String name) throws MalformedMessageException;
+        T get(MessageReader in, String name) throws FrameException;
     }
 
     private final Class<?> javaType;
@@ -46,6 +47,14 @@ enum FieldType {
         this.getter = getter;
     }
 
+    /** At most so many bytes, behind their number. */
+    FieldType(int max) {
+        this(
+                byte[].class,
+                (FrameWriter out, byte[] value) -> out.putBytes(value, max),
+                (in, name) -> in.bytes(name, max));
+    }
+
     static FieldType usual(Class<?> javaType) {
         return Stream.of(values())
                 .filter(type -> type.javaType == javaType)
@@ -57,7 +66,7 @@ enum FieldType {
         putter.accept(out, value);
     }
 
-    Object get(MessageReader in, String name) throws MalformedMessageException {
+    Object get(MessageReader in, String name) throws FrameException {
         return getter.get(in, name);
     }
 }

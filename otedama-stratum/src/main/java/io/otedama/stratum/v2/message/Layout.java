@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2.message;
 
+import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -53,7 +54,7 @@ final class Layout {
         out.end();
     }
 
-    Object read(MessageReader in) throws MalformedMessageException {
+    Object read(MessageReader in) throws FrameException {
         Object[] values = new Object[fields.length];
         for (int i = 0; i < values.length; i++) {
             values[i] = fields[i].type.get(in, fields[i].name);

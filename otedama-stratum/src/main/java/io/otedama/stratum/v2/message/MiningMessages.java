@@ -154,8 +154,8 @@ public final class MiningMessages {
                     .putU32(version)
                     .putBool(versionRollingAllowed)
                     .putHashes255(merklePath)
-                    .putBytes64K(coinbaseTxPrefix)
-                    .putBytes64K(coinbaseTxSuffix)
+                    .putBytes(coinbaseTxPrefix, 0xffff)
+                    .putBytes(coinbaseTxSuffix, 0xffff)
                     .end();
         }
     }
@@ -188,7 +188,7 @@ public final class MiningMessages {
         }
     }
 
-    // ---- shares: their static methods allocate nothing, the pool reads a SubmittedShare
+    // ---- shares: SubmittedShare and the static method allocate nothing
 
     /**
      * Client to server: a share of a standard channel.
@@ -196,26 +196,7 @@ public final class MiningMessages {
      * @param sequenceNumber counts the submissions of the channel
      */
     public record SubmitSharesStandard(
-            long channelId, long sequenceNumber, long jobId, long nonce, long ntime, long version) implements Message {
-        public static void encode(
-                FrameWriter out,
-                long channelId,
-                long sequenceNumber,
-                long jobId,
-                long nonce,
-                long ntime,
-                long version) {
-            MessageType.SUBMIT_SHARES_STANDARD
-                    .begin(out)
-                    .putU32(channelId)
-                    .putU32(sequenceNumber)
-                    .putU32(jobId)
-                    .putU32(nonce)
-                    .putU32(ntime)
-                    .putU32(version)
-                    .end();
-        }
-    }
+            long channelId, long sequenceNumber, long jobId, long nonce, long ntime, long version) implements Message {}
 
     /**
      * Client to server: a share of an extended channel.
@@ -230,28 +211,7 @@ public final class MiningMessages {
             long ntime,
             long version,
             @As(B0_32) byte[] extranonce)
-            implements Message {
-        public static void encode(
-                FrameWriter out,
-                long channelId,
-                long sequenceNumber,
-                long jobId,
-                long nonce,
-                long ntime,
-                long version,
-                byte[] extranonce) {
-            MessageType.SUBMIT_SHARES_EXTENDED
-                    .begin(out)
-                    .putU32(channelId)
-                    .putU32(sequenceNumber)
-                    .putU32(jobId)
-                    .putU32(nonce)
-                    .putU32(ntime)
-                    .putU32(version)
-                    .putBytes32(extranonce)
-                    .end();
-        }
-    }
+            implements Message {}
 
     /**
      * Server to client: shares were accepted, several at once.

@@ -1,6 +1,10 @@
 package io.otedama.stratum.v2.message;
 
-/** A SubmitSharesStandard or SubmitSharesExtended, as the pool reads it: one object for all shares, so that none allocates. */
+import io.otedama.stratum.v2.frame.FrameException;
+import io.otedama.stratum.v2.frame.FrameWriter;
+import org.jspecify.annotations.Nullable;
+
+/** A SubmitSharesStandard or SubmitSharesExtended, written and read without allocating: the pool has one object for all shares. */
 public final class SubmittedShare {
     private static final int MAX_EXTRANONCE_BYTES = 32;
 
@@ -20,7 +24,26 @@ public final class SubmittedShare {
 
     public int extranonceSize;
 
-    public void read(MessageReader in) throws MalformedMessageException {
+    /** @param extranonce null for a standard channel */
+    public static void write(
+            FrameWriter out,
+            long channelId,
+            long sequence,
+            long jobId,
+            int nonce,
+            int ntime,
+            int version,
+            byte @Nullable [] extranonce) {
+        MessageType type = extranonce == null ? MessageType.SUBMIT_SHARES_STANDARD : MessageType.SUBMIT_SHARES_EXTENDED;
+        type.begin(out).putU32(channelId).putU32(sequence).putU32(jobId);
+        out.putU32(nonce).putU32(ntime).putU32(version);
+        if (extranonce != null) {
+            out.putBytes(extranonce, MAX_EXTRANONCE_BYTES);
+        }
+        out.end();
+    }
+
+    public void read(MessageReader in) throws FrameException {
         channelId = in.u32("channel_id");
         sequenceNumber = in.u32("sequence_number");
         jobId = in.u32("job_id");

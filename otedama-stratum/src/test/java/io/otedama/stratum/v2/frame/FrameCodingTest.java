@@ -28,8 +28,8 @@ class FrameCodingTest {
         assertThat(FrameHeader.messageType(header, 0)).isEqualTo(3);
         assertThat(FrameHeader.payloadBytes(header, 0)).isEqualTo(0x060504);
         assertThat(FrameHeader.extensionId(0x8abc)).isEqualTo(0x0abc);
-        assertThat(FrameHeader.hasChannelBit(0x8abc)).isTrue();
-        assertThat(FrameHeader.hasChannelBit(0x0abc)).isFalse();
+        assertThat(0x8abc & FrameHeader.CHANNEL_BIT).isNotZero();
+        assertThat(0x0abc & FrameHeader.CHANNEL_BIT).isZero();
     }
 
     @ParameterizedTest

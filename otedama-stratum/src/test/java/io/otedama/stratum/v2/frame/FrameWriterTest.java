@@ -33,15 +33,15 @@ class FrameWriterTest {
     @Test
     void lengthsEndWhereTheTypeEnds() {
         writer.begin(0, 1, false)
-                .putBytes32(new byte[32])
-                .putBytes255(new byte[255])
+                .putBytes(new byte[32], 32)
+                .putBytes(new byte[255], 255)
                 .putString255("x".repeat(255))
-                .putBytes64K(new byte[65_535])
+                .putBytes(new byte[65_535], 0xffff)
                 .putTransactions(List.of(new byte[70_000], new byte[0]))
-                .putBytes32(new byte[0])
-                .putBytes255(new byte[0])
+                .putBytes(new byte[0], 32)
+                .putBytes(new byte[0], 255)
                 .putString255("")
-                .putBytes64K(new byte[0])
+                .putBytes(new byte[0], 0xffff)
                 .end();
         assertThat(writer.length())
                 .isEqualTo(FrameHeader.BYTES + 2 * (1 + 1 + 1 + 2 + 3) + 2 + 32 + 255 + 255 + 65_535 + 70_000);
@@ -50,11 +50,11 @@ class FrameWriterTest {
     @Test
     void oneMoreIsRefused() {
         writer.begin(0, 1, false);
-        assertThatIllegalArgumentException().isThrownBy(() -> writer.putBytes32(new byte[33]));
-        assertThatIllegalArgumentException().isThrownBy(() -> writer.putBytes255(new byte[256]));
+        assertThatIllegalArgumentException().isThrownBy(() -> writer.putBytes(new byte[33], 32));
+        assertThatIllegalArgumentException().isThrownBy(() -> writer.putBytes(new byte[256], 255));
         assertThatIllegalArgumentException().isThrownBy(() -> writer.putString255("x".repeat(256)));
         assertThatIllegalArgumentException().isThrownBy(() -> writer.putString255("é".repeat(128)));
-        assertThatIllegalArgumentException().isThrownBy(() -> writer.putBytes64K(new byte[65_536]));
+        assertThatIllegalArgumentException().isThrownBy(() -> writer.putBytes(new byte[65_536], 0xffff));
         assertThatIllegalArgumentException().isThrownBy(() -> writer.putTransactions(List.of(new byte[1 << 24])));
         assertThatIllegalArgumentException().isThrownBy(() -> writer.putU8(256));
         assertThatIllegalArgumentException().isThrownBy(() -> writer.putU16(65_536));

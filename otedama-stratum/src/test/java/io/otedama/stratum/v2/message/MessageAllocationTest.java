@@ -7,11 +7,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.otedama.stratum.v2.frame.FrameBuffers;
 import io.otedama.stratum.v2.frame.FrameEncoder;
+import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.frame.PlainCipher;
-import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
-import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,7 @@ class MessageAllocationTest {
     private long sum;
 
     @Test
-    void aShareAllocatesNothing() throws MalformedMessageException {
+    void aShareAllocatesNothing() throws FrameException {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long id = Thread.currentThread().getId();
         exchange(WARM_UP);
@@ -43,12 +42,12 @@ class MessageAllocationTest {
         wire.release();
     }
 
-    private void exchange(int shares) throws MalformedMessageException {
+    private void exchange(int shares) throws FrameException {
         for (int i = 0; i < shares; i++) {
             writer.reset();
-            SubmitSharesStandard.encode(writer, 2, i, 9, i, 1_700_000_001L, 0x20000020);
+            SubmittedShare.write(writer, 2, i, 9, i, 1_700_000_001, 0x20000020, null);
             int second = writer.length();
-            SubmitSharesExtended.encode(writer, 2, i, 9, i, 1_700_000_001L, 0x20000020, extranonce);
+            SubmittedShare.write(writer, 2, i, 9, i, 1_700_000_001, 0x20000020, extranonce);
             int third = writer.length();
             SubmitSharesSuccess.encode(writer, 2, i, 1, i);
             encoder.encode(writer, wire.clear());
@@ -64,7 +63,7 @@ class MessageAllocationTest {
         return reader.wrap(type, writer.array(), frame + FrameHeader.BYTES, length);
     }
 
-    private void readShare(MessageType type, int frame) throws MalformedMessageException {
+    private void readShare(MessageType type, int frame) throws FrameException {
         share.read(wrap(type, frame));
         sum += share.channelId + share.sequenceNumber + share.jobId + share.nonce;
         sum += share.ntime + share.version + share.extranonceSize + share.extranonce[0];

@@ -1,6 +1,7 @@
 package io.otedama.stratum.v2.message;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.otedama.stratum.v2.frame.FrameException;
 import java.util.Arrays;
 
 /** Any bytes as any message: malformed or readable, nothing else. The first byte chooses the message. */
@@ -15,7 +16,7 @@ class MessageFuzzTest {
             if (type == MessageType.SUBMIT_SHARES_STANDARD || type == MessageType.SUBMIT_SHARES_EXTENDED) {
                 new SubmittedShare().read(reader.wrap(type, payload, 0, payload.length));
             }
-        } catch (MalformedMessageException expected) {
+        } catch (FrameException expected) {
             // the other of the two
         }
     }

@@ -44,7 +44,7 @@ class MessageLimitsTest {
 
     private static void malformed(MessageType type, String payload, String... words) {
         byte[] bytes = Hex.decode(payload);
-        assertThatExceptionOfType(MalformedMessageException.class)
+        assertThatExceptionOfType(FrameException.class)
                 .isThrownBy(() -> MessageRoundTripTest.again(type, bytes, 0, bytes.length))
                 .satisfies(error -> assertThat(error.getMessage()).contains(words));
     }

@@ -7,8 +7,6 @@ import io.otedama.chain.SeededRandom;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.frame.FrameWriter;
-import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesExtended;
-import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesStandard;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesSuccess;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +39,7 @@ class MessageRoundTripTest {
                             "%d | %02x | %s | %s | %s",
                             FrameHeader.extensionId(extension),
                             FrameHeader.messageType(header, 0),
-                            FrameHeader.hasChannelBit(extension),
+                            (extension & FrameHeader.CHANNEL_BIT) != 0,
                             type.title(),
                             Layout.of(type.message()).toString().replace("U256_TARGET", "U256"));
                 })
@@ -84,7 +82,7 @@ class MessageRoundTripTest {
             byte[] payload = new RandomFields(seed).payload(type);
             for (int cut = 0; cut < payload.length; cut++) {
                 byte[] exact = Arrays.copyOf(payload, cut); // no bytes behind, which a careless read would find
-                assertThatExceptionOfType(MalformedMessageException.class)
+                assertThatExceptionOfType(FrameException.class)
                         .as("seed %d cut at %d", seed, cut)
                         .isThrownBy(() -> again(type, exact, 0, exact.length))
                         .withMessageStartingWith(type.title() + ".");
@@ -130,13 +128,8 @@ class MessageRoundTripTest {
 
     private static byte[] frameOf(SubmittedShare s) {
         FrameWriter out = new FrameWriter();
-        if (s.isExtended) {
-            byte[] extranonce = Arrays.copyOf(s.extranonce, s.extranonceSize);
-            SubmitSharesExtended.encode(
-                    out, s.channelId, s.sequenceNumber, s.jobId, s.nonce, s.ntime, s.version, extranonce);
-        } else {
-            SubmitSharesStandard.encode(out, s.channelId, s.sequenceNumber, s.jobId, s.nonce, s.ntime, s.version);
-        }
+        byte[] extranonce = s.isExtended ? Arrays.copyOf(s.extranonce, s.extranonceSize) : null;
+        SubmittedShare.write(out, s.channelId, s.sequenceNumber, s.jobId, s.nonce, s.ntime, s.version, extranonce);
         return out.toBytes();
     }
 
