@@ -45,22 +45,38 @@ public final class AuthorityKey {
      */
     public static AuthorityKey parse(String text) {
         Libraries.requireNoise(AuthorityKey.class);
-        byte[] payload = Base58Text.decode("authority key", text);
+        byte[] payload = decode(text);
         if (payload.length == Curve.KEY_BYTES) {
             throw new IllegalArgumentException("authority key: these are 32 bytes without the version 01 00; "
                     + "if it is a secret key, it belongs into the authority key file and nowhere else");
         }
         if (payload.length != VERSION_BYTES + Curve.KEY_BYTES) {
-            throw Base58Text.wrong("authority key", text, "it holds " + payload.length + " bytes instead of 34");
+            throw wrong(text, "it holds " + payload.length + " bytes instead of 34");
         }
         if (payload[0] != VERSION_LOW || payload[1] != VERSION_HIGH) {
-            throw Base58Text.wrong("authority key", text, "its version is not 1 (bytes 01 00)");
+            throw wrong(text, "its version is not 1 (bytes 01 00)");
         }
         byte[] x = Arrays.copyOfRange(payload, VERSION_BYTES, payload.length);
         if (!Curve.isX(x)) {
-            throw Base58Text.wrong("authority key", text, "no public key of secp256k1 has this x");
+            throw wrong(text, "no public key of secp256k1 has this x");
         }
         return new AuthorityKey(x);
+    }
+
+    private static byte[] decode(String text) {
+        if (text.length() > MAX_TEXT_CHARS) {
+            throw new IllegalArgumentException("authority key: a text of " + text.length()
+                    + " characters is too long, at most " + MAX_TEXT_CHARS + " are read");
+        }
+        try {
+            return Base58.decodeChecked(text);
+        } catch (IllegalArgumentException e) {
+            throw wrong(text, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static IllegalArgumentException wrong(String text, String why) {
+        return new IllegalArgumentException("authority key '" + text + "': " + why);
     }
 
     boolean verifies(byte[] signature, byte[] message) {

@@ -47,7 +47,7 @@ public final class AuthorityKeyPair {
      * @throws IllegalArgumentException saying what is wrong, without repeating the text
      */
     public static AuthorityKeyPair parseSecret(String text) {
-        byte[] payload = Base58Text.decodeSecret(SECRET, text);
+        byte[] payload = decode(text);
         try {
             if (payload.length != Curve.KEY_BYTES) {
                 throw new IllegalArgumentException(SECRET + ": it holds " + payload.length + " bytes instead of 32");
@@ -55,6 +55,19 @@ public final class AuthorityKeyPair {
             return of(payload);
         } finally {
             Arrays.fill(payload, (byte) 0);
+        }
+    }
+
+    /** No error repeats any of the text, nor has a cause that does. */
+    private static byte[] decode(String text) {
+        if (text.length() > AuthorityKey.MAX_TEXT_CHARS) {
+            throw new IllegalArgumentException(SECRET + ": the text is too long");
+        }
+        try {
+            return Base58.decodeChecked(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(SECRET
+                    + ": the text is not base58check, a character was mistyped or lost (not shown, it is secret)");
         }
     }
 

@@ -1,7 +1,7 @@
 package io.otedama.stratum.v2.noise;
 
+import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Sha256;
-import io.otedama.stratum.v2.noise.HandshakeException.Reason;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.security.SecureRandom;
@@ -53,8 +53,7 @@ record Certificate(int version, long validFrom, long notValidAfter, byte[] signa
     /** @throws HandshakeException when the length is not {@link #ENCODED_BYTES}; nothing else is checked */
     static Certificate decode(byte[] encoded) throws HandshakeException {
         if (encoded.length != ENCODED_BYTES) {
-            throw new HandshakeException(
-                    Reason.LENGTH, "a certificate has " + ENCODED_BYTES + " bytes, not " + encoded.length);
+            throw new HandshakeException("a certificate has " + ENCODED_BYTES + " bytes, not " + encoded.length);
         }
         ByteBuffer in = ByteBuffer.wrap(encoded).order(ByteOrder.LITTLE_ENDIAN);
         return new Certificate(
@@ -80,24 +79,18 @@ record Certificate(int version, long validFrom, long notValidAfter, byte[] signa
     void verify(AuthorityKey authority, byte[] staticX, long epochSeconds) throws HandshakeException {
         if (version != VERSION) {
             throw new HandshakeException(
-                    Reason.VERSION,
                     "the server's certificate has version " + version + "; only " + VERSION + " is known");
         }
         if (!authority.verifies(signature, message(version, validFrom, notValidAfter, staticX))) {
-            throw new HandshakeException(
-                    Reason.WRONG_AUTHORITY,
-                    "the server's certificate is not signed by the authority " + authority
-                            + ": it is another pool's server, or the key configured here is wrong or was replaced");
+            throw new HandshakeException("the server's certificate is not signed by the authority " + authority
+                    + ": it is another pool's server, or the key configured here is wrong or was replaced");
         }
         if (epochSeconds < validFrom - CLOCK_SKEW_SECONDS) {
-            throw new HandshakeException(
-                    Reason.NOT_YET_VALID,
-                    "the server's certificate is valid from " + time(validFrom) + ", the clock here says "
-                            + time(epochSeconds) + "; one of the clocks is wrong");
+            throw new HandshakeException("the server's certificate is valid from " + time(validFrom)
+                    + ", the clock here says " + time(epochSeconds) + "; one of the clocks is wrong");
         }
         if (epochSeconds > notValidAfter + CLOCK_SKEW_SECONDS) {
             throw new HandshakeException(
-                    Reason.EXPIRED,
                     "the server's certificate was valid until " + time(notValidAfter) + ", the clock here says "
                             + time(epochSeconds) + "; the server does not renew it, or one of the clocks is wrong");
         }
@@ -114,8 +107,7 @@ record Certificate(int version, long validFrom, long notValidAfter, byte[] signa
     }
 
     private static ByteBuffer head(int version, long validFrom, long notValidAfter, int sizeBytes) {
-        return ByteBuffer.allocate(sizeBytes)
-                .order(ByteOrder.LITTLE_ENDIAN)
+        return LittleEndian.bytes(sizeBytes)
                 .putShort((short) version)
                 .putInt((int) validFrom)
                 .putInt((int) notValidAfter);

@@ -3,7 +3,6 @@ package io.otedama.stratum.v2.noise;
 import io.otedama.internal.Sha256;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import org.bouncycastle.math.ec.ECFieldElement;
@@ -34,8 +33,7 @@ final class EllSwift {
     private static final ECFieldElement MINUS_3_SQRT =
             element(new BigInteger("0a2d2ba93507f1df233770c2a797962cc61f6d15da14ecd47d8d27ae1cd5f852", 16));
 
-    private static final byte[] TAG_HASH =
-            Sha256.digest().digest("bip324_ellswift_xonly_ecdh".getBytes(StandardCharsets.US_ASCII));
+    private static final byte[] TAG_HASH = Sha256.of("bip324_ellswift_xonly_ecdh".getBytes(StandardCharsets.US_ASCII));
 
     private EllSwift() {}
 
@@ -132,12 +130,7 @@ final class EllSwift {
     static byte[] sharedSecret(
             byte[] secret, byte[] theirX, byte[] initiators, byte[] responders, SecureRandom random) {
         byte[] x = Curve.sharedX(secret, theirX, random);
-        MessageDigest digest = Sha256.digest();
-        digest.update(TAG_HASH);
-        digest.update(TAG_HASH);
-        digest.update(initiators);
-        digest.update(responders);
-        byte[] shared = digest.digest(x);
+        byte[] shared = Sha256.of(TAG_HASH, TAG_HASH, initiators, responders, x);
         Arrays.fill(x, (byte) 0);
         return shared;
     }

@@ -35,15 +35,11 @@ final class HandshakeState {
 
     /** @param shared wiped */
     void mixKey(byte[] shared) {
-        byte[] keys = hkdf(shared);
+        byte[][] keys = hkdf(shared);
         Arrays.fill(shared, (byte) 0);
-        Arrays.fill(chainingKey, (byte) 0);
-        chainingKey = Arrays.copyOf(keys, Sha256.HASH_BYTES);
-        forgetCipher();
-        byte[] key = Arrays.copyOfRange(keys, Sha256.HASH_BYTES, keys.length);
-        cipher = new CipherState(key);
-        Arrays.fill(key, (byte) 0);
-        Arrays.fill(keys, (byte) 0);
+        destroy();
+        chainingKey = keys[0];
+        cipher = cipherOf(keys[1]);
     }
 
     /** Act 1 has a payload of no bytes, and at that time there is no key: it only enters the hash. */
@@ -67,21 +63,19 @@ final class HandshakeState {
 
     /** The keys after the handshake: the first is for initiator to responder. Wipes what it is derived from. */
     NoiseKeys split(boolean initiator) {
-        byte[] keys = hkdf(NOTHING);
-        byte[] first = Arrays.copyOf(keys, ChaChaPoly.KEY_BYTES);
-        byte[] second = Arrays.copyOfRange(keys, ChaChaPoly.KEY_BYTES, keys.length);
-        CipherState toResponder = new CipherState(first);
-        CipherState toInitiator = new CipherState(second);
-        for (byte[] trace : new byte[][] {keys, first, second}) {
-            Arrays.fill(trace, (byte) 0);
-        }
+        byte[][] keys = hkdf(NOTHING);
+        CipherState toResponder = cipherOf(keys[0]);
+        CipherState toInitiator = cipherOf(keys[1]);
         destroy();
         return initiator ? new NoiseKeys(toResponder, toInitiator) : new NoiseKeys(toInitiator, toResponder);
     }
 
     void destroy() {
         Arrays.fill(chainingKey, (byte) 0);
-        forgetCipher();
+        if (cipher != null) {
+            cipher.destroy();
+            cipher = null;
+        }
     }
 
     byte[] hash() {
@@ -99,18 +93,20 @@ final class HandshakeState {
         return cipher;
     }
 
-    private void forgetCipher() {
-        if (cipher != null) {
-            cipher.destroy();
-            cipher = null;
-        }
+    /** @param key wiped */
+    private static CipherState cipherOf(byte[] key) {
+        CipherState made = new CipherState(key);
+        Arrays.fill(key, (byte) 0);
+        return made;
     }
 
-    private byte[] hkdf(byte[] input) {
+    /** The two outputs. */
+    private byte[][] hkdf(byte[] input) {
         HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
         hkdf.init(new HKDFParameters(input, chainingKey, NOTHING));
-        byte[] keys = new byte[2 * Sha256.HASH_BYTES];
-        hkdf.generateBytes(keys, 0, keys.length);
+        byte[][] keys = new byte[2][Sha256.HASH_BYTES];
+        hkdf.generateBytes(keys[0], 0, Sha256.HASH_BYTES);
+        hkdf.generateBytes(keys[1], 0, Sha256.HASH_BYTES);
         return keys;
     }
 }

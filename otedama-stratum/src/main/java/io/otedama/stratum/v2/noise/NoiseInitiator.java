@@ -1,7 +1,6 @@
 package io.otedama.stratum.v2.noise;
 
 import io.otedama.stratum.v2.frame.FrameException;
-import io.otedama.stratum.v2.noise.HandshakeException.Reason;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ public final class NoiseInitiator {
     private final SecureRandom random;
     private final EllSwiftKeyPair ephemeral;
     private final HandshakeState state = new HandshakeState();
-    private @Nullable Certificate certificate;
+
     private boolean used;
 
     /** @param authority who must have signed the server's certificate; null believes every server */
@@ -61,7 +60,7 @@ public final class NoiseInitiator {
         used = true;
         try {
             if (act2.length != ACT2_BYTES) {
-                throw new HandshakeException(Reason.LENGTH, "act 2 has " + ACT2_BYTES + " bytes, not " + act2.length);
+                throw new HandshakeException("act 2 has " + ACT2_BYTES + " bytes, not " + act2.length);
             }
             return keys(act2, epochSeconds);
         } finally {
@@ -80,7 +79,7 @@ public final class NoiseInitiator {
         if (authority != null) {
             received.verify(authority, EllSwift.decode(responderStatic), epochSeconds);
         }
-        certificate = received;
+
         return state.split(true);
     }
 
@@ -88,17 +87,9 @@ public final class NoiseInitiator {
         try {
             return state.decryptAndHash(Arrays.copyOfRange(act2, from, to));
         } catch (FrameException e) {
-            throw new HandshakeException(
-                    Reason.MAC,
-                    "act 2, " + what + " (bytes " + from + " to " + (to - 1)
-                            + ") does not open: the bytes were changed on the way, or the peer is no Stratum V2"
-                            + " server");
+            throw new HandshakeException("act 2, " + what + " (bytes " + from + " to " + (to - 1)
+                    + ") does not open: the bytes were changed on the way, or the peer is no Stratum V2"
+                    + " server");
         }
-    }
-
-    /** The certificate of the server; null before {@link #finish} has returned. */
-    @Nullable
-    Certificate certificate() {
-        return certificate;
     }
 }

@@ -1,7 +1,6 @@
 package io.otedama.stratum.v2.noise;
 
 import io.otedama.internal.ByteArrays;
-import io.otedama.stratum.v2.noise.HandshakeException.Reason;
 import java.security.SecureRandom;
 
 /**
@@ -29,7 +28,7 @@ public final class NoiseResponder {
      */
     public Answer respond(byte[] act1) throws HandshakeException {
         if (act1.length != ACT1_BYTES) {
-            throw new HandshakeException(Reason.LENGTH, "act 1 has " + ACT1_BYTES + " bytes, not " + act1.length);
+            throw new HandshakeException("act 1 has " + ACT1_BYTES + " bytes, not " + act1.length);
         }
         return answer(act1, identity.current(), EllSwiftKeyPair.generate(random), random);
     }

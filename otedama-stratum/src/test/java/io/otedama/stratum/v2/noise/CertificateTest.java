@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.otedama.stratum.v2.noise.HandshakeException.Reason;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 
@@ -18,10 +17,10 @@ class CertificateTest {
     private final byte[] serverX = EllSwiftKeyPair.generate(RANDOM).publicX();
     private final Certificate certificate = Certificate.sign(authority, serverX, FROM, UNTIL, RANDOM);
 
-    private Reason refusal(byte[] encoded, long now) throws HandshakeException {
+    private String refusal(byte[] encoded, long now) throws HandshakeException {
         Certificate changed = Certificate.decode(encoded);
         return catchThrowableOfType(HandshakeException.class, () -> changed.verify(authority.publicKey(), serverX, now))
-                .reason();
+                .getMessage();
     }
 
     @Test
@@ -41,8 +40,8 @@ class CertificateTest {
                     .as("at %d", now)
                     .doesNotThrowAnyException();
         }
-        assertThat(refusal(certificate.encode(), FROM - 11)).isEqualTo(Reason.NOT_YET_VALID);
-        assertThat(refusal(certificate.encode(), UNTIL + 11)).isEqualTo(Reason.EXPIRED);
+        assertThat(refusal(certificate.encode(), FROM - 11)).contains("is valid from");
+        assertThat(refusal(certificate.encode(), UNTIL + 11)).contains("was valid until");
     }
 
     @Test
@@ -53,7 +52,7 @@ class CertificateTest {
             changed[bit / 8] ^= (byte) (1 << bit % 8);
             assertThat(refusal(changed, FROM))
                     .as("bit %d", bit)
-                    .isEqualTo(bit < 16 ? Reason.VERSION : Reason.WRONG_AUTHORITY);
+                    .contains(bit < 16 ? "has version" : "not signed by the authority");
         }
     }
 

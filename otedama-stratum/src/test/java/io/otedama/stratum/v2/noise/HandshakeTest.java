@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.otedama.spi.PoolClock;
 import io.otedama.stratum.v2.frame.FrameException;
-import io.otedama.stratum.v2.noise.HandshakeException.Reason;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -30,9 +29,9 @@ class HandshakeTest {
         return new NoiseInitiator(authority, RANDOM);
     }
 
-    private static Reason failure(NoiseInitiator initiator, byte[] act2, long epochSeconds) {
+    private static String failure(NoiseInitiator initiator, byte[] act2, long epochSeconds) {
         return catchThrowableOfType(HandshakeException.class, () -> initiator.finish(act2, epochSeconds))
-                .reason();
+                .getMessage();
     }
 
     private static boolean talks(CipherState sender, CipherState receiver) {
@@ -56,7 +55,6 @@ class HandshakeTest {
         assertThat(talks(client.sending(), client.receiving()))
                 .as("own words come back")
                 .isFalse();
-        assertThat(initiator.certificate()).isNotNull();
     }
 
     @Test
@@ -85,10 +83,10 @@ class HandshakeTest {
     void aCertificateOutOfItsTimeIsRefused() throws Exception {
         NoiseInitiator late = initiator(AUTHORITY.publicKey());
         assertThat(failure(late, responder.respond(late.act1()).act2(), now() + 86_400 + 60))
-                .isEqualTo(Reason.EXPIRED);
+                .contains("was valid until");
         NoiseInitiator early = initiator(AUTHORITY.publicKey());
         assertThat(failure(early, responder.respond(early.act1()).act2(), now() - 2 * ServerIdentity.BACKDATED_SECONDS))
-                .isEqualTo(Reason.NOT_YET_VALID);
+                .contains("is valid from");
     }
 
     @Test
@@ -98,7 +96,7 @@ class HandshakeTest {
         NoiseInitiator initiator = initiator(AUTHORITY.publicKey());
         byte[] act2 = NoiseResponder.answer(initiator.act1(), stolen, EllSwiftKeyPair.generate(RANDOM), RANDOM)
                 .act2();
-        assertThat(failure(initiator, act2, now())).isEqualTo(Reason.WRONG_AUTHORITY);
+        assertThat(failure(initiator, act2, now())).contains("not signed by the authority");
     }
 
     @Test
@@ -109,7 +107,7 @@ class HandshakeTest {
             byte[] changed = act2.clone();
             changed[at] ^= (byte) (1 << at % 8);
             NoiseInitiator initiator = new NoiseInitiator(AUTHORITY.publicKey(), RANDOM, ephemeral.copy());
-            assertThat(failure(initiator, changed, now())).as("byte %d", at).isEqualTo(Reason.MAC);
+            assertThat(failure(initiator, changed, now())).as("byte %d", at).contains("does not open");
         }
     }
 
@@ -122,14 +120,14 @@ class HandshakeTest {
             changed[at] ^= (byte) (1 << at % 8);
             byte[] act2 = responder.respond(changed).act2();
             NoiseInitiator initiator = new NoiseInitiator(AUTHORITY.publicKey(), RANDOM, ephemeral.copy());
-            assertThat(failure(initiator, act2, now())).as("byte %d", at).isEqualTo(Reason.MAC);
+            assertThat(failure(initiator, act2, now())).as("byte %d", at).contains("does not open");
         }
     }
 
     @Test
     void theAnswerToAnotherHandshakeIsRefused() throws Exception {
         byte[] act2 = responder.respond(initiator(null).act1()).act2();
-        assertThat(failure(initiator(null), act2, now())).isEqualTo(Reason.MAC);
+        assertThat(failure(initiator(null), act2, now())).contains("does not open");
     }
 
     @ParameterizedTest
@@ -143,7 +141,7 @@ class HandshakeTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 64, 170, 233, 235})
     void anActTwoOfAnotherLengthIsRefused(int length) {
-        assertThat(failure(initiator(null), new byte[length], now())).isEqualTo(Reason.LENGTH);
+        assertThat(failure(initiator(null), new byte[length], now())).contains("bytes, not");
     }
 
     @Test

@@ -32,7 +32,7 @@ class NoiseFuzzTest {
             new NoiseInitiator(AUTHORITY.publicKey(), RANDOM, EPHEMERAL.copy()).finish(act2, 0);
             fail("believed");
         } catch (HandshakeException e) {
-            assertThat(e.reason()).isIn(HandshakeException.Reason.LENGTH, HandshakeException.Reason.MAC);
+            assertThat(e.getMessage()).containsAnyOf("bytes, not", "does not open");
         }
     }
 
@@ -57,11 +57,7 @@ class NoiseFuzzTest {
             read.verify(AUTHORITY.publicKey(), EPHEMERAL.publicX(), 0);
             fail("believed");
         } catch (HandshakeException e) {
-            assertThat(e.reason())
-                    .isIn(
-                            HandshakeException.Reason.LENGTH,
-                            HandshakeException.Reason.VERSION,
-                            HandshakeException.Reason.WRONG_AUTHORITY);
+            assertThat(e.getMessage()).containsAnyOf("bytes, not", "has version", "not signed by the authority");
         }
     }
 }
