@@ -1,43 +1,22 @@
 package io.otedama.stratum.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Target;
+import io.otedama.stratum.transport.JobParts;
+import io.otedama.stratum.v1.NotifyEncoder;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The nine parameters of {@code mining.notify}, decoded: what every miner of the pool is told alike. Together with a
- * connection's extranonce and difficulty it makes a {@link StratumJob}. The arrays are never changed.
+ * connection's extranonce and difficulty it makes a {@link StratumJob}.
  */
-final class JobNotice {
+record JobNotice(String id, JobParts parts, boolean clean) {
     static final int MAX_BRANCH = 32;
     static final int MAX_ID_CHARS = 128;
-
-    final String id;
-    final Hash256 previousBlock;
-    final byte[] coinbasePrefix;
-    final byte[] coinbaseSuffix;
-    final List<Hash256> merkleBranch;
-    final int version;
-    final int bits;
-    final int time;
-    final boolean clean;
-    final Target networkTarget;
-
-    private JobNotice(JsonNode params) {
-        id = jobId(params.path(0));
-        previousBlock = previousBlock(params.path(1));
-        coinbasePrefix = Fields.hex(params.path(2), "coinb1");
-        coinbaseSuffix = Fields.hex(params.path(3), "coinb2");
-        merkleBranch = branch(params.path(4));
-        version = Fields.hexInt(params.path(5), "version");
-        bits = Fields.hexInt(params.path(6), "nbits");
-        time = Fields.hexInt(params.path(7), "ntime");
-        clean = params.path(8).asBoolean(false);
-        networkTarget = Target.ofCompact(bits);
-    }
 
     /**
      * @param params the {@code params} array of the notification
@@ -48,7 +27,20 @@ final class JobNotice {
             throw new ProtocolException("mining.notify needs 9 parameters, found " + params.size());
         }
         try {
-            return new JobNotice(params);
+            String id = jobId(params.path(0));
+            Hash256 previous = previousBlock(params.path(1));
+            byte[] prefix = Fields.hex(params.path(2), "coinb1");
+            byte[] suffix = Fields.hex(params.path(3), "coinb2");
+            List<Hash256> branch = branch(params.path(4));
+            int version = Fields.hexInt(params.path(5), "version");
+            int bits = Fields.hexInt(params.path(6), "nbits");
+            int time = Fields.hexInt(params.path(7), "ntime");
+            Target.ofCompact(bits); // refuses bits that are no target
+            BlockHeader header = new BlockHeader(version, previous, Hash256.ZERO, time, bits, 0);
+            return new JobNotice(
+                    id,
+                    new JobParts(header, prefix, suffix, branch),
+                    params.path(8).asBoolean(false));
         } catch (IllegalArgumentException e) {
             throw new ProtocolException("mining.notify: " + e.getMessage(), e);
         }
@@ -62,17 +54,12 @@ final class JobNotice {
         return id;
     }
 
-    /** Each 4-byte word arrives byte-reversed; the result is in internal order. */
-    static Hash256 previousBlock(JsonNode node) {
+    private static Hash256 previousBlock(JsonNode node) {
         byte[] bytes = Fields.hex(node, "prevhash");
         if (bytes.length != Hash256.BYTES) {
             throw new ProtocolException("mining.notify: prevhash needs 32 bytes, found " + bytes.length);
         }
-        byte[] swapped = new byte[Hash256.BYTES];
-        for (int i = 0; i < bytes.length; i++) {
-            swapped[i] = bytes[i ^ 3];
-        }
-        return Hash256.ofInternal(swapped);
+        return Hash256.ofInternal(NotifyEncoder.swapWords(bytes));
     }
 
     private static List<Hash256> branch(JsonNode node) {

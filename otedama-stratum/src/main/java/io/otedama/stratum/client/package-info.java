@@ -17,7 +17,7 @@
  *   StratumJob (value) --load--> WorkUnit (per thread: 80 header bytes) --> PowHasher
  *
  *   for a client of any protocol   MiningSource, MinerJob, WorkListener: what a miner sees of it
- *                                  ReconnectingClient: what both clients do alike
+ *                                  ReconnectingClient, ReceivedJob: what both clients do alike
  *                                  ClientLife: connection after connection     ClientLink: one TCP connection
  *                                  PendingSubmits, ReconnectPolicy, Redirect, ListenerFan
  * </pre>

@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.internal.ByteArrays;
 import io.otedama.stratum.client.sv2.Sv2Job;
+import io.otedama.stratum.transport.JobParts;
 import io.otedama.stratum.v1.NotifyEncoder;
 import java.util.Set;
 
@@ -49,6 +50,7 @@ record ProxyJob(String id, Sv2Job upstream, long line, ShareTarget told, boolean
         byte[] coinb1 = ByteArrays.concat(upstream.coinbasePrefix(), channel, padding);
         BlockHeader fields =
                 new BlockHeader(version(), upstream.previousBlock(), Hash256.ZERO, upstream.time(), upstream.bits(), 0);
-        return NotifyEncoder.job(id, fields, coinb1, upstream.coinbaseSuffix(), upstream.merkleBranch(), clean);
+        JobParts parts = new JobParts(fields, coinb1, upstream.coinbaseSuffix(), upstream.merkleBranch());
+        return NotifyEncoder.job(id, parts, clean);
     }
 }

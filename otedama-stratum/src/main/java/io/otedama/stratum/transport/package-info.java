@@ -8,6 +8,7 @@
  *   ProxyGate     a configured load balancer's PROXY header -> the client's own address
  *   TlsHandshakes ClientHello -> SslHandler, handshakes on a thread of their own, bounded
  *   LineDecoder   read buffer -> lines -> LineSink          (bounded by StratumLimits; stops when the sink is not ready)
+ *   JobParts      what a job tells every miner alike, for servers and clients
  *   ClientChecks  the mistakes in a client's settings, for the builders of both protocols
  * </pre>
  */

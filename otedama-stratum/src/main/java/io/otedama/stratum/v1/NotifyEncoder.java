@@ -7,7 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob;
-import java.util.List;
+import io.otedama.stratum.transport.JobParts;
 
 /**
  * Notifications from the pool as JSON lines.
@@ -26,29 +26,21 @@ public final class NotifyEncoder {
     static byte[] job(MiningJob job, JobVariant variant, boolean clean) {
         BlockHeader fields =
                 new BlockHeader(job.version(), job.previousBlock(), Hash256.ZERO, (int) job.curTime(), job.bits(), 0);
-        return job(job.id(), fields, variant.coinbasePrefix(), variant.coinbaseSuffix(), job.merkleBranch(), clean);
+        JobParts parts = new JobParts(fields, variant.coinbasePrefix(), variant.coinbaseSuffix(), job.merkleBranch());
+        return job(job.id(), parts, clean);
     }
 
-    /**
-     * The notification of a job.
-     *
-     * @param header its merkle root and nonce are not read
-     */
-    public static byte[] job(
-            String id,
-            BlockHeader header,
-            byte[] coinbasePrefix,
-            byte[] coinbaseSuffix,
-            List<Hash256> merkleBranch,
-            boolean clean) {
+    /** The notification of a job. */
+    public static byte[] job(String id, JobParts parts, boolean clean) {
+        BlockHeader header = parts.header();
         StringBuilder out = new StringBuilder(1_024);
         out.append("{\"id\":null,\"method\":\"mining.notify\",\"params\":[\"");
         out.append(id).append("\",\"");
-        out.append(wordSwapped(header.previousBlock())).append("\",\"");
-        out.append(Hex.encode(coinbasePrefix)).append("\",\"");
-        out.append(Hex.encode(coinbaseSuffix)).append("\",[");
+        out.append(Hex.encode(swapWords(header.previousBlock().toBytes()))).append("\",\"");
+        out.append(Hex.encode(parts.coinbasePrefix())).append("\",\"");
+        out.append(Hex.encode(parts.coinbaseSuffix())).append("\",[");
         String separator = "\"";
-        for (Hash256 sibling : merkleBranch) {
+        for (Hash256 sibling : parts.merkleBranch()) {
             out.append(separator).append(sibling.toInternalHex()).append('"');
             separator = ",\"";
         }
@@ -80,12 +72,12 @@ public final class NotifyEncoder {
                 + Ascii.json(TextNode.valueOf(text)) + "]}\n");
     }
 
-    private static String wordSwapped(Hash256 hash) {
-        byte[] bytes = hash.toBytes();
+    /** A copy with each 4-byte word reversed: from internal order to that of the wire, and back. */
+    public static byte[] swapWords(byte[] bytes) {
         byte[] swapped = new byte[bytes.length];
         for (int i = 0; i < bytes.length; i++) {
             swapped[i] = bytes[i ^ 3];
         }
-        return Hex.encode(swapped);
+        return swapped;
     }
 }

@@ -146,7 +146,7 @@ class StratumJobTest {
             branch.add("00".repeat(32));
         }
         params.set(0, "j".repeat(JobNotice.MAX_ID_CHARS));
-        assertThat(JobNotice.read(params).merkleBranch).hasSize(JobNotice.MAX_BRANCH);
+        assertThat(JobNotice.read(params).parts().merkleBranch()).hasSize(JobNotice.MAX_BRANCH);
         params.set(0, "j".repeat(JobNotice.MAX_ID_CHARS + 1));
         assertThatThrownBy(() -> JobNotice.read(params)).isInstanceOf(ProtocolException.class);
         params.set(0, "j");

@@ -1,8 +1,10 @@
 package io.otedama.stratum.client.sv2;
 
+import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.Coinbases;
 import io.otedama.job.CustomWork;
+import io.otedama.stratum.transport.JobParts;
 import io.otedama.stratum.v2.message.MiningMessages.NewExtendedMiningJob;
 import io.otedama.stratum.v2.message.MiningMessages.NewMiningJob;
 import java.util.List;
@@ -52,5 +54,10 @@ record JobNotice(
         byte[] prefix = Coinbases.prefix(work.coinbaseVersion(), work.scriptPrefix(), extranonceBytes);
         byte[] suffix = Coinbases.suffix(work.sequence(), work.outputs(), work.lockTime());
         return new JobNotice(jobId, work.version(), true, null, work.merkleBranch(), prefix, suffix, true);
+    }
+
+    JobParts on(ChainTip tip) {
+        BlockHeader header = new BlockHeader(version, tip.previousBlock(), Hash256.ZERO, tip.minTime(), tip.bits(), 0);
+        return new JobParts(header, coinbasePrefix, coinbaseSuffix, merkleBranch);
     }
 }

@@ -1,0 +1,139 @@
+package io.otedama.stratum.client;
+
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.MerkleTree;
+import io.otedama.chain.Sha256d;
+import io.otedama.chain.Target;
+import io.otedama.internal.ByteArrays;
+import io.otedama.stratum.transport.JobParts;
+import java.util.List;
+
+/**
+ * A job as a client of either protocol has it: what all miners were told, with the extranonce and the target of its own connection.
+ * Not to be extended outside this module.
+ *
+ * <pre>
+ *   coinbase = prefix | the server's extranonce | the miner's | suffix          (no witness bytes)
+ *   root     = fold(dSHA(coinbase), merkle branch)
+ *   header   = version' | previous block | root | ntime | nbits | nonce        80 bytes
+ *   version' = (version &amp; ~mask) | (versionBits &amp; mask)
+ * </pre>
+ *
+ * <p>To try many nonces use a {@link WorkUnit}: the methods here allocate and hash the coinbase every time.
+ */
+public abstract class ReceivedJob implements MinerJob {
+    private final long connection;
+    private final JobParts parts;
+    private final ExtranonceSpace extranonce;
+    private final Target target;
+    private final Target networkTarget;
+    private final int versionMask;
+
+    /** @throws IllegalArgumentException when the bits are no target */
+    protected ReceivedJob(long connection, JobParts parts, ExtranonceSpace extranonce, Target target, int versionMask) {
+        this.connection = connection;
+        this.parts = parts;
+        this.extranonce = extranonce;
+        this.target = target;
+        this.networkTarget = Target.ofCompact(parts.header().bits());
+        this.versionMask = versionMask;
+    }
+
+    @Override
+    public long connection() {
+        return connection;
+    }
+
+    @Override
+    public Hash256 previousBlock() {
+        return parts.header().previousBlock();
+    }
+
+    @Override
+    public int version() {
+        return parts.header().version();
+    }
+
+    @Override
+    public int versionMask() {
+        return versionMask;
+    }
+
+    @Override
+    public int bits() {
+        return parts.header().bits();
+    }
+
+    @Override
+    public int time() {
+        return parts.header().time();
+    }
+
+    @Override
+    public Target target() {
+        return target;
+    }
+
+    @Override
+    public Target networkTarget() {
+        return networkTarget;
+    }
+
+    @Override
+    public List<Hash256> merkleBranch() {
+        return parts.merkleBranch();
+    }
+
+    public ExtranonceSpace extranonce() {
+        return extranonce;
+    }
+
+    @Override
+    public int extranonceSize() {
+        return extranonce.extranonce2Size();
+    }
+
+    @Override
+    public int extranonceOffset() {
+        return parts.coinbasePrefix().length + extranonce.extranonce1().length() / 2;
+    }
+
+    @Override
+    public byte[] coinbaseFrame() {
+        return coinbase(new byte[extranonceSize()]);
+    }
+
+    /**
+     * The serialised coinbase transaction without witness.
+     *
+     * @throws IllegalArgumentException when {@code extranonce2} has not exactly the size that the server asked for
+     */
+    public byte[] coinbase(byte[] extranonce2) {
+        if (extranonce2.length != extranonceSize()) {
+            throw new IllegalArgumentException(
+                    "the extranonce needs " + extranonceSize() + " bytes, found " + extranonce2.length);
+        }
+        return ByteArrays.concat(
+                parts.coinbasePrefix(), extranonce.extranonce1Bytes(), extranonce2, parts.coinbaseSuffix());
+    }
+
+    /** Root of the block's merkle tree when the coinbase carries {@code extranonce2}. */
+    public Hash256 merkleRoot(byte[] extranonce2) {
+        byte[] coinbase = coinbase(extranonce2);
+        Hash256 fixed = merkleRoot();
+        return fixed == null ? MerkleTree.fold(Sha256d.of(coinbase), merkleBranch()) : fixed;
+    }
+
+    /**
+     * The header that a submit with these values stands for.
+     *
+     * @param time seconds since 1970, unsigned 32 bit
+     * @param versionBits the rolled bits in their place within the version; bits outside the mask are ignored
+     * @throws IllegalArgumentException when the extranonce has not {@link #extranonceSize} bytes
+     */
+    public BlockHeader header(byte[] extranonce2, int time, int nonce, int versionBits) {
+        return new BlockHeader(
+                rolledVersion(versionBits), previousBlock(), merkleRoot(extranonce2), time, bits(), nonce);
+    }
+}
