@@ -5,7 +5,6 @@ import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.link.MessageLink;
 import io.otedama.stratum.v2.frame.FrameException;
-import io.otedama.stratum.v2.message.CommonMessages.SetupConnection;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionError;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.MessageReader;
@@ -72,17 +71,7 @@ final class ProviderConnection extends MessageLink {
 
     @Override
     protected void begin() {
-        send(new SetupConnection(
-                Protocol.TEMPLATE_DISTRIBUTION,
-                Protocol.VERSION,
-                Protocol.VERSION,
-                0,
-                config.host(),
-                config.port(),
-                "Otedama",
-                "",
-                "",
-                ""));
+        sendSetup(Protocol.TEMPLATE_DISTRIBUTION, 0, "Otedama", "", "", "");
     }
 
     @Override

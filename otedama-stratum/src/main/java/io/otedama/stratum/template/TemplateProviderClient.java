@@ -12,7 +12,6 @@ import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.v2.message.TemplateMessages.SubmitSolution;
 import io.otedama.stratum.v2.message.TemplateMessages.TransactionDataRequest;
 import java.net.InetSocketAddress;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -146,29 +145,13 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
      * @throws NodeException when it has not
      */
     void send(long templateId, BlockHeader header, byte[] coinbase) {
-        CompletableFuture<Void> left = new CompletableFuture<>();
-        boolean queued = life.onLoop(() -> {
-            ProviderConnection present = life.link();
-            ChannelFuture written = present == null
-                    ? null
-                    : present.write(
-                            new SubmitSolution(templateId, header.version(), header.time(), header.nonce(), coinbase));
-            if (written == null) {
-                left.completeExceptionally(new NodeException("not connected"));
-            } else {
-                written.addListener(done -> {
-                    if (done.isSuccess()) {
-                        left.complete(null);
-                    } else {
-                        left.completeExceptionally(new NodeException(String.valueOf(done.cause())));
-                    }
-                });
-            }
-        });
-        await(queued ? left : CompletableFuture.failedFuture(new NodeException("closed")));
-    }
-
-    private void await(CompletableFuture<Void> left) {
+        ProviderConnection present = life.link();
+        SubmitSolution solution =
+                new SubmitSolution(templateId, header.version(), header.time(), header.nonce(), coinbase);
+        ChannelFuture left = present == null ? null : present.write(solution);
+        if (left == null) {
+            throw new NodeException(config.name() + ": a solution could not be sent: not connected");
+        }
         try {
             left.get(config.replyTimeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {

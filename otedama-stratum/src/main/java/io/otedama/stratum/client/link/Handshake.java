@@ -1,14 +1,15 @@
 package io.otedama.stratum.client.link;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.util.ReferenceCountUtil;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import io.otedama.stratum.v2.noise.AuthorityKey;
 import io.otedama.stratum.v2.noise.HandshakeException;
 import io.otedama.stratum.v2.noise.NoiseInitiator;
 import io.otedama.stratum.v2.noise.NoiseKeys;
 import java.security.SecureRandom;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,21 +21,19 @@ import org.jspecify.annotations.Nullable;
  *                                        else --&gt; result.refused
  * </pre>
  */
-public final class Handshake extends ChannelInboundHandlerAdapter {
+public final class Handshake extends ByteToMessageDecoder {
     private static final long MS_PER_SECOND = 1_000;
 
     /** Hears how it ended. */
     public interface Result {
         void agreed(NoiseKeys keys);
 
+        /** The connection must be closed. */
         void refused(HandshakeException error);
     }
 
     private final NoiseInitiator initiator;
     private final Result result;
-    private final byte[] act2 = new byte[NoiseInitiator.ACT2_BYTES];
-    private int received;
-    private boolean over;
 
     public Handshake(@Nullable AuthorityKey authority, SecureRandom random, Result result) {
         this.initiator = new NoiseInitiator(authority, random);
@@ -50,38 +49,17 @@ public final class Handshake extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
-        if (over || !(message instanceof ByteBuf bytes)) {
-            ReferenceCountUtil.release(message);
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        if (in.readableBytes() < NoiseInitiator.ACT2_BYTES) {
             return;
         }
-        int taken = Math.min(bytes.readableBytes(), act2.length - received);
-        bytes.readBytes(act2, received, taken);
-        received += taken;
-        if (received < act2.length) {
-            bytes.release();
-            return;
-        }
-        over = true;
-        if (!finish()) {
-            bytes.release();
-            return;
-        }
-        if (bytes.isReadable()) {
-            context.fireChannelRead(bytes);
-        } else {
-            bytes.release();
-        }
-        context.pipeline().remove(this);
-    }
-
-    private boolean finish() {
+        byte[] act2 = ByteBufUtil.getBytes(in.readSlice(NoiseInitiator.ACT2_BYTES));
         try {
             result.agreed(initiator.finish(act2, System.currentTimeMillis() / MS_PER_SECOND));
-            return true;
+            context.pipeline().remove(this);
         } catch (HandshakeException e) {
+            in.skipBytes(in.readableBytes());
             result.refused(e);
-            return false;
         }
     }
 }

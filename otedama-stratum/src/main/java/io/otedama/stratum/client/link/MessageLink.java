@@ -4,10 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
-import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.MessageToByteEncoder;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.otedama.stratum.client.ClientLink;
 import io.otedama.stratum.client.ClientTimeouts;
@@ -21,9 +20,11 @@ import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameSink;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.frame.PlainCipher;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnection;
 import io.otedama.stratum.v2.message.Message;
 import io.otedama.stratum.v2.message.MessageReader;
 import io.otedama.stratum.v2.message.MessageType;
+import io.otedama.stratum.v2.message.Protocol;
 import io.otedama.stratum.v2.noise.AuthorityKey;
 import io.otedama.stratum.v2.noise.HandshakeException;
 import io.otedama.stratum.v2.noise.NoiseKeys;
@@ -45,7 +46,7 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
     };
 
     private final Trust trust;
-    private final FrameWriter writer = new FrameWriter();
+
     private final MessageReader reader = new MessageReader();
     private int maxFrameBytes;
     private @Nullable FrameDecoder decoder;
@@ -91,19 +92,25 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
         }
     }
 
+    /** The first message: what this client speaks, and who it says it is. */
+    protected final void sendSetup(
+            int protocol, long flags, String vendor, String hardware, String firmware, String id) {
+        String host = server().getHostString();
+        int version = Protocol.VERSION;
+        send(new SetupConnection(
+                protocol, version, version, flags, host, server().getPort(), vendor, hardware, firmware, id));
+    }
+
     public void send(Message message) {
         var unused = write(message);
     }
 
-    /** Null when there is no connection. */
+    /** Null when there is no connection. Any thread. */
     public final @Nullable ChannelFuture write(Message message) {
-        writer.reset();
+        FrameWriter writer = new FrameWriter();
         message.encode(writer); // what cannot be written is a mistake with or without a connection
         Channel open = channel();
-        if (open == null) {
-            return null;
-        }
-        return open.writeAndFlush(framesOf(writer, open));
+        return open == null ? null : open.writeAndFlush(framesOf(writer, open));
     }
 
     /** A copy of what was written, as that channel takes it to be sealed. */
@@ -210,27 +217,17 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
     }
 
     /** Seals whole plain frames, in heap buffers, on their way to the socket: in the order in which they are written. */
-    private static final class FrameSealer extends ChannelOutboundHandlerAdapter {
+    private static final class FrameSealer extends MessageToByteEncoder<ByteBuf> {
         private final FrameEncoder encoder;
 
         FrameSealer(FrameCipher cipher, FrameBuffers buffers) {
+            super(ByteBuf.class);
             encoder = new FrameEncoder(cipher, buffers);
         }
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // the promise is the caller's
-        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-            ByteBuf plain = (ByteBuf) message;
-            ByteBuf sealed = context.alloc().buffer(encoder.sealedBytes(plain.readableBytes()));
-            try {
-                encoder.encode(plain.array(), plain.arrayOffset() + plain.readerIndex(), plain.readableBytes(), sealed);
-            } catch (RuntimeException e) {
-                sealed.release();
-                throw e;
-            } finally {
-                plain.release();
-            }
-            context.write(sealed, promise);
+        protected void encode(ChannelHandlerContext context, ByteBuf plain, ByteBuf sealed) {
+            encoder.encode(plain.array(), plain.arrayOffset() + plain.readerIndex(), plain.readableBytes(), sealed);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.stratum.client.sv2;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.otedama.chain.Target;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.ExtranonceSpace;
 import io.otedama.stratum.client.PendingSubmits;
@@ -14,7 +15,6 @@ import io.otedama.stratum.client.link.MessageLink;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.CommonMessages.Reconnect;
-import io.otedama.stratum.v2.message.CommonMessages.SetupConnection;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionError;
 import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
 import io.otedama.stratum.v2.message.ErrorCodes;
@@ -137,17 +137,13 @@ final class Sv2Connection extends MessageLink {
     @Override
     protected void begin() {
         Device device = config.device;
-        send(new SetupConnection(
+        sendSetup(
                 Protocol.MINING,
-                Protocol.VERSION,
-                Protocol.VERSION,
                 config.setupFlags,
-                server().getHostString(),
-                server().getPort(),
                 device.vendor(),
                 device.hardwareVersion(),
                 device.firmware(),
-                device.id()));
+                device.id());
     }
 
     @Override
@@ -203,10 +199,7 @@ final class Sv2Connection extends MessageLink {
                 end(
                         DisconnectReason.REFUSED,
                         "channel: " + message.read(OpenMiningChannelError.class).errorCode());
-            case RECONNECT -> {
-                Reconnect wish = message.read(Reconnect.class);
-                reconnect(wish.newHost(), wish.newPort());
-            }
+            case RECONNECT -> reconnect(message.read(Reconnect.class));
             default -> {
                 ChannelDialog opened = dialog;
                 if (opened != null) {
@@ -229,28 +222,18 @@ final class Sv2Connection extends MessageLink {
             end(DisconnectReason.REFUSED, "setup: the server has extended channels only");
             return;
         }
+        float rate = demand.nominalHashRate();
+        Target easiest = demand.maxTarget();
         send(
                 standard
-                        ? new OpenStandardMiningChannel(
-                                REQUEST_ID, config.user, demand.nominalHashRate(), demand.maxTarget())
+                        ? new OpenStandardMiningChannel(REQUEST_ID, config.user, rate, easiest)
                         : new OpenExtendedMiningChannel(
-                                REQUEST_ID,
-                                config.user,
-                                demand.nominalHashRate(),
-                                demand.maxTarget(),
-                                config.minExtranonceSize));
+                                REQUEST_ID, config.user, rate, easiest, config.minExtranonceSize));
     }
 
     private void onOpened(OpenStandardMiningChannelSuccess success) {
         requireAwaited(ChannelKind.STANDARD, success.requestId());
-        open(new Sv2Channel(
-                number(),
-                ChannelKind.STANDARD,
-                success.channelId(),
-                success.groupChannelId(),
-                space(success.extranoncePrefix(), 0),
-                success.target(),
-                setupFlags));
+        open(success.channelId(), success.groupChannelId(), space(success.extranoncePrefix(), 0), success.target());
     }
 
     private void onOpened(OpenExtendedMiningChannelSuccess success) {
@@ -259,14 +242,8 @@ final class Sv2Connection extends MessageLink {
             throw new ProtocolException("the server grants " + success.extranonceSize()
                     + " bytes of extranonce, at least " + config.minExtranonceSize + " were asked for");
         }
-        open(new Sv2Channel(
-                number(),
-                ChannelKind.EXTENDED,
-                success.channelId(),
-                success.groupChannelId(),
-                space(success.extranoncePrefix(), success.extranonceSize()),
-                success.target(),
-                setupFlags));
+        ExtranonceSpace extranonce = space(success.extranoncePrefix(), success.extranonceSize());
+        open(success.channelId(), success.groupChannelId(), extranonce, success.target());
     }
 
     private void requireAwaited(ChannelKind kind, long requestId) {
@@ -284,7 +261,8 @@ final class Sv2Connection extends MessageLink {
         return new ExtranonceSpace(HexFormat.of().formatHex(prefix), size);
     }
 
-    private void open(Sv2Channel granted) {
+    private void open(long id, long groupId, ExtranonceSpace extranonce, Target target) {
+        Sv2Channel granted = new Sv2Channel(number(), config.kind, id, groupId, extranonce, target, setupFlags);
         ChannelDialog opened = new ChannelDialog(granted, config.versionMask, this, client);
         dialog = opened;
         ChannelRequest wanted = client.demand();
@@ -301,14 +279,14 @@ final class Sv2Connection extends MessageLink {
 
     /**
      * A server that is verified may send the client anywhere: it will demand the same authority there.
-     *
-     * @param host empty: the same; {@code port} 0: the same
      */
-    private void reconnect(String host, int port) {
+    private void reconnect(Reconnect wish) {
+        String host = wish.newHost();
         boolean verified = config.trust.authority() != null;
         boolean follows = !host.isEmpty() && (verified || Redirect.sameOwner(host, server().getHostString()));
         String to = follows ? host : server().getHostString();
-        InetSocketAddress address = InetSocketAddress.createUnresolved(to, port == 0 ? server().getPort() : port);
+        int port = wish.newPort() == 0 ? server().getPort() : wish.newPort();
+        InetSocketAddress address = InetSocketAddress.createUnresolved(to, port);
         redirect = new Redirect(address, 0);
         end(DisconnectReason.RECONNECT_REQUESTED, "the server asked to reconnect to " + address);
     }
