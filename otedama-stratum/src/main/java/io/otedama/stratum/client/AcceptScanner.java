@@ -22,26 +22,26 @@ final class AcceptScanner {
         at = text.readerIndex();
         id = -1;
         accepted = false;
-        if (!take('{')) {
+        if (!take("{")) {
             return -1;
         }
         do {
             if (!member()) {
                 return -1;
             }
-        } while (take(','));
-        return take('}') && next() == -1 && accepted ? id : -1;
+        } while (take(","));
+        return take("}") && next() == -1 && accepted ? id : -1;
     }
 
     private boolean member() {
-        if (takeWord("\"id\"")) {
-            return take(':') && number();
+        if (take("\"id\"")) {
+            return take(":") && number();
         }
-        if (takeWord("\"result\"")) {
-            accepted = take(':') && takeWord("true");
+        if (take("\"result\"")) {
+            accepted = take(":") && take("true");
             return accepted;
         }
-        return takeWord("\"error\"") && take(':') && takeWord("null");
+        return take("\"error\"") && take(":") && take("null");
     }
 
     private boolean number() {
@@ -61,15 +61,7 @@ final class AcceptScanner {
         return true;
     }
 
-    private boolean take(char expected) {
-        if (next() != expected) {
-            return false;
-        }
-        at++;
-        return true;
-    }
-
-    private boolean takeWord(String word) {
+    private boolean take(String word) {
         next();
         if (line.writerIndex() - at < word.length()) {
             return false;

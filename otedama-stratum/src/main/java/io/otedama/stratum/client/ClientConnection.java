@@ -254,7 +254,7 @@ final class ClientConnection extends ClientLink {
             case "pong", "mining.pong" -> {}
             default -> {
                 if (wantsAnswer) {
-                    send(RequestEncoder.unknownMethod(id));
+                    send(RequestEncoder.answer(id, null));
                 }
             }
         }

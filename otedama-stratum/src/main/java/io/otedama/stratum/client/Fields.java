@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hex;
+import io.otedama.stratum.v1.Ascii;
 import java.math.BigDecimal;
 
 /**
@@ -45,15 +46,11 @@ final class Fields {
 
     /** One to eight hex digits, most significant first. */
     static int hexInt(JsonNode node, String name) {
-        String text = node.isTextual() ? node.textValue() : "";
-        if (text.isEmpty() || text.length() > 8 || text.startsWith("+") || text.startsWith("-")) {
+        Integer value = node.isTextual() ? Ascii.hexWord(node.textValue()) : null;
+        if (value == null) {
             throw new ProtocolException(name + " must be 8 hex digits");
         }
-        try {
-            return Integer.parseUnsignedInt(text, 16);
-        } catch (NumberFormatException e) {
-            throw new ProtocolException(name + " must be 8 hex digits", e);
-        }
+        return value;
     }
 
     /** A whole number, also when it is written as a string. */

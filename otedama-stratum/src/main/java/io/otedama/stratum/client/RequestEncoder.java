@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hex;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rare lines that a client sends: the handshake and answers to the server's questions. Every line ends with LF. */
@@ -39,47 +40,34 @@ final class RequestEncoder {
             extensions.add("minimum-difficulty");
             values.set("minimum-difficulty.value", number(minimum));
         }
-        return request(
-                CONFIGURE, "mining.configure", NODES.arrayNode().add(extensions).add(values));
+        return request(CONFIGURE, "mining.configure", extensions, values);
     }
 
     static String subscribe(String userAgent) {
-        return request(SUBSCRIBE, "mining.subscribe", NODES.arrayNode().add(userAgent));
+        return request(SUBSCRIBE, "mining.subscribe", NODES.textNode(userAgent));
     }
 
     static String extranonceSubscribe() {
-        return request(EXTRANONCE_SUBSCRIBE, "mining.extranonce.subscribe", NODES.arrayNode());
+        return request(EXTRANONCE_SUBSCRIBE, "mining.extranonce.subscribe");
     }
 
     static String suggestDifficulty(Difficulty difficulty) {
-        return request(
-                SUGGEST_DIFFICULTY,
-                "mining.suggest_difficulty",
-                NODES.arrayNode().add(number(difficulty)));
+        return request(SUGGEST_DIFFICULTY, "mining.suggest_difficulty", number(difficulty));
     }
 
     static String authorize(String user, String password) {
-        return request(
-                AUTHORIZE, "mining.authorize", NODES.arrayNode().add(user).add(password));
+        return request(AUTHORIZE, "mining.authorize", NODES.textNode(user), NODES.textNode(password));
     }
 
     /**
      * @param id echoed exactly as it came
+     * @param text null for a method that is not known
      */
-    static String answer(JsonNode id, String text) {
-        ObjectNode reply = NODES.objectNode();
-        reply.set("id", id);
-        reply.put("result", text);
-        reply.putNull("error");
-        return reply + "\n";
-    }
-
-    static String unknownMethod(JsonNode id) {
-        ObjectNode reply = NODES.objectNode();
-        reply.set("id", id);
-        reply.putNull("result");
-        reply.set("error", NODES.arrayNode().add(-3).add("Method not found").addNull());
-        return reply + "\n";
+    static String answer(JsonNode id, @Nullable String text) {
+        ObjectNode reply = NODES.objectNode().set("id", id);
+        JsonNode error =
+                text == null ? NODES.arrayNode().add(-3).add("Method not found").addNull() : NODES.nullNode();
+        return reply.put("result", text).set("error", error) + "\n";
     }
 
     /** The exact plain decimal, without exponent. */
@@ -87,11 +75,9 @@ final class RequestEncoder {
         return NODES.rawValueNode(new RawValue(difficulty.toString()));
     }
 
-    private static String request(int id, String method, ArrayNode params) {
-        ObjectNode request = NODES.objectNode();
-        request.put("id", id);
-        request.put("method", method);
-        request.set("params", params);
+    private static String request(int id, String method, JsonNode... params) {
+        ObjectNode request = NODES.objectNode().put("id", id).put("method", method);
+        request.putArray("params").addAll(List.of(params));
         return request + "\n";
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.stratum.client;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.netty.buffer.ByteBuf;
+import io.otedama.stratum.v1.Ascii;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -12,10 +13,10 @@ import java.nio.charset.StandardCharsets;
  * </pre>
  */
 final class SubmitEncoder {
-    private static final byte[] HEAD = ascii("{\"id\":");
-    private static final byte[] BETWEEN = ascii("\",\"");
-    private static final byte[] TAIL = ascii("\"]}\n");
-    private static final byte[] DIGITS = ascii("0123456789abcdef");
+    private static final byte[] HEAD = Ascii.bytes("{\"id\":");
+    private static final byte[] BETWEEN = Ascii.bytes("\",\"");
+    private static final byte[] TAIL = Ascii.bytes("\"]}\n");
+    private static final byte[] DIGITS = Ascii.bytes("0123456789abcdef");
     private static final int NUMBERS_CHARS = 80;
 
     private final byte[] afterId;
@@ -76,9 +77,5 @@ final class SubmitEncoder {
         for (; power > 0; power /= 10) {
             out.writeByte(DIGITS[(int) (value / power % 10)]);
         }
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

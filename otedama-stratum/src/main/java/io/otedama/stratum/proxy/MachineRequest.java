@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Hex;
 import io.otedama.internal.ByteArrays;
+import io.otedama.stratum.v1.Ascii;
 import io.otedama.stratum.v1.V1Replies;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,14 +49,7 @@ record MachineRequest(JsonNode id, String method, JsonNode params) {
     /** A parameter of eight hex digits; null when it is none. */
     @Nullable
     Integer word(int index) {
-        return text(index).length() == 2 * Integer.BYTES ? shortWord(index) : null;
-    }
-
-    /** A parameter of one to eight hex digits; null when it is none. */
-    @Nullable
-    Integer shortWord(int index) {
-        String text = text(index);
-        return text.matches("[0-9a-fA-F]{1,8}") ? Integer.valueOf(Integer.parseUnsignedInt(text, 16)) : null;
+        return text(index).length() == 2 * Integer.BYTES ? Ascii.hexWord(text(index)) : null;
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ final class MachineShares {
     private final byte[] hash = new byte[Hash256.BYTES];
     private int mask;
     private int told = WIDEST_MASK; // what the machine rolls when it never asks
-    private boolean sendsSoon;
+
     private boolean withoutTransactions; // the last job
 
     MachineShares(ProxyTerms terms, EventLoop loop) {
@@ -59,19 +60,13 @@ final class MachineShares {
             answer.put(extension.asText(), false);
         }
         if (answer.has("version-rolling")) {
-            int agreed = negotiate(
-                    request.params().path(1).path("version-rolling.mask").asText(""));
-            answer.put("version-rolling", agreed != 0).put("version-rolling.mask", Hex.encode8(agreed));
+            String wanted =
+                    request.params().path(1).path("version-rolling.mask").asText("");
+            mask = Objects.requireNonNullElse(Ascii.hexWord(wanted), WIDEST_MASK) & WIDEST_MASK;
+            told = agreed();
+            answer.put("version-rolling", mask != 0).put("version-rolling.mask", Hex.encode8(mask));
         }
         return Ascii.json(answer);
-    }
-
-    /** Agrees on the version bits that the machine may roll; 0 when it named none. */
-    private int negotiate(String hexMask) {
-        int wanted = hexMask.matches("[0-9a-fA-F]{1,8}") ? Integer.parseUnsignedInt(hexMask, 16) : WIDEST_MASK;
-        mask = wanted & WIDEST_MASK;
-        told = agreed();
-        return mask;
     }
 
     /** Some machines roll and never ask. */
@@ -108,54 +103,57 @@ final class MachineShares {
 
     /** Checks a share and passes it on; returns the answer for the machine. */
     byte[] submit(MachineRequest request, @Nullable Uplink uplink) {
+        byte[] refusal = take(request, uplink);
+        if (refusal != null) {
+            tally.wrong.increment();
+        }
+        return request.answer(refusal == null ? V1Replies.TRUE : refusal);
+    }
+
+    /** The reply that refuses it; null when it is taken. */
+    private byte @Nullable [] take(MachineRequest request, @Nullable Uplink uplink) {
         if (uplink == null) {
-            return wrong(request, V1Replies.error(ShareVerdict.NOT_SUBSCRIBED.code(), "authorize first"));
+            return V1Replies.error(ShareVerdict.NOT_SUBSCRIBED.code(), "authorize first");
         }
         if (!uplink.minesFor(request.text(0))) {
-            return wrong(request, V1Replies.verdict(ShareVerdict.UNAUTHORIZED));
+            return V1Replies.verdict(ShareVerdict.UNAUTHORIZED);
         }
         ProxyJob job = jobs.get(request.text(1));
         if (job == null) {
-            return wrong(request, V1Replies.verdict(ShareVerdict.JOB_NOT_FOUND));
+            return V1Replies.verdict(ShareVerdict.JOB_NOT_FOUND);
         }
         byte[] extranonce2 = request.paddedBytes(2, ProxyJob.EXTRANONCE2_BYTES);
         Integer time = request.word(3);
-        Integer nonce = request.shortWord(4); // some firmware leaves out leading zeros
+        Integer nonce = Ascii.hexWord(request.text(4)); // some firmware leaves out leading zeros
         boolean rolled = !request.params().path(5).asText("").isEmpty();
         Integer bits = rolled ? request.word(5) : Integer.valueOf(0);
         if (extranonce2 == null || time == null || nonce == null || bits == null) {
-            return wrong(request, V1Replies.other("extranonce2, ntime, nonce and version bits are 8 hex digits each"));
+            return V1Replies.other("extranonce2, ntime, nonce and version bits are 8 hex digits each");
         }
         if (!uplink.isOpen(job.line())) {
-            return wrong(request, V1Replies.other("the connection to the pool is being made anew, go on mining"));
+            return V1Replies.other("the connection to the pool is being made anew, go on mining");
         }
         if ((bits & ~(agreed() & job.upstream().versionMask())) != 0) {
-            return wrong(request, V1Replies.verdict(ShareVerdict.BAD_VERSION_BITS));
+            return V1Replies.verdict(ShareVerdict.BAD_VERSION_BITS);
         }
-        return check(request, uplink, job, job.extranonce(extranonce2), time, nonce, bits);
+        return check(uplink, job, job.extranonce(extranonce2), time, nonce, bits);
     }
 
-    private byte[] check(
-            MachineRequest request, Uplink uplink, ProxyJob job, byte[] extranonce, int time, int nonce, int bits) {
+    private byte @Nullable [] check(Uplink uplink, ProxyJob job, byte[] extranonce, int time, int nonce, int bits) {
         Sv2Job upstream = job.upstream();
         int rolled = (job.version() | bits) & upstream.versionMask(); // the job's own have room for the machine's
         BlockHeader header = upstream.header(extranonce, time, nonce, rolled);
         hasher.hash(header.toBytes(), 0, hash, 0);
         if (!job.told().target().isMetBy(hash, 0) && !upstream.networkTarget().isMetBy(hash, 0)) {
-            return wrong(request, V1Replies.verdict(ShareVerdict.LOW_DIFFICULTY));
+            return V1Replies.verdict(ShareVerdict.LOW_DIFFICULTY);
         }
         if (!job.isNew(header.hash())) {
-            return wrong(request, V1Replies.verdict(ShareVerdict.DUPLICATE));
+            return V1Replies.verdict(ShareVerdict.DUPLICATE);
         }
         if (upstream.target().isMetBy(hash, 0) || upstream.networkTarget().isMetBy(hash, 0)) {
             pass(() -> uplink.submit(upstream, job.line(), extranonce, time, nonce, rolled, tally));
         }
-        return request.answer(V1Replies.TRUE);
-    }
-
-    private byte[] wrong(MachineRequest request, byte[] reply) {
-        tally.wrong.increment();
-        return request.answer(reply);
+        return null;
     }
 
     // ---- the batch
@@ -163,15 +161,14 @@ final class MachineShares {
     @SuppressWarnings("FutureReturnValueIgnored") // a loop that has ended has no machines
     private void pass(Runnable share) {
         batch.add(share);
-        if (!sendsSoon) {
-            sendsSoon = true;
+        if (batch.size() == 1) {
             loop.schedule(this::send, config.batch().toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 
     /** Sends what has gathered. */
     void send() {
-        sendsSoon = false;
+
         batch.forEach(Runnable::run);
         batch.clear();
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** Text and numbers as they go over the wire: pure ASCII, as firmware expects it. */
 public final class Ascii {
@@ -23,7 +24,7 @@ public final class Ascii {
 
     private Ascii() {}
 
-    static byte[] bytes(String text) {
+    public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -55,6 +56,14 @@ public final class Ascii {
             rest /= 10;
         }
         return start + digits;
+    }
+
+    /** The value of one to eight hex digits; null when the text is anything else. */
+    public static @Nullable Integer hexWord(String text) {
+        boolean fits = !text.isEmpty()
+                && text.length() <= 2 * Integer.BYTES
+                && text.chars().allMatch(HexFormat::isHexDigit);
+        return fits ? HexFormat.fromHexDigits(text) : null;
     }
 
     /** Value of a hex digit in either case, -1 when it is none. */

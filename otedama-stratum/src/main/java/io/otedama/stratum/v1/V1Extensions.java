@@ -19,7 +19,6 @@ final class V1Extensions {
     static final int MAX_NAME_CHARS = 64;
 
     private static final int ALL_BITS = 0xffffffff;
-    private static final int MAX_MASK_DIGITS = 8;
 
     private final MinerSession session;
     private final ObjectNode result = JsonNodeFactory.instance.objectNode();
@@ -63,13 +62,10 @@ final class V1Extensions {
 
     private void versionRolling(JsonNode mask) {
         String text = mask.asText("");
-        int minerMask = ALL_BITS;
-        if (!text.isEmpty()) {
-            if (!text.matches("[0-9a-fA-F]{1," + MAX_MASK_DIGITS + "}")) {
-                result.put("version-rolling", "mask must be hex");
-                return;
-            }
-            minerMask = Integer.parseUnsignedInt(text, 16);
+        Integer minerMask = text.isEmpty() ? Integer.valueOf(ALL_BITS) : Ascii.hexWord(text);
+        if (minerMask == null) {
+            result.put("version-rolling", "mask must be hex");
+            return;
         }
         // fewer bits than the miner's minimum are still an agreement: it may roll what it was given
         versionMask = session.negotiateVersionMask(minerMask);
