@@ -7,6 +7,7 @@ import io.otedama.chain.Network;
 import io.otedama.coin.BlockFinders;
 import io.otedama.coin.BookWarnings;
 import io.otedama.coin.CoinBooks;
+import io.otedama.coin.CoinContext;
 import io.otedama.coin.MinedCoin;
 import io.otedama.coin.PastBooks;
 import io.otedama.error.ErrorHandler;
@@ -120,8 +121,8 @@ final class PoolBooks implements AutoCloseable {
     private PoolCoin coin(
             MinedCoin coin, Accounting books, BooksGate gate, @Nullable LedgerStore itsSnapshots, CoinBooks.News news) {
         PastBooks history = new PastBooks(gate.journal(), itsSnapshots, settings.journal::durableSequence);
-        return new PoolCoin(
-                new CoinBooks(coin, books, gate, history, finders, news, settings.clock, errors), settings.clock);
+        CoinContext context = new CoinContext(coin, gate, history, finders, settings.clock);
+        return new PoolCoin(new CoinBooks(context, books, news, errors), settings.clock);
     }
 
     private void tellOwn(long epochMillis, TrackedBlock block, Status status) {

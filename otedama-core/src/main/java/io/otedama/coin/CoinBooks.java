@@ -63,11 +63,11 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private static final int MAX_JOIN_BYTES = 1_024;
     private static final String JOIN_REASON = "another spelling of the address";
 
+    private final CoinContext context;
     private final MinedCoin coin;
     private final Accounting books;
     private final BooksGate gate;
-    private final PastBooks history;
-    private final BlockFinders finders;
+
     private final LateBlocks late;
     private final News news;
     private final PoolClock clock;
@@ -100,23 +100,14 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     /**
      * @param books which the gate leads to; read here until the pipeline runs
      */
-    public CoinBooks(
-            MinedCoin coin,
-            Accounting books,
-            BooksGate gate,
-            PastBooks history,
-            BlockFinders finders,
-            News news,
-            PoolClock clock,
-            ErrorHandler errors) {
-        this.coin = coin;
+    public CoinBooks(CoinContext context, Accounting books, News news, ErrorHandler errors) {
+        this.context = context;
+        this.coin = context.coin();
+        this.gate = context.gate();
+        this.clock = context.clock();
         this.books = books;
-        this.gate = gate;
-        this.history = history;
-        this.finders = finders;
-        this.late = new LateBlocks(coin, gate, history, finders, clock, this::onFound);
+        this.late = new LateBlocks(context, this::onFound);
         this.news = news;
-        this.clock = clock;
         ErrorHandler its = (where, error, fatal) -> errors.onError(coin.part(where), error, fatal);
         this.tracker = new BlockTracker(coin.view(), this, its, coin.maturity());
         this.payouts = coin.wallet() == null
@@ -142,17 +133,15 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         if (terms != null) {
             opening.add(terms);
         }
-        books.refusals().forEach(this::warn);
-        Stream.of(unpayable, unfollowed.get()).filter(Objects::nonNull).forEach(found -> warn(found.detail()));
+        books.refusals().forEach(refusal -> coin.warn(LOG, refusal));
+        Stream.of(unpayable, unfollowed.get())
+                .filter(Objects::nonNull)
+                .forEach(found -> coin.warn(LOG, found.detail()));
         TermsChange.describe(books, coin.terms(), coin.chain())
                 .ifPresent(change -> LOG.info("{}", coin.sentence("payout terms: " + change)));
         List<BlockBook.Entry> known = books.blocks().list();
         known.forEach(entry -> blocks.put(entry.hash(), entry.status()));
         watch(known);
-    }
-
-    private void warn(String text) {
-        LOG.warn("{}", coin.sentence(text));
     }
 
     /** Writes what this start has to say; on return it is durable. The pipeline runs. */
@@ -201,8 +190,8 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
 
     /** What has to be known of a block until the journal has it. */
     public BlockClaim claim(TrackedBlock block) {
-        long sequence = history.durable().getAsLong();
-        Optional<Worker> finder = finders.of(block);
+        long sequence = context.history().durable().getAsLong();
+        Optional<Worker> finder = context.finders().of(block);
         String account = finder.map(Worker::account).orElse("");
         DirectSplits direct = splits;
         List<Payee> payees = direct == null ? List.of() : direct.payees(block, account);
@@ -216,7 +205,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
      * @return completes when the journal has it
      */
     public CompletableFuture<?> onFound(TrackedBlock block) {
-        finders.introduce(block);
+        context.finders().introduce(block);
         return onFound(block, clock.epochMillis());
     }
 
@@ -283,7 +272,7 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
         ScriptForms forms = new ScriptForms(node.submitters(), poolScript);
         node.templates().subscribe(update -> forms.onTemplate(update.template()));
         long lastId = gate.ask(Accounting::lastSplitId);
-        splits = new DirectSplits(direct, coin, gate, poolScript, forms, clock, lastId);
+        splits = new DirectSplits(context, direct, poolScript, forms, lastId);
         return Optional.of(splits);
     }
 

@@ -66,22 +66,16 @@ public final class DirectSplits implements CoinbaseSplitSource {
     /**
      * @param lastId greatest split id in the journal
      */
-    DirectSplits(
-            DirectPayment kind,
-            MinedCoin coin,
-            BooksGate gate,
-            byte[] poolScript,
-            ScriptForms forms,
-            PoolClock clock,
-            long lastId) {
+    DirectSplits(CoinContext context, DirectPayment kind, byte[] poolScript, ScriptForms forms, long lastId) {
+        MinedCoin coin = context.coin();
         this.kind = kind;
         this.terms = Objects.requireNonNull(coin.terms());
         this.carriesDebts = coin.wallet() == null;
-        this.gate = gate;
+        this.gate = context.gate();
         this.network = coin.chain();
         this.poolScript = poolScript;
         this.forms = forms;
-        this.clock = clock;
+        this.clock = context.clock();
         this.nextId = lastId + 1;
     }
 

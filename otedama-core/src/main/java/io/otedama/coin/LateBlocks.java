@@ -45,10 +45,9 @@ final class LateBlocks implements AutoCloseable {
     private static final long CLOSE_WAIT_MS = 3_000;
     private static final Logger LOG = LoggerFactory.getLogger(LateBlocks.class);
 
-    private final MinedCoin coin;
+    private final CoinContext context;
     private final BooksGate gate;
-    private final PastBooks history;
-    private final BlockFinders finders;
+
     private final PoolClock clock;
     private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> found;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-late-blocks");
@@ -59,18 +58,10 @@ final class LateBlocks implements AutoCloseable {
     /**
      * @param found records a block with the time of its finding
      */
-    LateBlocks(
-            MinedCoin coin,
-            BooksGate gate,
-            PastBooks history,
-            BlockFinders finders,
-            PoolClock clock,
-            BiFunction<TrackedBlock, Long, CompletableFuture<?>> found) {
-        this.coin = coin;
-        this.gate = gate;
-        this.history = history;
-        this.finders = finders;
-        this.clock = clock;
+    LateBlocks(CoinContext context, BiFunction<TrackedBlock, Long, CompletableFuture<?>> found) {
+        this.context = context;
+        this.gate = context.gate();
+        this.clock = context.clock();
         this.found = found;
     }
 
@@ -136,6 +127,7 @@ final class LateBlocks implements AutoCloseable {
     /** Writes what has to precede the block's record. Null when that is for a later start. */
     private @Nullable TrackedBlock prepare(BlockClaim claim) {
         Hash256 hash = claim.block().hash();
+        PastBooks history = context.history();
         Optional<Long> moment = history.moment(claim);
         boolean isWeighed = gate.ask(books -> books.shares(hash) != null); // its own share got into the journal
         if (!isWeighed && moment.isPresent() && !gate.ask(Accounting::takesLateWeighings)) {
@@ -146,7 +138,7 @@ final class LateBlocks implements AutoCloseable {
                     "Upgrade every member, then restart the one that leads.");
             return null;
         }
-        int workerId = finders.introduce(claim);
+        int workerId = context.finders().introduce(claim);
         int finder = gate.ask(books -> books.workers().account(workerId));
         Finding finding = claim.finding();
         try (Accounting then = moment.flatMap(at -> history.at(at, finding.boot(), books -> closed))
@@ -179,9 +171,8 @@ final class LateBlocks implements AutoCloseable {
                     "Once it is mature, move its reward from pool:rounding to the miners with 'ledger correct'."
                             + " This notice ends with the next start.");
         } else if (isTimeless) {
-            LOG.warn(
-                    "{}",
-                    coin.sentence("block " + hash + " is shared as of now: its claim does not say when it was found"));
+            context.coin()
+                    .warn(LOG, "block " + hash + " is shared as of now: its claim does not say when it was found");
         }
     }
 
@@ -189,7 +180,7 @@ final class LateBlocks implements AutoCloseable {
         ComponentHealth now =
                 ComponentHealth.degraded(NAME, "block " + hash + " " + what).because(cause, remedy);
         if (!now.equals(troubles.put(hash, now))) {
-            LOG.warn("{}", coin.sentence(now.detail() + ". " + remedy));
+            context.coin().warn(LOG, now.detail() + ". " + remedy);
         }
     }
 

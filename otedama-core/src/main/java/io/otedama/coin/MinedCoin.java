@@ -7,6 +7,7 @@ import io.otedama.spi.ChainView;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.Wallet;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * A coin that a pool earns: its own, or one that is mined along.
@@ -45,6 +46,10 @@ public record MinedCoin(
     /** What is said about this coin, beside what is said about others. */
     String sentence(Object text) {
         return label.before + text;
+    }
+
+    void warn(Logger log, String text) {
+        log.warn("{}", sentence(text));
     }
 
     public @Nullable ComponentHealth part(@Nullable ComponentHealth its) {
