@@ -48,11 +48,7 @@ public final class EventBus implements AutoCloseable {
 
     private void deliver(PoolEvent event) {
         for (PoolListener listener : listeners) {
-            try {
-                listener.onEvent(event);
-            } catch (RuntimeException | Error e) {
-                errors.onError("listener " + listener.getClass().getName(), e, false);
-            }
+            errors.guard("listener " + listener.getClass().getName(), () -> listener.onEvent(event));
         }
     }
 

@@ -119,11 +119,7 @@ public final class MergedMining implements AutoCloseable {
 
     private void solve(MergedJob job, Solution solution) {
         for (MergedJob.Child child : job.children()) {
-            try {
-                solve(child, solution);
-            } catch (RuntimeException | Error e) {
-                errors.onError(nameOf(child) + " block " + child.work().hash(), e, false);
-            }
+            errors.guard(nameOf(child) + " block " + child.work().hash(), () -> solve(child, solution));
         }
     }
 
