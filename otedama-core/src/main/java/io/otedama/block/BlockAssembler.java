@@ -1,14 +1,51 @@
 package io.otedama.block;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.TemplateTransaction;
+import io.otedama.error.ErrorHandler;
+import io.otedama.internal.Threads;
 import io.otedama.job.Solution;
 import io.otedama.job.WitnessCommitment;
 import io.otedama.spi.FoundBlock;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Makes a block of a solution. */
+/**
+ * Makes blocks of solutions, and their bytes: megabytes in one piece. For the newest job all but the beginning is made beforehand. A heap that is full
+ * for a moment makes a block late, and does not lose it.
+ */
 final class BlockAssembler {
-    private BlockAssembler() {}
+    /** With their pauses at least ten seconds. */
+    private static final int TRIES = 50;
+
+    private static final long PAUSE_MS = 200;
+
+    private final Function<FoundBlock, byte[]> format;
+    private final ErrorHandler errors;
+    private final AtomicReference<@Nullable Unsolved> ready = new AtomicReference<>();
+
+    /** A block of the newest job, of which the beginning is still missing. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Unsolved(List<TemplateTransaction> transactions, int frontBytes, byte[] block) {
+        boolean isOf(@Nullable BlockTemplate template) {
+            return template != null
+                    && template.transactions() == transactions; // equal lists would take long to compare
+        }
+    }
+
+    BlockAssembler(ErrorHandler errors) {
+        this(FoundBlock::toBytes, errors);
+    }
+
+    /**
+     * @param format makes the bytes
+     */
+    BlockAssembler(Function<FoundBlock, byte[]> format, ErrorHandler errors) {
+        this.format = format;
+        this.errors = errors;
+    }
 
     /** The whole block, or only header and coinbase when the job has no template. */
     static FoundBlock assemble(Solution solution) {
@@ -22,5 +59,50 @@ final class BlockAssembler {
                 WitnessCommitment.isIn(solution.coinbase()),
                 template == null ? List.of() : template.transactions(),
                 mweb == null ? new byte[0] : mweb);
+    }
+
+    /**
+     * Makes all but the beginning of the next block.
+     *
+     * @param unsolved as long as that will be
+     */
+    void prepare(FoundBlock unsolved, BlockTemplate template) {
+        Unsolved known = ready.get();
+        if (known == null || !known.isOf(template)) {
+            ready.set(new Unsolved(template.transactions(), unsolved.front().length, unsolved.toBytes()));
+        }
+    }
+
+    /**
+     * Waits while there is too little memory; tells it once.
+     *
+     * @param template of the block; null: it has no transactions
+     * @throws OutOfMemoryError when that does not end, or the thread is interrupted
+     */
+    byte[] of(FoundBlock block, @Nullable BlockTemplate template) {
+        for (int tries = 1; ; tries++) {
+            try {
+                return made(block, template);
+            } catch (OutOfMemoryError e) {
+                if (tries == 1) {
+                    errors.guard("a found block waits for memory", () -> {
+                        throw e;
+                    });
+                }
+                if (tries == TRIES || !Threads.sleep(PAUSE_MS)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private byte[] made(FoundBlock block, @Nullable BlockTemplate template) {
+        Unsolved prepared = ready.getAndSet(null); // for one block: whoever submits or saves it may still read it
+        byte[] front = block.front();
+        if (prepared == null || !prepared.isOf(template) || prepared.frontBytes != front.length) {
+            return format.apply(block);
+        }
+        System.arraycopy(front, 0, prepared.block, 0, front.length);
+        return prepared.block;
     }
 }

@@ -39,7 +39,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
     private final ErrorHandler errors;
     private final BlockMeters meters;
     private final BlockListener listener;
-    private final BlockBytes bytes;
+    private final BlockAssembler bytes;
     private final CompetingBlocks siblings = new CompetingBlocks();
     private final UndecidedBlocks unanswered = new UndecidedBlocks();
     private volatile Consumer<FoundBlock> relay = block -> {};
@@ -53,7 +53,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             BlockListener listener,
             ErrorHandler errors,
             BlockMeters meters) {
-        this(submitters, directory, listener, errors, meters, NodeSubmitter.GIVE_UP_NS, new BlockBytes(errors));
+        this(submitters, directory, listener, errors, meters, NodeSubmitter.GIVE_UP_NS, new BlockAssembler(errors));
     }
 
     BlockSubmission(
@@ -63,7 +63,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             ErrorHandler errors,
             BlockMeters meters,
             long giveUpNs,
-            BlockBytes bytes) {
+            BlockAssembler bytes) {
         List<NodeSubmitter> each = submitters.stream()
                 .map(node -> new NodeSubmitter(node, giveUpNs, NodeSubmitter.MAX_WAITING))
                 .toList();

@@ -146,7 +146,7 @@ class BlockAssemblerTest {
         FoundBlock found = BlockAssembler.assemble(
                 solution(job, CoinbaseText.bytes(job.variants().get(0), extranonce)));
         byte[] madeLate = {1};
-        BlockBytes bytes = new BlockBytes(block -> madeLate, (where, error, fatal) -> {
+        BlockAssembler bytes = new BlockAssembler(block -> madeLate, (where, error, fatal) -> {
             throw new AssertionError(where, error);
         });
 

@@ -74,7 +74,7 @@ class BlockErrorTest {
         BlockRecorder recorder = new BlockRecorder();
         AtomicInteger tries = new AtomicInteger();
         ErrorHandler handler = (where, error, fatal) -> errors.add(error);
-        BlockBytes bytes = new BlockBytes(
+        BlockAssembler bytes = new BlockAssembler(
                 block -> {
                     if (tries.incrementAndGet() < 3) {
                         throw new OutOfMemoryError("Java heap space");

@@ -48,7 +48,7 @@ class UnansweredBlockTest {
 
     private BlockSubmission open() {
         BlockMeters meters = new BlockMeters(metrics, PoolClock.system());
-        return new BlockSubmission(List.of(node), directory, recorder, errors, meters, 0, new BlockBytes(errors));
+        return new BlockSubmission(List.of(node), directory, recorder, errors, meters, 0, new BlockAssembler(errors));
     }
 
     @Test
@@ -86,7 +86,7 @@ class UnansweredBlockTest {
         failures.set(1);
         BlockMeters meters = new BlockMeters(metrics, PoolClock.system());
         try (BlockSubmission submission = new BlockSubmission(
-                List.of(strict, node), directory, recorder, errors, meters, 0, new BlockBytes(errors))) {
+                List.of(strict, node), directory, recorder, errors, meters, 0, new BlockAssembler(errors))) {
             submission.onSolution(solution);
             await().until(() -> recorder.submitted.size() == 1);
             assertThat(taken).isEmpty();
