@@ -1,6 +1,7 @@
 package io.otedama.block;
 
 import io.otedama.annotation.Internal;
+import io.otedama.chain.BlockHeader;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ErrorHandler;
@@ -12,6 +13,8 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.SubmitResult;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -252,6 +255,41 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         @Override
         public void report(SubmissionReport report) {
             listener.onSubmitted(solution, report);
+        }
+    }
+
+    /**
+     * Blocks that no node has taken and not every node has refused. A node that gives work on the block before one of them shows that it
+     * still counts: then it goes out again. Any thread.
+     */
+    private static final class UndecidedBlocks {
+        /** Blocks that are kept, with all their bytes; the oldest leave. */
+        private static final int MAX_KEPT = 16;
+
+        private final Deque<Kept> blocks = new ArrayDeque<>();
+
+        private record Kept(Hash256 parent, Runnable sending) {}
+
+        /**
+         * @param sending gives it to the nodes again
+         */
+        synchronized void keep(byte[] rawBlock, Runnable sending) {
+            if (rawBlock.length < BlockHeader.BYTES) {
+                return; // damaged on the disk
+            }
+            if (blocks.size() == MAX_KEPT) {
+                blocks.removeFirst();
+            }
+            blocks.addLast(new Kept(BlockHeader.parse(rawBlock, 0).previousBlock(), sending));
+        }
+
+        /** How to send those that follow this block; they are forgotten here. */
+        synchronized List<Runnable> take(Hash256 parent) {
+            List<Kept> found = blocks.stream()
+                    .filter(block -> block.parent().equals(parent))
+                    .toList();
+            blocks.removeAll(found);
+            return found.stream().map(Kept::sending).toList();
         }
     }
 }
