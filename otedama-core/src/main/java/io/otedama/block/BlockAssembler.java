@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes blocks of solutions, and their bytes: megabytes in one piece. For the newest job all but the beginning is made beforehand. A heap that is full
- * for a moment makes a block late, and does not lose it.
+ * Makes blocks of solutions, and their bytes: megabytes in one piece. For the newest job all but the beginning is made beforehand. A heap
+ * that is full for a moment makes a block late, and does not lose it.
  */
 final class BlockAssembler {
     /** With their pauses at least ten seconds. */

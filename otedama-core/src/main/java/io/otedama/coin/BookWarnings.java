@@ -32,8 +32,8 @@ public final class BookWarnings {
 
     /**
      * Accounts that no coinbase and no wallet can pay, because their names are no addresses of the chain: of miners from a time without
-     * payouts, or of a kind that was taken once. What they are owed is carried. No alarm: the pool does what it should, and only the operator
-     * can do more.
+     * payouts, or of a kind that was taken once. What they are owed is carried. No alarm: the pool does what it should, and only the
+     * operator can do more.
      */
     static @Nullable ComponentHealth unpayableAccounts(Accounting books, Network network) {
         List<String> shown = new ArrayList<>();
