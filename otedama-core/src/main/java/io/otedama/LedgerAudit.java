@@ -122,14 +122,14 @@ public record LedgerAudit(
         };
         Accounting books =
                 comparison == null ? replay.run(Begin.OLDEST, compare) : replay.run(comparison.projection(), compare);
+        OfflineLedger ledger = new OfflineLedger(books); // closes them
         if (!open.isEmpty()) {
             throw new IllegalStateException("there is a snapshot of record " + open.last()
                     + ", but the journal ends at record " + books.lastSequence() + ": records "
                     + (books.lastSequence() + 1) + " to " + open.last() + " are lost");
         }
         Optional<String> difference = comparison == null ? Optional.empty() : comparison.firstDifference();
-        return new LedgerAudit(
-                new OfflineLedger(books), compared, unreadable, difference, LateBlockSearch.run(journal));
+        return new LedgerAudit(ledger, compared, unreadable, difference, LateBlockSearch.run(journal));
     }
 
     private static void compare(

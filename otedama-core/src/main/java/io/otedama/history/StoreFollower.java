@@ -282,6 +282,7 @@ public final class StoreFollower implements AutoCloseable {
             requireWhole(journal);
             books = new StoreProjection(journal);
         }
+        projection = books; // from here on a failure closes them
         JournalCursor records = journal.readFrom(first);
         cursor = records;
         for (long next = first; next <= position.sequence() && records.next(); next++) {
@@ -302,11 +303,11 @@ public final class StoreFollower implements AutoCloseable {
             keptSequence = 0;
             retainFrom = 1;
             books = new StoreProjection(journal);
+            projection = books;
             cursor = journal.readFrom(1);
             position = StorePosition.NONE;
         }
         books.begin(position);
-        projection = books;
         return books;
     }
 
@@ -334,11 +335,13 @@ public final class StoreFollower implements AutoCloseable {
         } catch (JournalException | IllegalStateException | IllegalArgumentException e) {
             LOG.debug("what the store has kept is of no use: {}", e.getMessage());
         }
+        books.books().close();
         return null;
     }
 
     private synchronized void forget() {
         SafeClose.close(cursor);
+        SafeClose.close(projection == null ? null : projection.books());
         cursor = null;
         projection = null;
         pending = null;

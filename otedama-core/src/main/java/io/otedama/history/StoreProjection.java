@@ -142,7 +142,7 @@ public final class StoreProjection {
         return books.accounts().name(account);
     }
 
-    /** Books as of the last record; only to be read. */
+    /** Books as of the last record; only to be read, and closed at the end. */
     public Accounting books() {
         return books;
     }
