@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.agrona.collections.IntArrayList;
 
 /** Base units by account; immutable. In columns, as every immature block has one with all accounts of its window. */
@@ -148,13 +149,14 @@ public final class AccountAmounts {
         forEach((account, amount) -> out.putInt(account).putLong(amount));
     }
 
+    /** Takes room as it reads: a count that is wrong ends with the state, and not with the heap. */
     static AccountAmounts read(StateReader in) {
-        int count = in.getInt();
-        AccountAmounts all = new AccountAmounts(new int[count], new long[count]);
-        for (int i = 0; i < count; i++) {
-            all.accounts[i] = in.getInt();
-            all.amounts[i] = in.getLong();
+        IntArrayList accounts = new IntArrayList();
+        LongStream.Builder amounts = LongStream.builder();
+        for (int i = in.getInt(); i > 0; i--) {
+            accounts.addInt(in.getInt());
+            amounts.add(in.getLong());
         }
-        return all;
+        return new AccountAmounts(accounts.toIntArray(), amounts.build().toArray());
     }
 }

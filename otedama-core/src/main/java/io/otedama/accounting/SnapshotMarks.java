@@ -18,7 +18,6 @@ import java.util.TreeMap;
  */
 public final class SnapshotMarks {
     private final TreeMap<Long, Mark> bySequence = new TreeMap<>();
-
     private long next;
 
     private SnapshotMarks() {}
@@ -31,7 +30,7 @@ public final class SnapshotMarks {
     public static SnapshotMarks read(JournalSource journal, long from) {
         SnapshotMarks marks = new SnapshotMarks();
         JournalScan.withoutShares(journal, from, marks::add);
-        marks.lookBehind(-1);
+        marks.next = marks.bySequence.isEmpty() ? Long.MAX_VALUE : marks.bySequence.firstKey();
         return marks;
     }
 
@@ -57,10 +56,7 @@ public final class SnapshotMarks {
         if (mark != null) {
             books.requireDigest(mark.digest, mark.record);
         }
-        lookBehind(sequence);
-    }
 
-    private void lookBehind(long sequence) {
         next = Objects.requireNonNullElse(bySequence.higherKey(sequence), Long.MAX_VALUE);
     }
 

@@ -77,7 +77,6 @@ public final class CoinsStart {
     /** Every chain that a journal has records of besides the pool's own. */
     public static Set<String> chains(JournalSource journal, long from) {
         Set<String> found = new TreeSet<>();
-
         JournalScan.withoutShares(journal, from, record -> {
             if (record.type() == RecordType.MERGED) {
                 found.add(((MergedRecord) new MergedRecord().wrap(record)).chain());
