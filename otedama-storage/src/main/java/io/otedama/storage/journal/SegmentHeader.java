@@ -14,21 +14,19 @@ final class SegmentHeader {
     static final long MAGIC = 0x4c4e524a4445544fL;
 
     private static final int VERSION = 8;
-    private static final int SALT = 12;
+
     private static final int FIRST = 16;
-    private static final int VOID_FROM = 24;
-    private static final int CREATED = 32;
-    private static final int CUTS_HASHES = 40;
+
     private static final int CRC = 60;
 
     private SegmentHeader() {}
 
     static ByteBuffer encode(Segment segment) {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        bytes.putLong(0, MAGIC).putInt(VERSION, segment.version()).putInt(SALT, segment.salt());
-        bytes.putLong(FIRST, segment.first()).putLong(VOID_FROM, segment.voidFrom());
-        bytes.putLong(CREATED, segment.createdMillis()).putInt(CUTS_HASHES, segment.cutsHashes() ? 1 : 0);
-        return bytes.putInt(CRC, CheckedFile.crc(bytes.slice(0, CRC)));
+        bytes.putLong(MAGIC).putInt(segment.version()).putInt(segment.salt());
+        bytes.putLong(segment.first()).putLong(segment.voidFrom());
+        bytes.putLong(segment.createdMillis()).putInt(segment.cutsHashes() ? 1 : 0);
+        return bytes.putInt(CRC, CheckedFile.crc(bytes.slice(0, CRC))).rewind();
     }
 
     /**
@@ -44,19 +42,14 @@ final class SegmentHeader {
                 throw new JournalDamagedException(disk.describe(name), 0, "the file is shorter than its header");
             }
         }
-        if (bytes.getLong(0) != MAGIC) {
+        if (bytes.rewind().getLong() != MAGIC) {
             throw new JournalDamagedException(disk.describe(name), 0, "the header does not begin as a segment does");
         }
         if (bytes.getInt(CRC) != CheckedFile.crc(bytes.slice(0, CRC))) {
             throw new JournalDamagedException(disk.describe(name), VERSION, "the header's checksum does not match");
         }
         Segment segment = new Segment(
-                bytes.getInt(VERSION),
-                bytes.getInt(SALT),
-                bytes.getLong(FIRST),
-                bytes.getLong(VOID_FROM),
-                bytes.getLong(CREATED),
-                bytes.getInt(CUTS_HASHES) != 0);
+                bytes.getInt(), bytes.getInt(), bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getInt() != 0);
         if (segment.version() < 1 || segment.version() > FrameFormat.NEWEST) {
             throw new JournalException(disk.describe(name) + " has journal format " + segment.version()
                     + ", this Otedama reads up to " + FrameFormat.NEWEST + "; use the version that wrote it");
