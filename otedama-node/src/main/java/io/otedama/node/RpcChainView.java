@@ -19,14 +19,7 @@ import java.util.function.Supplier;
  * branch counts: of the blocks that it knows, a daemon is believed only while its chain has the one that the work builds on. Any
  * thread.
  */
-final class RpcChainView implements ChainView {
-    private final DaemonGroup daemons;
-    private final Supplier<FeedState> feed;
-
-    RpcChainView(DaemonGroup daemons, Supplier<FeedState> feed) {
-        this.daemons = daemons;
-        this.feed = feed;
-    }
+record RpcChainView(DaemonGroup daemons, Supplier<FeedState> feed) implements ChainView {
 
     @Override
     public BlockPosition find(Hash256 blockHash) {

@@ -11,16 +11,8 @@ import org.slf4j.LoggerFactory;
  * Brings a directory into the state in which it can be appended to. Cuts off a torn tail and forces what is left; changes
  * nothing when there is damage. May fail or be killed anywhere and begin again.
  */
-final class JournalRecovery {
+record JournalRecovery(JournalDisk disk, JournalConfig config) {
     private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
-
-    private final JournalDisk disk;
-    private final JournalConfig config;
-
-    JournalRecovery(JournalDisk disk, JournalConfig config) {
-        this.disk = disk;
-        this.config = config;
-    }
 
     /**
      * @param chain ready to append

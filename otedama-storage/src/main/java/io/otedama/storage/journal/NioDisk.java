@@ -238,12 +238,7 @@ public class NioDisk implements JournalDisk {
     }
 
     /** A channel closes when its thread is interrupted inside an operation; before one, the interrupt waits. */
-    private static final class NioFile implements JournalFile {
-        private final FileChannel channel;
-
-        private NioFile(FileChannel channel) {
-            this.channel = channel;
-        }
+    private record NioFile(FileChannel channel) implements JournalFile {
 
         @Override
         public void write(ByteBuffer bytes, long position) throws IOException {

@@ -12,19 +12,13 @@ import java.nio.file.NoSuchFileException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Gives other members the journal of this one. Any thread. */
-final class JournalAnswers {
-    private final @Nullable FileJournal journal;
-    private final Supplier<AppliedMark> applied;
-
-    /**
-     * @param journal null on a witness, which has none
-     * @param applied which the journal has at least
-     */
-    JournalAnswers(@Nullable FileJournal journal, Supplier<AppliedMark> applied) {
-        this.journal = journal;
-        this.applied = applied;
-    }
+/**
+ * Gives other members the journal of this one. Any thread.
+ *
+ * @param journal null on a witness, which has none
+ * @param applied which the journal has at least
+ */
+record JournalAnswers(@Nullable FileJournal journal, Supplier<AppliedMark> applied) {
 
     ByteBuffer answer(JournalQuestion question) throws IOException {
         ByteBuffer answer = LittleEndian.bytes(1 + AppliedMark.BYTES + BatchEntry.MAX_BYTES);
@@ -65,7 +59,7 @@ final class JournalAnswers {
     private void writeRecords(long first, ByteBuffer answer) throws IOException {
         AppliedMark mark = applied.get(); // before the records: they may be newer
         mark.write(answer);
-        ByteBuffer entry = BatchEntry.begin(LittleEndian.bytes(BatchEntry.MAX_BYTES), mark.leadership(), first, 0);
+        ByteBuffer entry = BatchEntry.begin(mark.leadership(), first, 0);
         if (journal != null && first <= journal.durableSequence()) {
             try (JournalCursor records = journal.readFrom(first)) {
                 boolean hasRoom = true;

@@ -10,18 +10,11 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /** The journal directory of another member, to read only. */
-final class RemoteJournal implements JournalDisk {
-    private final String member;
-    private final Answers answers;
+record RemoteJournal(String member, Answers answers) implements JournalDisk {
 
     /** Of that member. */
     interface Answers {
         ByteBuffer answer(JournalQuestion question) throws IOException;
-    }
-
-    RemoteJournal(String member, Answers answers) {
-        this.member = member;
-        this.answers = answers;
     }
 
     private ByteBuffer ask(Kind kind, long position, String name) throws IOException {
@@ -44,24 +37,17 @@ final class RemoteJournal implements JournalDisk {
     @Override
     public JournalFile open(String name, boolean writable) throws IOException {
         long size = ask(Kind.SIZE, 0, name).getLong();
-        return new RemoteFile(name, size);
+        return new RemoteFile(this, name, size);
     }
 
-    private final class RemoteFile implements JournalFile {
-        private final String name;
-        private final long size;
-
-        private RemoteFile(String name, long size) {
-            this.name = name;
-            this.size = size;
-        }
+    private record RemoteFile(RemoteJournal journal, String name, long size) implements JournalFile {
 
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
             int before = target.remaining();
             long at = position;
             while (target.hasRemaining()) {
-                ByteBuffer bytes = ask(Kind.BYTES, at, name);
+                ByteBuffer bytes = journal.ask(Kind.BYTES, at, name);
                 if (!bytes.hasRemaining()) {
                     break;
                 }
@@ -70,11 +56,6 @@ final class RemoteJournal implements JournalDisk {
                 target.put(bytes);
             }
             return before - target.remaining();
-        }
-
-        @Override
-        public long size() {
-            return size;
         }
 
         @Override
