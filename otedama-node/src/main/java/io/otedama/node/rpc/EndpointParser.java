@@ -12,6 +12,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -211,6 +212,49 @@ final class EndpointParser {
         @Override
         public String toString() {
             return "cookie file " + path;
+        }
+    }
+
+    /**
+     * A fixed user name and password ({@code rpcuser}, {@code rpcpassword}). Where percent signs stand in a URL, nobody can tell whether
+     * they encode something or belong to the password: when the node refuses one reading, the other has its turn.
+     */
+    static final class UserPassword implements Credentials {
+        private final String user;
+        private final String decoded;
+        private final String asWritten;
+        private volatile String authorization;
+
+        /**
+         * @param written {@code user:password} as the URL has it
+         */
+        UserPassword(String user, String password, String written) {
+            this.user = user;
+            this.decoded = basic(user + ":" + password);
+            this.asWritten = basic(written);
+            this.authorization = decoded;
+        }
+
+        /** Basic authentication of the text {@code user:password}. */
+        static String basic(String userColonPassword) {
+            return "Basic " + Base64.getEncoder().encodeToString(userColonPassword.getBytes(StandardCharsets.UTF_8));
+        }
+
+        @Override
+        public String authorization() {
+            return authorization;
+        }
+
+        @Override
+        public boolean refresh(String refused) {
+            String other = refused.equals(decoded) ? asWritten : decoded;
+            authorization = other;
+            return !other.equals(refused);
+        }
+
+        @Override
+        public String toString() {
+            return user + ":***";
         }
     }
 }

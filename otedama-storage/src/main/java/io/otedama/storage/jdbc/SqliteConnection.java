@@ -29,7 +29,7 @@ final class SqliteConnection implements AutoCloseable {
     private SqliteConnection(Path file, Duration busyTimeout, String begin) {
         this.file = file;
         this.begin = begin;
-        SqliteLibrary.require();
+        SqliteStore.requireLibrary();
         SQLiteConfig config = new SQLiteConfig();
         config.setGetGeneratedKeys(false); // else every row that is written is asked for its number
         config.setBusyTimeout(Math.toIntExact(busyTimeout.toMillis()));

@@ -1,12 +1,16 @@
 package io.otedama.storage.jdbc;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.otedama.error.StoreException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteJDBCLoader;
 
 /**
  * The queryable store in one SQLite file, in WAL mode: one connection writes, one reads, and neither waits for the other. Other
@@ -19,6 +23,11 @@ public final class SqliteStore extends JdbcStore {
     /** How long a write waits for another program's lock unless said otherwise. */
     public static final Duration DEFAULT_BUSY_TIMEOUT = Duration.ofSeconds(2);
 
+    private static boolean loaded;
+
+    /** Why the native library was not loaded, said again each time: what the driver throws later only names a function that is not there. */
+    private static @Nullable String failure;
+
     private SqliteStore(SqliteFile file) {
         super(file);
     }
@@ -28,8 +37,38 @@ public final class SqliteStore extends JdbcStore {
      *
      * @throws StoreException when that is not possible on this machine; with what to do
      */
-    public static void requireLibrary() {
-        SqliteLibrary.require();
+    public static synchronized void requireLibrary() {
+        if (!loaded && failure == null) {
+            try {
+                SQLiteJDBCLoader.initialize();
+                loaded = true;
+            } catch (Exception | LinkageError e) { // what the loader declares
+                failure = "the library of SQLite cannot be loaded; it is unpacked into java.io.tmpdir, "
+                        + System.getProperty("java.io.tmpdir")
+                        + ", which must let programs run (no noexec): start Java with -Djava.io.tmpdir=DIRECTORY ("
+                        + e.getMessage() + ")";
+            }
+        }
+        if (failure != null) {
+            throw new StoreException(failure);
+        }
+    }
+
+    /**
+     * Both are optional, for applications that need no store.
+     *
+     * @throws StoreException when the driver or the cache is not on the class path
+     */
+    private static void requireClasses() {
+        try {
+            Objects.requireNonNull(SQLiteJDBCLoader.class);
+            Objects.requireNonNull(Caffeine.class);
+        } catch (NoClassDefFoundError e) {
+            throw new StoreException(
+                    "SqliteStore needs org.xerial:sqlite-jdbc and com.github.ben-manes.caffeine:caffeine on the class"
+                            + " path: add both to your build",
+                    e);
+        }
     }
 
     /**
@@ -56,7 +95,7 @@ public final class SqliteStore extends JdbcStore {
      * @throws StoreException when a dependency is missing, with its name
      */
     public static SqliteStore at(Path file) {
-        SqliteLibrary.requireClasses();
+        requireClasses();
         return new SqliteStore(new SqliteFile(file, DEFAULT_BUSY_TIMEOUT, false, SqliteSchema.OWN));
     }
 
@@ -92,7 +131,7 @@ public final class SqliteStore extends JdbcStore {
     }
 
     private static SqliteStore open(Path file, Duration busyTimeout, boolean snapshot) {
-        SqliteLibrary.requireClasses();
+        requireClasses();
         SqliteFile opened = new SqliteFile(file, busyTimeout, snapshot, SqliteSchema.OWN);
         opened.current();
         return new SqliteStore(opened);

@@ -9,6 +9,7 @@ import io.otedama.internal.CheckedFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.SessionStoreContract;
 import io.otedama.spi.WorkerState;
+import io.otedama.storage.session.FileSessionStore.WorkerFileFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
