@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 final class AgreedWriter {
     private static final Logger LOG = LoggerFactory.getLogger(AgreedWriter.class);
     private static final long RETRY_MS = 500;
+    private static final String UPDATE = ": install the version of the others here";
 
     private final @Nullable ShareJournal journal;
     private final ReplicaFormats formats;
@@ -71,32 +72,22 @@ final class AgreedWriter {
         return true;
     }
 
-    /** With what helps. */
-    static String older(String what) {
-        return what + ": install the version of the others here";
-    }
-
     /** What the others write and this version does not know; empty when it knows all. Any thread. */
     String unknown() {
-        return unknown;
+        return formats.written() > formats.own()
+                ? "the pool's journal has what this version does not know" + UPDATE
+                : unknown;
     }
 
     /** This member ends here, since it would keep what it cannot read. */
     private IllegalStateException unknown(String what) {
-        unknown = older(what);
+        unknown = what + UPDATE;
         return new IllegalStateException(unknown);
     }
 
     /** Why this machine does not take records; empty when it does. Any thread. */
     String trouble() {
         return trouble;
-    }
-
-    /** Makes the records survive a power loss. Any thread. */
-    void force() {
-        if (journal != null) {
-            journal.force();
-        }
     }
 
     /** Before any of them is in the journal. */

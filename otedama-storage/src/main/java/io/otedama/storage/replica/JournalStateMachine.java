@@ -18,11 +18,11 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
@@ -176,8 +176,11 @@ final class JournalStateMachine extends BaseStateMachine {
     }
 
     private synchronized void force(AppliedMark mark) throws IOException {
-        long last = journal == null ? 0 : journal.durableSequence();
-        entries.force();
+        long last = 0;
+        if (journal != null) {
+            last = journal.durableSequence();
+            journal.force();
+        }
         mark.write(markFile, last);
         forced = mark;
     }
@@ -188,22 +191,11 @@ final class JournalStateMachine extends BaseStateMachine {
         return forced.index() < 0 ? RaftLog.INVALID_LOG_INDEX : forced.index();
     }
 
+    /** It has no files: the journal itself is the snapshot. */
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
-        return forced.index() < 0 ? null : new Snapshot(TermIndex.valueOf(forced.term(), forced.index()));
-    }
-
-    /** The journal itself is the snapshot. */
-    private record Snapshot(TermIndex termIndex) implements SnapshotInfo {
-        @Override
-        public TermIndex getTermIndex() {
-            return termIndex;
-        }
-
-        @Override
-        public List<FileInfo> getFiles() {
-            return List.of();
-        }
+        AppliedMark mark = forced;
+        return mark.index() < 0 ? null : new FileListSnapshotInfo(List.of(), mark.term(), mark.index());
     }
 
     @Override

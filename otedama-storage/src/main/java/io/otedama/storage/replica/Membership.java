@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.GroupInfoReply;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,13 +67,11 @@ public final class Membership {
      */
     public List<MemberState> members() {
         try (ReplicaClient client = new ReplicaClient(config, RaftSettings.peers(config), null)) {
-            Map<String, Optional<GroupInfoReply>> answers = new LinkedHashMap<>();
-            RaftSettings.peers(config).forEach(peer -> ask(client, peer, answers));
-            GroupInfoReply newest = newest(answers.values());
+            Map<RaftPeerId, Optional<GroupInfoReply>> answers = new LinkedHashMap<>();
+            RaftSettings.peers(config).forEach(peer -> answers.put(peer.getId(), ask(client, peer)));
             List<MemberState> members = new ArrayList<>();
-            for (RaftPeer peer : peersOf(newest)) {
-                ask(client, peer, answers);
-                members.add(stateOf(peer, answers.getOrDefault(peer.getId().toString(), Optional.empty())));
+            for (RaftPeer peer : peersOf(newest(answers.values()))) {
+                members.add(stateOf(peer, answers.computeIfAbsent(peer.getId(), further -> ask(client, peer))));
             }
             members.sort(Comparator.comparing(one -> one.member().name()));
             return members;
@@ -81,15 +80,13 @@ public final class Membership {
         }
     }
 
-    private static void ask(ReplicaClient client, RaftPeer peer, Map<String, Optional<GroupInfoReply>> answers) {
-        String name = peer.getId().toString();
-        if (!answers.containsKey(name)) {
-            try {
-                answers.put(name, Optional.of(client.info(peer)));
-            } catch (IOException e) {
-                answers.put(name, Optional.empty());
-                LOG.debug("member {} does not answer", name, e);
-            }
+    /** Empty when it does not answer. */
+    private static Optional<GroupInfoReply> ask(ReplicaClient client, RaftPeer peer) {
+        try {
+            return Optional.of(client.info(peer));
+        } catch (IOException e) {
+            LOG.debug("member {} does not answer", peer.getId(), e);
+            return Optional.empty();
         }
     }
 

@@ -38,7 +38,8 @@ public final class Replica implements AutoCloseable {
     private final FileJournal journal;
     private final ReplicaServer server;
     private final CompletableFuture<PoolException> ended;
-    private @Nullable ReplicatedJournal leading;
+    private volatile @Nullable ReplicatedJournal leading; // written under the lock of this
+
     private boolean closed;
 
     /**
@@ -210,10 +211,7 @@ public final class Replica implements AutoCloseable {
 
         @Override
         public CompletableFuture<?> note(String text) {
-            ReplicatedJournal now;
-            synchronized (Replica.this) {
-                now = leading;
-            }
+            ReplicatedJournal now = leading;
             return now == null
                     ? CompletableFuture.failedFuture(new JournalException("this machine does not lead"))
                     : now.readNote(text);

@@ -114,7 +114,7 @@ final class ReplicaServer implements AutoCloseable {
         try {
             WholeFile.makeDirectory(config.directory());
             this.life = switch (start) {
-                case FOUND -> begin(start, RaftSettings.peers(config));
+                case FOUND -> begin(start);
                 case GO_ON -> goOn();
                 case JOIN -> join();
             };
@@ -136,13 +136,13 @@ final class ReplicaServer implements AutoCloseable {
         watch.execute(() -> followNoMore(why));
     }
 
-    private Life begin(Start start, List<RaftPeer> peers) throws IOException {
+    private Life begin(Start start) throws IOException {
         JournalStateMachine machine =
                 new JournalStateMachine(config, journal, files.mark(), formats, leadership, health);
         machine.completeJournal();
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.self()))
-                .setGroup(RaftGroup.valueOf(group, peers))
+                .setGroup(RaftGroup.valueOf(group, start == Start.JOIN ? List.of() : RaftSettings.peers(config)))
                 .setStateMachine(machine)
                 .setOption(start == Start.GO_ON ? StartupOption.RECOVER : StartupOption.FORMAT)
                 .setProperties(RaftSettings.of(config))
@@ -154,7 +154,7 @@ final class ReplicaServer implements AutoCloseable {
 
     private Life goOn() throws IOException {
         if (files.hasVote()) {
-            return begin(Start.GO_ON, RaftSettings.peers(config));
+            return begin(Start.GO_ON);
         }
         LOG.warn("member {} no longer knows for whom it has voted: it joins again", config.self());
         return join();
@@ -168,7 +168,7 @@ final class ReplicaServer implements AutoCloseable {
         Membership membership = new Membership(config);
         membership.removeSelf();
         files.beginJoin();
-        Life joining = begin(Start.JOIN, List.of());
+        Life joining = begin(Start.JOIN);
         try {
             membership.addSelf();
         } catch (PoolException e) {
@@ -179,7 +179,7 @@ final class ReplicaServer implements AutoCloseable {
         if (config.own().kind()
                 == ReplicaConfig.Kind.OBSERVER) { // it has begun as one with a vote, and would ask for others'
             end(joining);
-            return begin(Start.GO_ON, RaftSettings.peers(config));
+            return begin(Start.GO_ON);
         }
         return joining;
     }
@@ -190,8 +190,9 @@ final class ReplicaServer implements AutoCloseable {
                 return;
             }
             String failure = failure();
-            if (!unknown().isEmpty()) {
-                followNoMore(GroupTrouble.OLDER.with(unknown()));
+            String unknown = life.machine().unknown();
+            if (!unknown.isEmpty()) {
+                followNoMore(GroupTrouble.OLDER.with(unknown));
             } else if (!failure.isEmpty()) {
                 renew(failure);
             } else {
@@ -200,13 +201,6 @@ final class ReplicaServer implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             LOG.warn("member {} does not run, tried again until it does: {}", config.self(), e.getMessage());
         }
-    }
-
-    /** What the others write and this version does not know; empty when it knows all. */
-    private String unknown() {
-        return formats.written() > formats.own()
-                ? AgreedWriter.older("the pool's journal has what this version does not know")
-                : life.machine().unknown();
     }
 
     /** As {@link Replica#leaveNotes}. */
@@ -277,10 +271,7 @@ final class ReplicaServer implements AutoCloseable {
     /** Why Ratis has given up; empty when it has not. */
     private String failure() {
         String failure = life.machine().failure();
-        if (failure.isEmpty() && !isAlive()) {
-            return "it has ended";
-        }
-        return failure;
+        return failure.isEmpty() && !isAlive() ? "it has ended" : failure;
     }
 
     private boolean isAlive() {

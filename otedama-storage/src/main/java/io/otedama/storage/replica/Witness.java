@@ -12,14 +12,9 @@ import java.util.concurrent.CompletableFuture;
 public final class Witness implements AutoCloseable {
     private final ReplicaServer server;
 
-    private Witness(ReplicaConfig config, ReplicaServer.Start start) {
+    Witness(ReplicaConfig config, ReplicaServer.Start start) {
         server = new ReplicaServer(
                 config, null, new JournalStateMachine.Leadership() {}, start, BootRecord.newestFormat());
-    }
-
-    /** As {@link Replica#found}. */
-    static Witness found(ReplicaConfig config) {
-        return new Witness(config, ReplicaServer.Start.FOUND);
     }
 
     /** As {@link Replica#join}. */

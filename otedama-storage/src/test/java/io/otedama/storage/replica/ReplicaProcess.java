@@ -82,10 +82,11 @@ final class ReplicaProcess {
                 arguments[1],
                 Arrays.stream(arguments).skip(3).map(ReplicaProcess::member).toList());
         String how = arguments[2];
+        ReplicaServer.Start start = how.equals("found")
+                ? ReplicaServer.Start.FOUND
+                : how.equals("join") ? ReplicaServer.Start.JOIN : ReplicaServer.Start.GO_ON;
         if (config.own().isWitness()) {
-            Witness witness = how.equals("found")
-                    ? Witness.found(config)
-                    : how.equals("join") ? Witness.join(config) : Witness.start(config);
+            Witness witness = new Witness(config, start);
             System.out.println(RUNS);
             new CountDownLatch(1).await();
             witness.close();
@@ -98,9 +99,7 @@ final class ReplicaProcess {
                 JournalConfig.defaults()
                         .withPreallocationBytes(STEP_BYTES)
                         .withDurability(Durability.OPERATING_SYSTEM));
-        ReplicaServer.Start start = how.equals("found")
-                ? ReplicaServer.Start.FOUND
-                : how.equals("join") ? ReplicaServer.Start.JOIN : ReplicaServer.Start.GO_ON;
+
         Replica replica = new Replica(config, journal, start, READS);
         System.out.println(RUNS);
         try {
