@@ -50,7 +50,8 @@ public final class HeldFile implements AutoCloseable {
             if (HELD_HERE.contains(real)) {
                 throw inUse.apply("this process has it open already");
             }
-            FileChannel channel = FileChannel.open(real, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            FileChannel channel = FileChannel.open(
+                    real, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             for (int i = 0; i < ATTEMPTS; i++) {
                 if (tryLock(channel, false) != null) {
                     HELD_HERE.add(real);

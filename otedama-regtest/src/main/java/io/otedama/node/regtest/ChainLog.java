@@ -1,6 +1,8 @@
 package io.otedama.node.regtest;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ByteArrays;
+import io.otedama.internal.HeldFile;
 import io.otedama.internal.LittleEndian;
 import io.otedama.internal.WholeFile;
 import java.io.BufferedInputStream;
@@ -12,10 +14,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -71,12 +71,17 @@ final class ChainLog {
     record Entry(Kind kind, byte[] payload) {}
 
     private final Path path;
+    private final HeldFile file;
     private final FileChannel channel;
+    private boolean closed;
 
     private ChainLog(Path path) throws IOException {
         this.path = path;
-        this.channel =
-                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        this.file = HeldFile.take(
+                path,
+                who -> refusal(
+                        path + " is in use by another chain", "End that process first, or choose another directory"));
+        this.channel = file.channel();
     }
 
     /**
@@ -91,7 +96,7 @@ final class ChainLog {
             WholeFile.makeDirectory(directory);
             ChainLog log = new ChainLog(directory.resolve(FILE));
             try {
-                log.lock();
+
                 log.requireIdentity(identity);
                 return log;
             } catch (IOException | RuntimeException e) {
@@ -105,17 +110,6 @@ final class ChainLog {
 
     private static ConfigurationException refusal(String problem, String remedy) {
         return new ConfigurationException("directory", problem, remedy);
-    }
-
-    private void lock() throws IOException {
-        try {
-            if (channel.tryLock() != null) {
-                return;
-            }
-        } catch (OverlappingFileLockException e) {
-            // by this very process
-        }
-        throw refusal(path + " is in use by another chain", "End that process first, or choose another directory");
     }
 
     private void requireIdentity(Map<String, String> wanted) throws IOException {
@@ -197,16 +191,13 @@ final class ChainLog {
      */
     void append(Kind kind, byte[] payload) {
 
-        ByteBuffer out = LittleEndian.bytes(HEAD_BYTES + payload.length);
-        out.putInt(payload.length)
+        byte[] head = LittleEndian.bytes(HEAD_BYTES)
+                .putInt(payload.length)
                 .putInt(crc(kind.letter, payload))
                 .put(kind.letter)
-                .put(payload)
-                .flip();
+                .array();
         try {
-            while (out.hasRemaining()) {
-                channel.write(out);
-            }
+            WholeFile.all(ByteArrays.concat(head, payload)).writeTo(channel);
             channel.force(false);
         } catch (IOException e) {
             throw new UncheckedIOException(path + " cannot be written", e);
@@ -223,7 +214,10 @@ final class ChainLog {
     /** Lets another process have the directory. Repeatable. */
     void close() {
         try {
-            channel.close();
+            if (!closed) {
+                closed = true;
+                file.close();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(path + " cannot be closed", e);
         }

@@ -2,10 +2,12 @@ package io.otedama.node.regtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.SeededRandom;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.HeldFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -171,6 +173,21 @@ class ChainDirectoryIT {
                 .hasMessageContaining("algorithm is sha256d there, not scrypt");
         assertThatThrownBy(() -> builder().coinbaseMaturity(3).seed(2).build())
                 .hasMessageContaining("coinbaseMaturity is 2 there, not 3, seed is 1 there, not 2");
+    }
+
+    /** The system ends a process's lock as soon as that process closes the file anywhere. */
+    @Test
+    void aChainThatIsRefusedLeavesTheLockToTheFirst() throws IOException {
+        try (RegtestChain chain = builder().build()) {
+            assumeTrue(
+                    HeldFile.holder(directory.resolve(ChainLog.FILE)).isPresent(), "the system tells who has a lock");
+
+            assertThatThrownBy(() -> builder().build()).isInstanceOf(ConfigurationException.class);
+
+            assertThat(HeldFile.holder(directory.resolve(ChainLog.FILE)))
+                    .as("lock of %s", chain)
+                    .contains(ProcessHandle.current());
+        }
     }
 
     @Test
