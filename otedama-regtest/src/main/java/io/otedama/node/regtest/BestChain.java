@@ -69,13 +69,13 @@ final class BestChain {
         return contains(entry) ? tip().height() - entry.height() + 1 : -1;
     }
 
-    boolean hasFailedAncestor(ChainEntry entry) {
-        for (ChainEntry e = entry; e != null && !contains(e); e = e.parent()) {
-            if (e.isFailed()) {
-                return true;
-            }
+    /** An entry and its ancestors, as far as they are outside this branch; the oldest first. */
+    Deque<ChainEntry> outside(ChainEntry last) {
+        Deque<ChainEntry> branch = new ArrayDeque<>();
+        for (ChainEntry entry = last; entry != null && !contains(entry); entry = entry.parent()) {
+            branch.push(entry);
         }
-        return false;
+        return branch;
     }
 
     /** A block has arrived: perhaps it, or one that waited for it, now ends the best branch. */
@@ -126,24 +126,14 @@ final class BestChain {
         }
     }
 
-    private boolean isConnectable(ChainEntry entry) {
-        for (ChainEntry e = entry; e != null && !contains(e); e = e.parent()) {
-            if (e.isFailed() || e.block() == null) {
-                return false;
-            }
-        }
-        return true;
+    private boolean isConnectable(ChainEntry last) {
+        return outside(last).stream().noneMatch(entry -> entry.isFailed() || entry.block() == null);
     }
 
     /** Returns false when a block on the way was refused; the tip is then the last good one before it. */
     private boolean moveTo(ChainEntry goal) {
-        Deque<ChainEntry> path = new ArrayDeque<>();
-        ChainEntry fork = goal;
-        while (fork != null && !contains(fork)) {
-            path.push(fork);
-            fork = fork.parent();
-        }
-        while (tip() != fork) {
+        Deque<ChainEntry> path = outside(goal);
+        while (tip() != path.getFirst().parent()) {
             disconnectTip();
         }
         for (ChainEntry next : path) {

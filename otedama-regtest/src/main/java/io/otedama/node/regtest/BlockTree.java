@@ -29,6 +29,8 @@ final class BlockTree {
     /** Of blocks that nobody has judged; older ones are forgotten, block 0 apart. */
     static final int MAX_BELIEVED = 10_000;
 
+    private static final SubmitResult DUPLICATE = new SubmitResult(Outcome.DUPLICATE, "duplicate");
+
     private final Map<Hash256, ChainEntry> entries = new HashMap<>();
     private final BlockRules rules;
     private final BestChain best;
@@ -64,13 +66,13 @@ final class BlockTree {
             return rejected("duplicate-invalid");
         }
         if (known != null && known.wasConnected()) {
-            return duplicate();
+            return DUPLICATE;
         }
         try {
             rules.checkWork(block);
             rules.check(block);
             ChainEntry entry = known != null ? known : admit(block, nowSeconds);
-            return entry.block() != null ? duplicate() : receive(entry, block);
+            return entry.block() != null ? DUPLICATE : receive(entry, block);
         } catch (RejectedException e) {
             return rejected(e.reason());
         }
@@ -122,7 +124,7 @@ final class BlockTree {
         if (parent == null) {
             throw RejectedException.invalid("prev-blk-not-found");
         }
-        RejectedException.invalidIf(best.hasFailedAncestor(parent), "bad-prevblk");
+        RejectedException.invalidIf(best.outside(parent).stream().anyMatch(ChainEntry::isFailed), "bad-prevblk");
         rules.checkHeader(header, parent, nowSeconds);
         if (entries.size() >= MAX_ENTRIES) {
             throw new IllegalStateException("this chain keeps " + MAX_ENTRIES + " blocks and is full");
@@ -147,10 +149,6 @@ final class BlockTree {
             return rejected(entry.failure());
         }
         return best.contains(entry) ? SubmitResult.ACCEPTED : new SubmitResult(Outcome.INCONCLUSIVE, "inconclusive");
-    }
-
-    private static SubmitResult duplicate() {
-        return new SubmitResult(Outcome.DUPLICATE, "duplicate");
     }
 
     private static SubmitResult rejected(String reason) {

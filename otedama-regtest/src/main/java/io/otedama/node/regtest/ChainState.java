@@ -5,8 +5,6 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.spi.PoolClock;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -253,13 +251,8 @@ final class ChainState {
 
     /** Transactions of the blocks that are no longer in the best chain, in chain order. */
     private List<RegtestTransaction> transactionsLeftSince(ChainEntry before) {
-        List<RegtestBlock> left = new ArrayList<>();
-        for (ChainEntry e = before; e != null && !best().contains(e); e = e.parent()) {
-            left.add(e.requireBlock());
-        }
-        Collections.reverse(left);
-        return left.stream()
-                .flatMap(block -> block.transactions().stream())
+        return best().outside(before).stream()
+                .flatMap(entry -> entry.requireBlock().transactions().stream())
                 .filter(transaction -> !transaction.isCoinbase())
                 .toList();
     }
