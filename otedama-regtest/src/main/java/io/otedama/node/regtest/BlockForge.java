@@ -4,10 +4,10 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Target;
+import io.otedama.internal.ByteArrays;
+import io.otedama.internal.LittleEndian;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -57,10 +57,7 @@ final class BlockForge {
 
     private RegtestTransaction coinbase(BlockPlan plan, byte[] outputScript) {
         byte[] nonce = new ByteWriter().writeLong(extranonce.getAndIncrement()).toBytes();
-        byte[] script = new ByteWriter()
-                .writeBytes(Scripts.heightPush(plan.height()))
-                .writeVarBytes(nonce)
-                .toBytes();
+        byte[] script = ByteArrays.concat(Scripts.heightPush(plan.height()), Scripts.around("", nonce, ""));
         TxInput input = new TxInput(OutPoint.NONE, script, SEQUENCE, List.of());
         TxOutput reward = new TxOutput(plan.value(), outputScript.clone());
         if (!consensus.segwit()) {
@@ -75,11 +72,11 @@ final class BlockForge {
         PowHasher hasher = proofOfWork.newHasher();
         Target target = header.target();
         byte[] bytes = header.toBytes();
-        ByteBuffer buffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+
         byte[] hash = new byte[Hash256.BYTES];
         int nonce = 0;
         do {
-            buffer.putInt(BlockHeader.NONCE_OFFSET, nonce);
+            LittleEndian.INTS.set(bytes, BlockHeader.NONCE_OFFSET, nonce);
             hasher.hash(bytes, 0, hash, 0);
             if (target.isMetBy(hash, 0)) {
                 return BlockHeader.parse(bytes, 0);

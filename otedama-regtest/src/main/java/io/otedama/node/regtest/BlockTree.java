@@ -163,7 +163,7 @@ final class BlockTree {
         private static final int TIME = 1_296_688_602;
         private static final long SUBSIDY = 5_000_000_000L;
         private static final long DOGECOIN_SUBSIDY = 8_800_000_000L;
-        private static final int OP_CHECKSIG = 0xac;
+
         private static final String BITCOIN_TEXT =
                 "The Times 03/Jan/2009 Chancellor on brink of second bailout for banks";
         private static final String BITCOIN_KEY = "04678afdb0fe5548271967f1a67130b7105cd6a828e03909a67962e0ea1f61deb6"
@@ -205,10 +205,7 @@ final class BlockTree {
                     .writeBytes(message.length < Scripts.OP_PUSHDATA1 ? new byte[0] : new byte[] {Scripts.OP_PUSHDATA1})
                     .writeVarBytes(message)
                     .toBytes();
-            byte[] output = new ByteWriter()
-                    .writeVarBytes(Hex.decode(key))
-                    .writeByte(OP_CHECKSIG)
-                    .toBytes();
+            byte[] output = Scripts.around("", Hex.decode(key), "ac"); // OP_CHECKSIG
             return new RegtestTransaction(
                     1,
                     List.of(new TxInput(OutPoint.NONE, script, TxInput.FINAL_SEQUENCE, List.of())),

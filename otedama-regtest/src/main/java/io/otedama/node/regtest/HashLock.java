@@ -1,7 +1,6 @@
 package io.otedama.node.regtest;
 
 import io.otedama.internal.Sha256;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -20,10 +19,11 @@ import java.util.List;
  * </pre>
  */
 final class HashLock {
-    private static final int OP_SHA256 = 0xa8;
-    private static final int OP_EQUAL = 0x87;
+
     private static final int LOCK_BYTES = 35;
-    private static final int HASH_BYTES = 32;
+
+    private static final String NOT_OPENED =
+            "Script evaluated without error but finished with a false/empty top stack element";
 
     private final byte[] preimage;
     private final byte[] lock;
@@ -33,11 +33,7 @@ final class HashLock {
     HashLock(byte[] preimage, boolean segwit) {
         this.segwit = segwit;
         this.preimage = preimage.clone();
-        this.lock = new ByteWriter()
-                .writeByte(OP_SHA256)
-                .writeVarBytes(Sha256.of(preimage))
-                .writeByte(OP_EQUAL)
-                .toBytes();
+        this.lock = lock(Sha256.of(preimage));
         this.outputScript = segwit ? Scripts.witnessScriptHash(lock) : Scripts.scriptHash(lock);
     }
 
@@ -63,10 +59,9 @@ final class HashLock {
         }
         List<byte[]> pushes = pushes(input.script());
         boolean fits = pushes.size() == 2
-                && isLock(pushes.get(1))
                 && Arrays.equals(Scripts.scriptHash(pushes.get(1)), outputScript)
                 && opens(pushes.get(0), pushes.get(1));
-        return fits ? "" : "Script evaluated without error but finished with a false/empty top stack element";
+        return fits ? "" : NOT_OPENED;
     }
 
     /**
@@ -90,33 +85,28 @@ final class HashLock {
                     ? "Operation not valid with the current stack size"
                     : "Stack size must be exactly one after execution";
         }
-        return opens(witness.get(0), lock)
-                ? ""
-                : "Script evaluated without error but finished with a false/empty top stack element";
+        return opens(witness.get(0), lock) ? "" : NOT_OPENED;
     }
 
-    /** None when there is anything but short pushes. */
+    /** None unless the script is two short pushes. */
     private static List<byte[]> pushes(byte[] script) {
-        List<byte[]> pushes = new ArrayList<>();
-        ByteReader in = new ByteReader(script);
         try {
-            while (in.remaining() > 0) {
-                pushes.add(in.readVarBytes());
-            }
+            return ByteReader.whole(script, "script", in -> List.of(ByteReader.varBytes(in), ByteReader.varBytes(in)));
         } catch (IllegalArgumentException e) {
             return List.of();
         }
-        return pushes;
     }
 
     private static boolean opens(byte[] preimage, byte[] lock) {
-        return Arrays.equals(Sha256.of(preimage), 0, HASH_BYTES, lock, 2, 2 + HASH_BYTES);
+        return Arrays.equals(lock(Sha256.of(preimage)), lock);
     }
 
     private static boolean isLock(byte[] script) {
         return script.length == LOCK_BYTES
-                && (script[0] & 0xff) == OP_SHA256
-                && script[1] == HASH_BYTES
-                && (script[LOCK_BYTES - 1] & 0xff) == OP_EQUAL;
+                && Arrays.equals(lock(Arrays.copyOfRange(script, 2, LOCK_BYTES - 1)), script);
+    }
+
+    private static byte[] lock(byte[] hash) {
+        return Scripts.around("a8", hash, "87");
     }
 }

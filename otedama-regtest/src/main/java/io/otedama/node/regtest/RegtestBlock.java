@@ -44,16 +44,14 @@ public final class RegtestBlock {
      * @param names whose hash of the header is the block's name
      */
     static RegtestBlock parse(byte[] bytes, int mergedVersion, ProofOfWork names) {
-        ByteReader in = new ByteReader(bytes);
-        BlockHeader header = BlockHeader.parse(in.readBytes(BlockHeader.BYTES), 0);
-        boolean proved = mergedVersion != 0 && header.version() == mergedVersion;
-        byte[] proof = in.readBytes(proved ? AuxPowRules.length(bytes, BlockHeader.BYTES) : 0);
-        List<RegtestTransaction> transactions =
-                in.readList(MIN_TRANSACTION_BYTES, () -> RegtestTransaction.read(in, true));
-        if (in.remaining() > 0) {
-            throw new IllegalArgumentException(in.remaining() + " bytes after the block");
-        }
-        return new RegtestBlock(header, names.hash(bytes), proof, transactions);
+        return ByteReader.whole(bytes, "block", in -> {
+            BlockHeader header = BlockHeader.parse(ByteReader.bytes(in, BlockHeader.BYTES), 0);
+            boolean proved = mergedVersion != 0 && header.version() == mergedVersion;
+            byte[] proof = ByteReader.bytes(in, proved ? AuxPowRules.length(bytes, BlockHeader.BYTES) : 0);
+            List<RegtestTransaction> transactions =
+                    ByteReader.list(in, MIN_TRANSACTION_BYTES, next -> RegtestTransaction.read(next, true));
+            return new RegtestBlock(header, names.hash(bytes), proof, transactions);
+        });
     }
 
     /** The same block, solved by a header of another chain. */

@@ -2,6 +2,7 @@ package io.otedama.node.regtest;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,41 +50,34 @@ public final class RegtestTransaction {
      */
     public static RegtestTransaction parse(byte[] bytes) {
         try {
-            return parseWhole(bytes, true);
+            return ByteReader.whole(bytes, "transaction", in -> read(in, true));
         } catch (IllegalArgumentException e) {
-            return parseWhole(bytes, false);
+            return ByteReader.whole(bytes, "transaction", in -> read(in, false));
         }
     }
 
-    private static RegtestTransaction parseWhole(byte[] bytes, boolean allowWitness) {
-        ByteReader in = new ByteReader(bytes);
-        RegtestTransaction transaction = read(in, allowWitness);
-        if (in.remaining() > 0) {
-            throw new IllegalArgumentException(in.remaining() + " bytes after the transaction");
-        }
-        return transaction;
-    }
-
-    static RegtestTransaction read(ByteReader in, boolean allowWitness) {
-        int version = in.readInt();
-        boolean witness = allowWitness && in.peek(0) == 0 && in.peek(1) != 0;
-        if (witness && (in.readByte() != 0 || in.readByte() != 1)) {
+    static RegtestTransaction read(ByteBuffer in, boolean allowWitness) {
+        int version = in.getInt();
+        boolean witness =
+                allowWitness && in.remaining() > 1 && in.get(in.position()) == 0 && in.get(in.position() + 1) != 0;
+        if (witness && (in.get() != 0 || in.get() != 1)) {
             throw new IllegalArgumentException("unknown transaction flag");
         }
-        List<TxInput> inputs = in.readList(MIN_INPUT_BYTES, () -> readInput(in));
-        List<TxOutput> outputs = in.readList(MIN_OUTPUT_BYTES, () -> new TxOutput(in.readLong(), in.readVarBytes()));
+        List<TxInput> inputs = ByteReader.list(in, MIN_INPUT_BYTES, RegtestTransaction::readInput);
+        List<TxOutput> outputs =
+                ByteReader.list(in, MIN_OUTPUT_BYTES, next -> new TxOutput(next.getLong(), ByteReader.varBytes(next)));
         if (witness) {
-            inputs.replaceAll(input -> input.withWitness(in.readList(1, in::readVarBytes)));
+            inputs.replaceAll(input -> input.withWitness(ByteReader.list(in, 1, ByteReader::varBytes)));
             if (inputs.stream().allMatch(input -> input.witness().isEmpty())) {
                 throw new IllegalArgumentException("superfluous witness record");
             }
         }
-        return new RegtestTransaction(version, inputs, outputs, in.readInt());
+        return new RegtestTransaction(version, inputs, outputs, in.getInt());
     }
 
-    private static TxInput readInput(ByteReader in) {
-        OutPoint previous = new OutPoint(in.readHash(), in.readInt());
-        return new TxInput(previous, in.readVarBytes(), in.readInt(), List.of());
+    private static TxInput readInput(ByteBuffer in) {
+        OutPoint previous = new OutPoint(Hash256.ofInternal(ByteReader.bytes(in, Hash256.BYTES)), in.getInt());
+        return new TxInput(previous, ByteReader.varBytes(in), in.getInt(), List.of());
     }
 
     private byte[] serialise(boolean withWitness) {

@@ -1,6 +1,12 @@
 package io.otedama.node.regtest;
 
+import io.otedama.chain.Hex;
+import io.otedama.internal.ByteArrays;
+import io.otedama.internal.LittleEndian;
 import io.otedama.internal.Sha256;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** The few script forms this chain makes, and the counting of signature operations in any script. */
 final class Scripts {
@@ -32,46 +38,28 @@ final class Scripts {
         return script.length == 1 && script[0] == TRUE[0];
     }
 
-    /** Pay to witness script hash: {@code 0020} and the SHA-256 of the script. */
-    static byte[] witnessScriptHash(byte[] witnessScript) {
-        return new ByteWriter()
-                .writeByte(0)
-                .writeVarBytes(Sha256.of(witnessScript))
-                .toBytes();
+    /** The opcodes of a script in hex, around one short push. */
+    static byte[] around(String before, byte[] pushed, String after) {
+        return ByteArrays.concat(Hex.decode(before), new byte[] {(byte) pushed.length}, pushed, Hex.decode(after));
     }
 
-    /** P2SH: {@code a914}, the hash of the script, {@code 87}. */
+    /** P2WSH: version 0 and the SHA-256 of the script. */
+    static byte[] witnessScriptHash(byte[] witnessScript) {
+        return around("00", Sha256.of(witnessScript), "");
+    }
+
+    /** P2SH: OP_HASH160, the hash of the script, OP_EQUAL. */
     static byte[] scriptHash(byte[] script) {
-        return new ByteWriter()
-                .writeByte(0xa9)
-                .writeVarBytes(Ripemd160.of(Sha256.of(script)))
-                .writeByte(0x87)
-                .toBytes();
+        return around("a9", Ripemd160.of(Sha256.of(script)), "87");
     }
 
     static boolean isScriptHash(byte[] script) {
         return script.length == 23 && (script[0] & 0xff) == 0xa9 && script[1] == 20 && (script[22] & 0xff) == 0x87;
     }
 
-    /** P2WPKH: {@code 0014} and the hash of the key. */
+    /** P2WPKH: version 0 and the hash of the key. */
     static byte[] witnessKeyHash(byte[] hash20) {
-        return new ByteWriter().writeByte(0).writeVarBytes(hash20).toBytes();
-    }
-
-    /** P2PKH: {@code 76a914}, the hash of the key, {@code 88ac}. */
-    static byte[] keyHash(byte[] hash20) {
-        return new ByteWriter()
-                .writeByte(0x76)
-                .writeByte(0xa9)
-                .writeVarBytes(hash20)
-                .writeByte(0x88)
-                .writeByte(OP_CHECKSIG)
-                .toBytes();
-    }
-
-    /** P2TR: {@code 5120} and the output key. */
-    static byte[] taproot(byte[] key32) {
-        return new ByteWriter().writeByte(OP_1).writeVarBytes(key32).toBytes();
+        return around("00", hash20, "");
     }
 
     /** Any witness version, two to forty bytes. */
@@ -94,33 +82,21 @@ final class Scripts {
         if (height >= 1 && height <= 16) {
             return new byte[] {(byte) (OP_1 + height - 1)};
         }
-        int length = 1;
-        while (height >= 1L << (8 * length - 1)) {
-            length++;
-        }
-        byte[] push = new byte[length + 1];
-        push[0] = (byte) length;
-        for (int i = 0; i < length; i++) {
-            push[i + 1] = (byte) (height >>> (8 * i));
-        }
-        return push;
+        int length = BigInteger.valueOf(height).bitLength() / 8 + 1; // with room for a sign
+        return around(
+                "",
+                Arrays.copyOf(LittleEndian.bytes(Integer.BYTES).putInt(height).array(), length),
+                "");
     }
 
     /** Signature operations as counted before segwit: each multisig is twenty. */
     static int legacySignatureOperations(byte[] script) {
         int count = 0;
-        int at = 0;
-        while (at < script.length) {
-            int op = script[at++] & 0xff;
-            if (op < OP_PUSHDATA1) {
-                at += op;
-            } else if (op <= OP_PUSHDATA4) {
-                int lengthBytes = 1 << (op - OP_PUSHDATA1);
-                long length = littleEndian(script, at, lengthBytes);
-                if (length < 0 || length > script.length) {
-                    return count; // a push beyond the end stops the count, as in Bitcoin Core
-                }
-                at += lengthBytes + (int) length;
+        ByteBuffer in = ByteBuffer.wrap(script);
+        while (in.hasRemaining()) {
+            int op = in.get() & 0xff;
+            if (op <= OP_PUSHDATA4) {
+                skipPush(in, op);
             } else if (op == OP_CHECKSIG || op == OP_CHECKSIGVERIFY) {
                 count++;
             } else if (op == OP_CHECKMULTISIG || op == OP_CHECKMULTISIGVERIFY) {
@@ -128,6 +104,16 @@ final class Scripts {
             }
         }
         return count;
+    }
+
+    /** A push beyond the end ends the script, as in Bitcoin Core. */
+    private static void skipPush(ByteBuffer in, int op) {
+        long length = op < OP_PUSHDATA1 ? op : 0;
+        int lengthBytes = op < OP_PUSHDATA1 ? 0 : 1 << (op - OP_PUSHDATA1);
+        for (int i = 0; i < lengthBytes && in.hasRemaining(); i++) {
+            length |= (in.get() & 0xffL) << (8 * i);
+        }
+        in.position(in.position() + (int) Math.min(length, in.remaining()));
     }
 
     /** Cost of a transaction in the block's budget: four for each operation in its scripts. */
@@ -140,16 +126,5 @@ final class Scripts {
             count += legacySignatureOperations(output.script());
         }
         return count * RegtestTransaction.WITNESS_SCALE;
-    }
-
-    private static long littleEndian(byte[] script, int at, int length) {
-        if (at + length > script.length) {
-            return -1;
-        }
-        long value = 0;
-        for (int i = 0; i < length; i++) {
-            value |= (script[at + i] & 0xffL) << (8 * i);
-        }
-        return value;
     }
 }

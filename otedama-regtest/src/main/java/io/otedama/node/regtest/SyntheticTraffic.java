@@ -166,8 +166,8 @@ final class SyntheticTraffic {
         int kind = random.nextInt(3);
         return switch (consensus.segwit() ? kind : 1) {
             case 0 -> Scripts.witnessKeyHash(randomBytes(20));
-            case 1 -> Scripts.keyHash(randomBytes(20));
-            default -> Scripts.taproot(randomBytes(32));
+            case 1 -> Scripts.around("76a9", randomBytes(20), "88ac"); // P2PKH
+            default -> Scripts.around("51", randomBytes(32), ""); // P2TR
         };
     }
 

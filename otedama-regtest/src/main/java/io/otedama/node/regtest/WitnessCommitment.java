@@ -6,6 +6,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Sha256d;
+import io.otedama.internal.ByteArrays;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,8 +29,7 @@ final class WitnessCommitment {
 
     /** The output script over these transactions (without the coinbase) and a reserved value of zeros. */
     static byte[] script(List<RegtestTransaction> transactions) {
-        byte[] commitment = commitment(transactions, new byte[RESERVED_BYTES]);
-        return new ByteWriter().writeBytes(PREFIX).writeBytes(commitment).toBytes();
+        return ByteArrays.concat(PREFIX, commitment(transactions, new byte[RESERVED_BYTES]));
     }
 
     /** Checks the block's commitment if it has one, and that nothing has witness if it has none or there is no segwit. */
@@ -65,10 +65,7 @@ final class WitnessCommitment {
         List<Hash256> leaves = new ArrayList<>(others.size() + 1);
         leaves.add(Hash256.ZERO);
         others.forEach(transaction -> leaves.add(transaction.wtxid()));
-        byte[] both = new ByteWriter()
-                .writeHash(MerkleTree.root(leaves))
-                .writeBytes(reserved)
+        return Sha256d.of(ByteArrays.concat(MerkleTree.root(leaves).toBytes(), reserved))
                 .toBytes();
-        return Sha256d.of(both).toBytes();
     }
 }
