@@ -4,7 +4,6 @@ import io.otedama.node.regtest.rpc.RpcError;
 import io.otedama.spi.PoolClock;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -16,9 +15,7 @@ final class WalletLock {
 
     private final byte[] passphrase;
     private final PoolClock clock;
-    private boolean unlocked;
-    private long unlockedAtNs;
-    private long unlockedForNs;
+    private long unlockedUntilNs;
     private long unlockedUntilSeconds;
 
     /**
@@ -27,6 +24,7 @@ final class WalletLock {
     WalletLock(String passphrase, PoolClock clock) {
         this.passphrase = passphrase.getBytes(StandardCharsets.UTF_8);
         this.clock = clock;
+        this.unlockedUntilNs = clock.nanoTime();
     }
 
     boolean isEncrypted() {
@@ -53,15 +51,13 @@ final class WalletLock {
             throw new RpcError(RpcError.WRONG_PASSPHRASE, "Error: The wallet passphrase entered was incorrect.");
         }
         long limited = Math.min(seconds, MAX_SECONDS);
-        unlocked = true;
-        unlockedAtNs = clock.nanoTime();
-        unlockedForNs = Duration.ofSeconds(limited).toNanos();
+        unlockedUntilNs = clock.nanoTime() + TimeUnit.SECONDS.toNanos(limited);
         unlockedUntilSeconds = TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis()) + limited;
     }
 
     void lock() {
         requireEncrypted("walletlock");
-        unlocked = false;
+        unlockedUntilNs = clock.nanoTime();
     }
 
     void requireUnlocked() {
@@ -72,8 +68,7 @@ final class WalletLock {
     }
 
     private boolean isUnlocked() {
-        unlocked = unlocked && clock.nanoTime() - unlockedAtNs < unlockedForNs;
-        return unlocked;
+        return clock.nanoTime() - unlockedUntilNs < 0;
     }
 
     private void requireEncrypted(String method) {

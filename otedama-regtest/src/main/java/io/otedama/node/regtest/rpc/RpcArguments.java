@@ -9,6 +9,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The positional parameters of one call, read as what the method wants. Absent and null are the same. */
 public record RpcArguments(JsonNode values) {
@@ -22,19 +23,12 @@ public record RpcArguments(JsonNode values) {
     }
 
     public String text(int index, String name) {
-        JsonNode value = required(index, name);
-        if (!value.isTextual()) {
-            throw wrongType(name, "string", value);
-        }
-        return value.textValue();
+        return required(index, name, "string", JsonNode::isTextual).textValue();
     }
 
     public int integer(int index, String name) {
-        JsonNode value = required(index, name);
-        if (!value.isIntegralNumber() || !value.canConvertToInt()) {
-            throw wrongType(name, "number", value);
-        }
-        return value.intValue();
+        return required(index, name, "number", value -> value.isIntegralNumber() && value.canConvertToInt())
+                .intValue();
     }
 
     public int integer(int index, String name, int otherwise) {
@@ -42,14 +36,7 @@ public record RpcArguments(JsonNode values) {
     }
 
     public boolean flag(int index, String name, boolean otherwise) {
-        if (!has(index)) {
-            return otherwise;
-        }
-        JsonNode value = at(index);
-        if (!value.isBoolean()) {
-            throw wrongType(name, "bool", value);
-        }
-        return value.booleanValue();
+        return has(index) ? required(index, name, "bool", JsonNode::isBoolean).booleanValue() : otherwise;
     }
 
     public Hash256 hash(int index, String name) {
@@ -91,19 +78,18 @@ public record RpcArguments(JsonNode values) {
         }
     }
 
-    private JsonNode required(int index, String name) {
+    private JsonNode required(int index, String name, String type, Predicate<JsonNode> isOfType) {
         JsonNode value = at(index);
         if (value.isMissingNode()) {
             throw new RpcError(RpcError.MISC, "missing parameter " + name);
         }
+        if (!isOfType.test(value)) {
+            String found = value.getNodeType().name().toLowerCase(Locale.ROOT);
+            throw new RpcError(
+                    RpcError.WRONG_TYPE,
+                    "JSON value of type " + found + " for " + name + " is not of expected type " + type);
+        }
         return value;
-    }
-
-    private static RpcError wrongType(String name, String wanted, JsonNode found) {
-        return new RpcError(
-                RpcError.WRONG_TYPE,
-                "JSON value of type " + found.getNodeType().name().toLowerCase(Locale.ROOT) + " for " + name
-                        + " is not of expected type " + wanted);
     }
 
     private static String shorten(String text) {
