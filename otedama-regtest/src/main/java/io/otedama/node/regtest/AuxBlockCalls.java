@@ -65,7 +65,7 @@ final class AuxBlockCalls {
                 .put("previousblockhash", tip.toString())
                 .put("coinbasevalue", block.coinbase().outputs().get(0).value())
                 .put("bits", Hex.encode8(bits))
-                .put("height", chain.locked(s -> s.require(tip).height()) + 1)
+                .put("height", chain.locked(s -> s.require(tip).height) + 1)
                 .put("target", Hex.encode(target));
     }
 
@@ -90,7 +90,7 @@ final class AuxBlockCalls {
             throw new RpcError(RpcError.BAD_PARAMETER, "block hash unknown");
         }
         byte[] proof = proof(arguments.text(1, "auxpow"));
-        String fault = chain.locked(s -> s.tree().auxFault(proof, block));
+        String fault = chain.locked(s -> s.tree.auxFault(proof, block));
         if (!fault.isEmpty()) {
             LOG.info("AuxPoW for {} refused: {}", hash, fault);
             return false;

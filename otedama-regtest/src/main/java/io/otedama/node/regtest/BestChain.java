@@ -34,7 +34,7 @@ final class BestChain {
     private final Collection<ChainEntry> all;
     private final TransactionRules rules;
     private final CoinSet coins;
-    private final ChainIndex index = new ChainIndex();
+    final ChainIndex index = new ChainIndex();
 
     /**
      * @param all every known entry, kept up to date by the owner
@@ -51,28 +51,24 @@ final class BestChain {
         return active.lastEntry().getValue();
     }
 
-    ChainIndex index() {
-        return index;
-    }
-
     @Nullable
     ChainEntry at(int height) {
         return active.get(height);
     }
 
     boolean contains(ChainEntry entry) {
-        return at(entry.height()) == entry;
+        return at(entry.height) == entry;
     }
 
     /** 1 for the tip and one more for each block before it; -1 outside this branch. */
     int confirmations(ChainEntry entry) {
-        return contains(entry) ? tip().height() - entry.height() + 1 : -1;
+        return contains(entry) ? tip().height - entry.height + 1 : -1;
     }
 
     /** An entry and its ancestors, as far as they are outside this branch; the oldest first. */
     Deque<ChainEntry> outside(ChainEntry last) {
         Deque<ChainEntry> branch = new ArrayDeque<>();
-        for (ChainEntry entry = last; entry != null && !contains(entry); entry = entry.parent()) {
+        for (ChainEntry entry = last; entry != null && !contains(entry); entry = entry.parent) {
             branch.push(entry);
         }
         return branch;
@@ -87,17 +83,17 @@ final class BestChain {
     /** Makes a block the tip without letting it at the coins. */
     void append(ChainEntry entry) {
         entry.connected(List.of());
-        active.put(entry.height(), entry);
+        active.put(entry.height, entry);
     }
 
     void forget(ChainEntry entry) {
-        active.remove(entry.height());
+        active.remove(entry.height);
     }
 
     /** Condemns a block of the active branch and moves to what is then the best. */
     void invalidate(ChainEntry entry) {
-        if (entry.height() == 0 || !contains(entry)) {
-            throw new IllegalArgumentException(entry.hash() + " is not in the best chain, or is the genesis block");
+        if (entry.height == 0 || !contains(entry)) {
+            throw new IllegalArgumentException(entry.hash + " is not in the best chain, or is the genesis block");
         }
         while (contains(entry)) {
             disconnectTip();
@@ -109,7 +105,7 @@ final class BestChain {
 
     /** Connects a block to the tip and takes it back. */
     void tryOut(RegtestBlock block) throws RejectedException {
-        coins.undo(connect(block, tip().height() + 1));
+        coins.undo(connect(block, tip().height + 1));
     }
 
     private void activateBest() {
@@ -133,13 +129,13 @@ final class BestChain {
     /** Returns false when a block on the way was refused; the tip is then the last good one before it. */
     private boolean moveTo(ChainEntry goal) {
         Deque<ChainEntry> path = outside(goal);
-        while (tip() != path.getFirst().parent()) {
+        while (tip() != path.getFirst().parent) {
             disconnectTip();
         }
         for (ChainEntry next : path) {
             try {
-                next.connected(connect(next.requireBlock(), next.height()));
-                active.put(next.height(), next);
+                next.connected(connect(next.requireBlock(), next.height));
+                active.put(next.height, next);
                 index.connected(next);
             } catch (RejectedException e) {
                 next.fail(e.reason());
@@ -174,6 +170,6 @@ final class BestChain {
         ChainEntry tip = tip();
         coins.undo(tip.requireUndo());
         index.disconnected(tip);
-        active.remove(tip.height());
+        active.remove(tip.height);
     }
 }

@@ -92,7 +92,7 @@ record BlockRules(Consensus consensus, PowHasher hasher) {
 
     /** ContextualCheckBlock of Bitcoin Core. */
     void checkOnParent(RegtestBlock block, ChainEntry parent) throws RejectedException {
-        int height = parent.height() + 1;
+        int height = parent.height + 1;
         long medianTime = parent.medianTimePast();
         for (RegtestTransaction transaction : block.transactions()) {
             invalidIf(!TransactionRules.isFinal(transaction, height, medianTime), "bad-txns-nonfinal");

@@ -33,7 +33,7 @@ final class BlockTree {
 
     private final Map<Hash256, ChainEntry> entries = new HashMap<>();
     private final BlockRules rules;
-    private final BestChain best;
+    final BestChain best;
     private long arrivals;
 
     BlockTree(BlockRules rules, CoinSet coins) {
@@ -41,12 +41,8 @@ final class BlockTree {
         RegtestBlock genesis = Genesis.of(rules.consensus().network());
         ChainEntry root = new ChainEntry(genesis, null, 0, Work.ZERO);
         root.receive(genesis, arrivals++);
-        entries.put(root.hash(), root);
+        entries.put(root.hash, root);
         this.best = new BestChain(root, new TransactionRules(rules.consensus()), coins, entries.values());
-    }
-
-    BestChain best() {
-        return best;
     }
 
     @Nullable
@@ -91,7 +87,7 @@ final class BlockTree {
                     : known.wasConnected() ? "duplicate" : "duplicate-inconclusive";
         }
         ChainEntry tip = best.tip();
-        if (!tip.hash().equals(block.header().previousBlock())) {
+        if (!tip.hash.equals(block.header().previousBlock())) {
             return "inconclusive-not-best-prevblk";
         }
         try {
@@ -109,12 +105,12 @@ final class BlockTree {
     void believe(RegtestBlock block, int height) {
         ChainEntry entry = new ChainEntry(block, null, height, best.tip().work());
         entry.receive(block, arrivals++);
-        entries.put(entry.hash(), entry);
+        entries.put(entry.hash, entry);
         best.append(entry);
         ChainEntry old = height > MAX_BELIEVED ? best.at(height - MAX_BELIEVED) : null;
         if (old != null) {
             best.forget(old);
-            entries.remove(old.hash());
+            entries.remove(old.hash);
         }
     }
 
@@ -130,13 +126,13 @@ final class BlockTree {
             throw new IllegalStateException("this chain keeps " + MAX_ENTRIES + " blocks and is full");
         }
         ChainEntry entry = new ChainEntry(block, parent);
-        entries.put(entry.hash(), entry);
+        entries.put(entry.hash, entry);
         return entry;
     }
 
     private SubmitResult receive(ChainEntry entry, RegtestBlock block) {
         try {
-            rules.checkOnParent(block, Objects.requireNonNull(entry.parent()));
+            rules.checkOnParent(block, Objects.requireNonNull(entry.parent));
         } catch (RejectedException e) {
             if (!e.isMutated()) {
                 entry.fail(e.reason());

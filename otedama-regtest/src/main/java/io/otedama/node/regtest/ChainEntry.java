@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** One known header with its place in the tree of blocks. Guarded by the chain's lock. */
 final class ChainEntry {
-    private final BlockHeader header;
-    private final Hash256 hash;
-    private final @Nullable ChainEntry parent;
-    private final int height;
+    final BlockHeader header;
+    final Hash256 hash;
+    final @Nullable ChainEntry parent;
+    final int height;
     private final Work work;
 
     private @Nullable RegtestBlock block;
@@ -36,23 +36,6 @@ final class ChainEntry {
         this.parent = parent;
         this.height = height;
         this.work = before.plus(Work.of(header.target()));
-    }
-
-    BlockHeader header() {
-        return header;
-    }
-
-    Hash256 hash() {
-        return hash;
-    }
-
-    @Nullable
-    ChainEntry parent() {
-        return parent;
-    }
-
-    int height() {
-        return height;
     }
 
     /** Work of the whole branch up to here. */

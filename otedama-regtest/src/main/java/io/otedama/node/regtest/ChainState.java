@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
  * {@link RegtestChain} hands it out, locked.
  */
 final class ChainState {
-    private final Consensus consensus;
+    final Consensus consensus;
     private final ProofOfWork names;
     private final PoolClock clock;
     private final int transactionsPerBlock;
     private final long growthNs;
     private final HashLockRing faucetLocks;
-    private final HashLockRing walletLocks;
-    private final CoinSet coins;
-    private final Mempool mempool;
+    final HashLockRing walletLocks;
+    final CoinSet coins;
+    final Mempool mempool;
     private final SyntheticTraffic traffic;
-    private final BlockTree tree;
+    final BlockTree tree;
 
-    private final RegtestWallet wallet;
+    final RegtestWallet wallet;
 
     private final @Nullable ChainLog log;
     private long grownAtNs;
@@ -112,40 +112,16 @@ final class ChainState {
         return walletLocks.find(script) != null ? CoinOwner.WALLET : CoinOwner.STRANGER;
     }
 
-    Consensus consensus() {
-        return consensus;
-    }
-
     RegtestBlock parse(byte[] rawBlock) {
         return RegtestBlock.parse(rawBlock, consensus.isMerged() ? consensus.mergedVersion() : 0, names);
     }
 
-    BlockTree tree() {
-        return tree;
-    }
-
     BestChain best() {
-        return tree.best();
+        return tree.best;
     }
 
     ChainEntry tip() {
         return best().tip();
-    }
-
-    CoinSet coins() {
-        return coins;
-    }
-
-    Mempool mempool() {
-        return mempool;
-    }
-
-    RegtestWallet wallet() {
-        return wallet;
-    }
-
-    HashLockRing walletLocks() {
-        return walletLocks;
     }
 
     long nowSeconds() {
@@ -165,7 +141,7 @@ final class ChainState {
     void invalidate(ChainEntry entry) {
         ChainEntry before = tip();
         best().invalidate(entry);
-        store(ChainLog.Kind.INVALIDATED, entry.hash().toBytes());
+        store(ChainLog.Kind.INVALIDATED, entry.hash.toBytes());
         followFrom(before);
     }
 
@@ -219,7 +195,7 @@ final class ChainState {
     BlockPlan plan(ChainEntry parent, List<MempoolEntry> entries) {
         long minTime = parent.medianTimePast() + 1;
         long time = Math.max(minTime, nowSeconds());
-        return new BlockPlan(consensus, parent.hash(), parent.height() + 1, entries, minTime, time, mempool.sequence());
+        return new BlockPlan(consensus, parent.hash, parent.height + 1, entries, minTime, time, mempool.sequence());
     }
 
     ChainEntry require(Hash256 hash) {

@@ -20,10 +20,10 @@ record FoundTransaction(
     void addPlace(ObjectNode out, ChainState s) {
         out.put("confirmations", confirmations(s));
         if (entry != null) {
-            out.put("blockhash", entry.hash().toString());
-            out.put("blockheight", entry.height());
+            out.put("blockhash", entry.hash.toString());
+            out.put("blockheight", entry.height);
             out.put("blockindex", index);
-            out.put("blocktime", Integer.toUnsignedLong(entry.header().time()));
+            out.put("blocktime", Integer.toUnsignedLong(entry.header.time()));
         }
     }
 }

@@ -125,7 +125,7 @@ final class Mempool implements CoinView {
         rules.check(transaction);
         invalidIf(transaction.isCoinbase(), "coinbase");
         invalidIf(transaction.weight() > MAX_TRANSACTION_WEIGHT, "tx-size");
-        int height = tip.height() + 1;
+        int height = tip.height + 1;
         invalidIf(!TransactionRules.isFinal(transaction, height, tip.medianTimePast()), "non-final");
         invalidIf(entries.containsKey(transaction.txid()), "txn-already-in-mempool");
         Set<MempoolEntry> rivals = rivals(transaction);

@@ -68,9 +68,8 @@ final class MiningCalls {
     }
 
     static ObjectNode tip(RegtestChain chain) {
-        return chain.locked(s -> Json.object()
-                .put("hash", s.tip().hash().toString())
-                .put("height", s.tip().height()));
+        return chain.locked(
+                s -> Json.object().put("hash", s.tip().hash.toString()).put("height", s.tip().height));
     }
 
     private void checkRules(JsonNode rules) {
@@ -114,7 +113,7 @@ final class MiningCalls {
 
     private @Nullable String propose(String hex) {
         RegtestBlock block = decode(new RpcArguments(Json.array().add(hex)));
-        String fault = chain.locked(s -> s.tree().propose(block, s.nowSeconds()));
+        String fault = chain.locked(s -> s.tree.propose(block, s.nowSeconds()));
         return fault.isEmpty() ? null : fault;
     }
 

@@ -62,7 +62,7 @@ record RawTransactionCalls(ChainState state) {
             return new TxOutput(0, script.toBytes());
         }
         String message = "Invalid Bitcoin address: " + address;
-        byte[] script = RpcArguments.script(address, state.consensus().network(), RpcError.UNKNOWN_KEY, message);
+        byte[] script = RpcArguments.script(address, state.consensus.network(), RpcError.UNKNOWN_KEY, message);
         return new TxOutput(Json.baseUnits(amount), script);
     }
 
@@ -79,12 +79,12 @@ record RawTransactionCalls(ChainState state) {
 
     private JsonNode sign(RpcArguments arguments) {
         RegtestTransaction raw = transaction(arguments);
-        state.wallet().keys().requireUnlocked();
+        state.wallet.keys.requireUnlocked();
         List<TxInput> inputs = new ArrayList<>();
         ArrayNode errors = Json.array();
         for (TxInput input : raw.inputs()) {
-            Coin coin = state.mempool().findSpentOrNot(input.previous());
-            TxInput signed = coin == null ? null : state.wallet().sign(input, coin.script());
+            Coin coin = state.mempool.findSpentOrNot(input.previous());
+            TxInput signed = coin == null ? null : state.wallet.sign(input, coin.script());
             if (signed == null && input.witness().isEmpty() && input.script().length == 0) {
                 String error = coin == null ? "Input not found or already spent" : "Unable to sign input";
                 errors.add(input.previous().toJson().put("error", error));
@@ -104,11 +104,11 @@ record RawTransactionCalls(ChainState state) {
     private String send(RpcArguments arguments) {
         RegtestTransaction transaction = transaction(arguments);
         String txid = transaction.txid().toString();
-        if (state.mempool().find(transaction.txid()) != null) {
+        if (state.mempool.find(transaction.txid()) != null) {
             return txid;
         }
         for (int i = 0; i < transaction.outputs().size(); i++) {
-            if (state.coins().find(new OutPoint(transaction.txid(), i)) != null) {
+            if (state.coins.find(new OutPoint(transaction.txid(), i)) != null) {
                 throw new RpcError(RpcError.ALREADY_IN_UTXO_SET, "Transaction outputs already in utxo set");
             }
         }
@@ -124,7 +124,7 @@ record RawTransactionCalls(ChainState state) {
     private Object get(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
         JsonNode verbose = arguments.at(1);
-        FoundTransaction found = state.wallet().find(txid);
+        FoundTransaction found = state.wallet.find(txid);
         if (found == null) {
             throw new RpcError(
                     RpcError.UNKNOWN_KEY,
@@ -179,7 +179,7 @@ record RawTransactionCalls(ChainState state) {
             one.put("n", i);
             ObjectNode script = one.putObject("scriptPubKey");
             script.put("hex", Hex.encode(output.script()));
-            Address.ofScript(output.script(), state.consensus().network())
+            Address.ofScript(output.script(), state.consensus.network())
                     .ifPresent(address -> script.put("address", address.toString()));
         }
     }

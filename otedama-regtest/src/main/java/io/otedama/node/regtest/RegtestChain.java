@@ -60,7 +60,7 @@ public final class RegtestChain implements AutoCloseable {
         this.consensus = settings.consensus();
         this.forge = new BlockForge(settings.algorithm(), consensus, state.begin());
         this.clock = settings.clock;
-        HashLock own = state.walletLocks().size() > 0 ? state.walletLocks().get(0) : state.newKey();
+        HashLock own = state.walletLocks.size() > 0 ? state.walletLocks.get(0) : state.newKey();
         this.ownScript = own.outputScript().clone();
     }
 
@@ -99,12 +99,12 @@ public final class RegtestChain implements AutoCloseable {
 
     /** Height of the tip; 0 is the genesis block. */
     public int height() {
-        return locked(s -> s.tip().height());
+        return locked(s -> s.tip().height);
     }
 
     /** A block of any branch, if it was kept. */
     public Optional<RegtestBlock> block(Hash256 hash) {
-        return locked(s -> Optional.ofNullable(s.tree().find(hash)).map(ChainEntry::block));
+        return locked(s -> Optional.ofNullable(s.tree.find(hash)).map(ChainEntry::block));
     }
 
     /** The block of the best chain at a height. */
@@ -115,7 +115,7 @@ public final class RegtestChain implements AutoCloseable {
     /** 1 for the tip and one more for each block before it; -1 outside the best chain; 0 when not known at all. */
     public int confirmations(Hash256 blockHash) {
         return locked(s -> {
-            ChainEntry entry = s.tree().find(blockHash);
+            ChainEntry entry = s.tree.find(blockHash);
             return entry == null ? 0 : s.best().confirmations(entry);
         });
     }
@@ -185,12 +185,11 @@ public final class RegtestChain implements AutoCloseable {
      */
     public List<RegtestBlock> reorg(int depth) {
         Hash256 parent = locked(s -> {
-            ChainEntry fork = depth < 1 ? null : s.best().at(s.tip().height() - depth);
+            ChainEntry fork = depth < 1 ? null : s.best().at(s.tip().height - depth);
             if (fork == null) {
-                throw new IllegalArgumentException(
-                        "cannot replace " + depth + " of " + s.tip().height() + " blocks");
+                throw new IllegalArgumentException("cannot replace " + depth + " of " + s.tip().height + " blocks");
             }
-            return fork.hash();
+            return fork.hash;
         });
         List<RegtestBlock> branch = new ArrayList<>();
         for (int i = 0; i <= depth; i++) {
@@ -220,12 +219,12 @@ public final class RegtestChain implements AutoCloseable {
 
     /** Waits until the tip is another than {@code known}; false when the time is over before. */
     public boolean awaitTipChange(Hash256 known, Duration timeout) throws InterruptedException {
-        return await(tip -> !tip.hash().equals(known), timeout);
+        return await(tip -> !tip.hash.equals(known), timeout);
     }
 
     /** Waits until the best chain has at least this height; false when the time is over before. */
     public boolean awaitHeight(int height, Duration timeout) throws InterruptedException {
-        return await(tip -> tip.height() >= height, timeout);
+        return await(tip -> tip.height >= height, timeout);
     }
 
     /** What is done with the state while the lock is held. */
@@ -246,7 +245,7 @@ public final class RegtestChain implements AutoCloseable {
                 ChainEntry after = state.tip();
                 if (before != after) {
                     state.notifyAll();
-                    listeners.forEach(listener -> listener.onTip(after.requireBlock(), after.height()));
+                    listeners.forEach(listener -> listener.onTip(after.requireBlock(), after.height));
                 }
                 return result;
             } catch (UncheckedIOException e) {

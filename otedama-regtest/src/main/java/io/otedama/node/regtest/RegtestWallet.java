@@ -25,7 +25,8 @@ final class RegtestWallet {
     private final Set<OutPoint> locked = new LinkedHashSet<>();
     private final Map<Hash256, RegtestTransaction> sent = RecentMap.byAge(MAX_REMEMBERED);
 
-    private final WalletLock keys;
+    /** Whether its keys may be used. */
+    final WalletLock keys;
 
     RegtestWallet(ChainState state, WalletLock keys) {
         this.state = state;
@@ -35,39 +36,34 @@ final class RegtestWallet {
     /** A coin of the wallet that is in the best chain. */
     record Spendable(OutPoint outPoint, Coin coin, int confirmations) {}
 
-    /** Whether its keys may be used. */
-    WalletLock keys() {
-        return keys;
-    }
-
     String newAddress() {
         return address(state.newKey().outputScript());
     }
 
     /** Empty when no address has this script. */
     String address(byte[] script) {
-        return Address.ofScript(script, state.consensus().network())
+        return Address.ofScript(script, state.consensus.network())
                 .map(Address::toString)
                 .orElse("");
     }
 
     boolean owns(byte[] script) {
-        return state.walletLocks().find(script) != null;
+        return state.walletLocks.find(script) != null;
     }
 
     /** The input with what opens an output of ours; null for an output of somebody else. */
     @Nullable
     TxInput sign(TxInput input, byte[] outputScript) {
-        HashLock lock = state.walletLocks().find(outputScript);
+        HashLock lock = state.walletLocks.find(outputScript);
         return lock == null ? null : lock.open(input);
     }
 
     /** Mature coins that no waiting transaction spends, locked ones included. */
     List<Spendable> coins() {
-        int next = state.tip().height() + 1;
+        int next = state.tip().height + 1;
         List<Spendable> coins = new ArrayList<>();
-        state.coins().ownedBy(CoinOwner.WALLET).forEach((outPoint, coin) -> {
-            if (state.consensus().isMature(coin, next) && !state.mempool().isSpent(outPoint)) {
+        state.coins.ownedBy(CoinOwner.WALLET).forEach((outPoint, coin) -> {
+            if (state.consensus.isMature(coin, next) && !state.mempool.isSpent(outPoint)) {
                 coins.add(new Spendable(outPoint, coin, next - coin.height()));
             }
         });
@@ -107,7 +103,7 @@ final class RegtestWallet {
     void remember(RegtestTransaction transaction) {
         sent.put(transaction.txid(), transaction);
 
-        if (!state.consensus().isOlder()) {
+        if (!state.consensus.isOlder()) {
             transaction.inputs().forEach(input -> locked.remove(input.previous()));
         }
     }
@@ -115,14 +111,14 @@ final class RegtestWallet {
     /** A transaction in the best chain, waiting, or sent by us, or a coinbase that was orphaned; null when there is none. */
     @Nullable
     FoundTransaction find(Hash256 txid) {
-        FoundTransaction mined = state.best().index().find(txid);
+        FoundTransaction mined = state.best().index.find(txid);
         if (mined != null) {
             return mined;
         }
-        MempoolEntry waiting = state.mempool().find(txid);
+        MempoolEntry waiting = state.mempool.find(txid);
         RegtestTransaction transaction = waiting == null ? sent.get(txid) : waiting.transaction();
         if (transaction == null) {
-            transaction = state.best().index().findOrphaned(txid);
+            transaction = state.best().index.findOrphaned(txid);
         }
         return transaction == null ? null : new FoundTransaction(transaction, null, 0);
     }
@@ -131,13 +127,13 @@ final class RegtestWallet {
     List<FoundTransaction> conflictsOf(RegtestTransaction transaction) {
         Map<Hash256, FoundTransaction> conflicts = new LinkedHashMap<>();
         for (TxInput input : transaction.inputs()) {
-            FoundTransaction mined = state.best().index().spenderOf(input.previous());
+            FoundTransaction mined = state.best().index.spenderOf(input.previous());
             if (mined != null) {
                 conflicts.putIfAbsent(mined.transaction().txid(), mined);
             }
         }
         for (TxInput input : transaction.inputs()) {
-            MempoolEntry waiting = state.mempool().spenderOf(input.previous());
+            MempoolEntry waiting = state.mempool.spenderOf(input.previous());
             if (waiting != null) {
                 RegtestTransaction other = waiting.transaction();
                 conflicts.putIfAbsent(other.txid(), new FoundTransaction(other, null, 0));

@@ -67,7 +67,7 @@ final class SyntheticTraffic {
     /** Adds up to {@code count} transactions; fewer when the faucet's coins are all in use. */
     int add(int count, ChainEntry tip) {
         for (int i = 0; i < count; i++) {
-            List<OutPoint> sources = chooseCoins(tip.height() + 1);
+            List<OutPoint> sources = chooseCoins(tip.height + 1);
             if (sources.isEmpty() || mempool.size() >= Mempool.MAX_TRANSACTIONS) {
                 return i;
             }

@@ -158,10 +158,10 @@ public final class UncheckedChain {
     private ObjectNode advance(ChainState s, Hash256 hash) {
         int height = nextHeight();
         long time = s.nowSeconds() - AGE_SECONDS - 1;
-        Hash256 parent = s.tip().height() == 0 ? Hash256.ZERO : s.tip().hash();
+        Hash256 parent = s.tip().height == 0 ? Hash256.ZERO : s.tip().hash;
         BlockPlan plan = new BlockPlan(chain.consensus, parent, height, List.of(), time, time, 0);
         RegtestBlock empty = chain.forge.unsolved(plan, Scripts.anyoneCanSpend(), chain.consensus.version());
-        s.tree().believe(new RegtestBlock(empty.header(), hash, empty.transactions()), height);
+        s.tree.believe(new RegtestBlock(empty.header(), hash, empty.transactions()), height);
         template = prepared();
         next = prepare(height + 2);
         template.put("previousblockhash", hash.toString());

@@ -27,8 +27,8 @@ record WalletCalls(ChainState state) {
     private static final int DEFAULT_COUNT = 10;
 
     void register(Map<String, RpcMethod> methods) {
-        methods.put("getnewaddress", a -> state.wallet().newAddress());
-        methods.put("getrawchangeaddress", a -> state.wallet().newAddress());
+        methods.put("getnewaddress", a -> state.wallet.newAddress());
+        methods.put("getrawchangeaddress", a -> state.wallet.newAddress());
         methods.put("getbalance", a -> Json.coins(balance(a.integer(1, "minconf", 1))));
         methods.put("listunspent", this::listUnspent);
         methods.put("gettransaction", this::getTransaction);
@@ -36,21 +36,21 @@ record WalletCalls(ChainState state) {
         methods.put("lockunspent", this::lockUnspent);
         methods.put(
                 "listlockunspent",
-                a -> state.wallet().locked().stream().map(OutPoint::toJson).toList());
+                a -> state.wallet.locked().stream().map(OutPoint::toJson).toList());
         methods.put("getwalletinfo", a -> describe());
         methods.put("getbalances", a -> balances());
         methods.put("walletpassphrase", a -> {
-            state.wallet().keys().unlock(a.text(0, "passphrase"), a.integer(1, "timeout"));
+            state.wallet.keys.unlock(a.text(0, "passphrase"), a.integer(1, "timeout"));
             return null;
         });
         methods.put("walletlock", a -> {
-            state.wallet().keys().lock();
+            state.wallet.keys.lock();
             return null;
         });
     }
 
     private long balance(int leastConfirmations) {
-        return state.wallet().coins().stream()
+        return state.wallet.coins().stream()
                 .filter(coin -> coin.confirmations() >= leastConfirmations)
                 .mapToLong(coin -> coin.coin().value())
                 .sum();
@@ -61,7 +61,7 @@ record WalletCalls(ChainState state) {
         int most = arguments.integer(1, "maxconf", ANY_CONFIRMATIONS);
         Set<String> addresses = new HashSet<>();
         arguments.at(2).forEach(address -> addresses.add(address.asText()));
-        return state.wallet().unlocked().stream()
+        return state.wallet.unlocked().stream()
                 .filter(coin -> coin.confirmations() >= least && coin.confirmations() <= most)
                 .map(this::unspent)
                 .filter(one -> addresses.isEmpty()
@@ -71,7 +71,7 @@ record WalletCalls(ChainState state) {
 
     private ObjectNode unspent(RegtestWallet.Spendable coin) {
         ObjectNode one = coin.outPoint().toJson();
-        one.put("address", state.wallet().address(coin.coin().script()));
+        one.put("address", state.wallet.address(coin.coin().script()));
         one.put("scriptPubKey", Hex.encode(coin.coin().script()));
         one.put("amount", Json.coins(coin.coin().value()));
         one.put("confirmations", coin.confirmations());
@@ -80,9 +80,9 @@ record WalletCalls(ChainState state) {
 
     private JsonNode getTransaction(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
-        FoundTransaction found = state.wallet().find(txid);
-        long credit = found == null ? 0 : sum(state.wallet().received(found.transaction()));
-        long debit = found == null ? 0 : sum(state.wallet().spent(found.transaction()));
+        FoundTransaction found = state.wallet.find(txid);
+        long credit = found == null ? 0 : sum(state.wallet.received(found.transaction()));
+        long debit = found == null ? 0 : sum(state.wallet.spent(found.transaction()));
         if (found == null || credit + debit == 0) {
             throw new RpcError(RpcError.UNKNOWN_KEY, "Invalid or non-wallet transaction id");
         }
@@ -106,7 +106,7 @@ record WalletCalls(ChainState state) {
     /** What spent its inputs instead; once that is in a block, the confirmations are that block's, negative. */
     private void addConflicts(ObjectNode out, FoundTransaction found) {
         ArrayNode conflicts = out.putArray("walletconflicts");
-        for (FoundTransaction other : state.wallet().conflictsOf(found.transaction())) {
+        for (FoundTransaction other : state.wallet.conflictsOf(found.transaction())) {
             conflicts.add(other.transaction().txid().toString());
             if (found.entry() == null && other.entry() != null) {
                 int deepest = Math.min(out.path("confirmations").intValue(), -other.confirmations(state));
@@ -141,7 +141,7 @@ record WalletCalls(ChainState state) {
 
     private List<ObjectNode> collect(long wanted) {
         List<ObjectNode> entries = new ArrayList<>();
-        List<MempoolEntry> waiting = List.copyOf(state.mempool().entries());
+        List<MempoolEntry> waiting = List.copyOf(state.mempool.entries());
         for (int i = waiting.size() - 1; i >= 0; i--) {
             add(entries, new FoundTransaction(waiting.get(i).transaction(), null, 0));
         }
@@ -151,7 +151,7 @@ record WalletCalls(ChainState state) {
             for (int i = all.size() - 1; i >= 0; i--) {
                 add(entries, new FoundTransaction(all.get(i), block, i));
             }
-            block = block.parent();
+            block = block.parent;
         }
         return entries;
     }
@@ -159,14 +159,14 @@ record WalletCalls(ChainState state) {
     /** As a sender: what others get. As a receiver: what we get. The last output first. */
     private void add(List<ObjectNode> entries, FoundTransaction found) {
         RegtestTransaction transaction = found.transaction();
-        boolean sent = !state.wallet().spent(transaction).isEmpty();
+        boolean sent = !state.wallet.spent(transaction).isEmpty();
         for (int i = transaction.outputs().size() - 1; i >= 0; i--) {
             TxOutput output = transaction.outputs().get(i);
-            if (state.wallet().owns(output.script()) == sent) {
+            if (state.wallet.owns(output.script()) == sent) {
                 continue;
             }
             ObjectNode one = Json.object();
-            one.put("address", state.wallet().address(output.script()));
+            one.put("address", state.wallet.address(output.script()));
             one.put("category", sent ? "send" : transaction.isCoinbase() ? "generate" : "receive");
             one.put("amount", Json.coins(sent ? -output.value() : output.value()));
             one.put("vout", i);
@@ -187,29 +187,29 @@ record WalletCalls(ChainState state) {
             throw new RpcError(RpcError.BAD_PARAMETER, "Invalid parameter, this wallet keeps no lock over a restart");
         }
         if (unlock && given.isMissingNode()) {
-            state.wallet().unlockAll();
+            state.wallet.unlockAll();
         }
         List<OutPoint> wanted = new ArrayList<>();
         given.forEach(one -> wanted.add(outPoint(one)));
-        if (!state.consensus().isOlder()) {
+        if (!state.consensus.isOlder()) {
             wanted.forEach(outPoint -> check(outPoint, unlock));
         }
-        wanted.forEach(unlock ? state.wallet()::unlock : state.wallet()::lock);
+        wanted.forEach(unlock ? state.wallet::unlock : state.wallet::lock);
         return true;
     }
 
     private void check(OutPoint outPoint, boolean unlock) {
-        FoundTransaction found = state.wallet().find(outPoint.txid());
+        FoundTransaction found = state.wallet.find(outPoint.txid());
         if (found == null) {
             throw invalid("unknown transaction");
         }
         if (outPoint.index() >= found.transaction().outputs().size()) {
             throw invalid("vout index out of bounds");
         }
-        if (state.mempool().find(outPoint) == null) {
+        if (state.mempool.find(outPoint) == null) {
             throw invalid("expected unspent output");
         }
-        boolean isLocked = state.wallet().locked().contains(outPoint);
+        boolean isLocked = state.wallet.locked().contains(outPoint);
         if (unlock != isLocked) {
             throw invalid(unlock ? "expected locked output" : "output already locked");
         }
@@ -226,8 +226,8 @@ record WalletCalls(ChainState state) {
         out.put("walletname", "");
         out.put("walletversion", WALLET_VERSION);
         out.put("format", "memory");
-        out.put("keypoolsize", HashLockRing.MAX_LOCKS - state.walletLocks().size());
-        WalletLock keys = state.wallet().keys();
+        out.put("keypoolsize", HashLockRing.MAX_LOCKS - state.walletLocks.size());
+        WalletLock keys = state.wallet.keys;
         if (keys.isEncrypted()) {
             out.put("unlocked_until", keys.unlockedUntil());
         }
@@ -243,16 +243,16 @@ record WalletCalls(ChainState state) {
 
         long immature = 0;
         long waiting = 0;
-        int next = state.tip().height() + 1;
-        for (Coin coin : state.coins().ownedBy(CoinOwner.WALLET).values()) {
-            immature += state.consensus().isMature(coin, next) ? 0 : coin.value();
+        int next = state.tip().height + 1;
+        for (Coin coin : state.coins.ownedBy(CoinOwner.WALLET).values()) {
+            immature += state.consensus.isMature(coin, next) ? 0 : coin.value();
         }
-        for (MempoolEntry entry : state.mempool().entries()) {
+        for (MempoolEntry entry : state.mempool.entries()) {
             for (int i = 0; i < entry.transaction().outputs().size(); i++) {
                 TxOutput output = entry.transaction().outputs().get(i);
-                boolean free = !state.mempool()
-                        .isSpent(new OutPoint(entry.transaction().txid(), i));
-                waiting += free && state.wallet().owns(output.script()) ? output.value() : 0;
+                boolean free =
+                        !state.mempool.isSpent(new OutPoint(entry.transaction().txid(), i));
+                waiting += free && state.wallet.owns(output.script()) ? output.value() : 0;
             }
         }
         ObjectNode out = Json.object();
