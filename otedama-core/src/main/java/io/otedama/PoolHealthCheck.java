@@ -2,7 +2,6 @@ package io.otedama;
 
 import io.otedama.error.ErrorHandler;
 import io.otedama.internal.Threads;
-import io.otedama.job.JobTable;
 import io.otedama.metrics.FreeSpace;
 import io.otedama.pipeline.PipelineIngress;
 import io.otedama.pipeline.SharePipeline;
@@ -37,7 +36,7 @@ final class PoolHealthCheck implements AutoCloseable {
     private static final long CLOSE_MS = 1_000;
 
     private final PoolSetup settings;
-    private final JobTable jobs;
+
     private final WorkWatch work;
     private final List<Supplier<@Nullable ComponentHealth>> beside;
     private final List<Supplier<@Nullable ComponentHealth>> more = new CopyOnWriteArrayList<>();
@@ -50,11 +49,10 @@ final class PoolHealthCheck implements AutoCloseable {
     /**
      * @param beside parts that are not the pool's own; more may come
      */
-    PoolHealthCheck(
-            PoolSetup settings, JobTable jobs, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> beside) {
+    PoolHealthCheck(PoolSetup settings, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> beside) {
         this.beside = beside;
         this.settings = settings;
-        this.jobs = jobs;
+
         this.work = work;
         this.blockDisk = settings.dataDirectory == null ? null : freeSpace(settings.dataDirectory, settings.clock);
     }
@@ -104,7 +102,7 @@ final class PoolHealthCheck implements AutoCloseable {
 
     /** Miners can be given work that is probably not lost, when work of a node in trouble counts for so long. */
     boolean hasWork(long patienceSeconds) {
-        return work.isFresh(jobs, node().health().status(), patienceSeconds);
+        return work.isFresh(node().health().status(), patienceSeconds);
     }
 
     int connections() {
@@ -116,8 +114,8 @@ final class PoolHealthCheck implements AutoCloseable {
         ComponentHealth node = node().health();
         ComponentHealth journal = settings.journal.health();
         List<String> reasons = new ArrayList<>();
-        if (!work.isFresh(jobs, node.status())) {
-            reasons.add("there is no fresh work: " + work.reason(jobs, node.detail()));
+        if (!work.isFresh(node.status())) {
+            reasons.add("there is no fresh work: " + work.reason(node.detail()));
         }
         if (journal.status() == Status.DOWN) {
             reasons.add("shares cannot be kept: " + journal.detail());
@@ -146,8 +144,7 @@ final class PoolHealthCheck implements AutoCloseable {
     private List<ComponentHealth> components(ComponentHealth node, ComponentHealth journal) {
         List<ComponentHealth> all = new ArrayList<>();
         all.add(node);
-        ComponentHealth mined =
-                work.work(jobs, node, settings.config.workTimeout().toSeconds());
+        ComponentHealth mined = work.work(node, settings.config.workTimeout().toSeconds());
         all.add(mined);
         all.add(work.clock());
         ComponentHealth kept = isCommitStuck() && journal.status() != Status.DOWN

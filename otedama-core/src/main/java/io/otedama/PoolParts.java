@@ -91,8 +91,8 @@ final class PoolParts {
                 ? null
                 : new SessionKeeper(settings.sessionStore, workers, settings.clock);
         this.meters = new PoolMeters(settings.metrics, errors);
-        this.work = new WorkWatch(settings.clock);
-        this.health = new PoolHealthCheck(settings, jobs, work, beside);
+        this.work = new WorkWatch(jobs, settings.clock);
+        this.health = new PoolHealthCheck(settings, work, beside);
         this.guard = new Guard(settings.config.guard(), settings.clock, meters.sink(), events::publish);
         this.guardKeeper = settings.guardStore == null ? null : new GuardKeeper(guard, settings.guardStore);
         this.attacks = new AttackWatch(settings.detection, settings.clock, meters.sink(), workers, events, errors);

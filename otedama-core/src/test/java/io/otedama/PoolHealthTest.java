@@ -102,7 +102,7 @@ class PoolHealthTest {
     void aClockThatAgreesWithTheNodesIsUp() {
         BlockTemplate template = node.template(1, node.network().genesis());
         VirtualClock clock = new VirtualClock(template.curTime());
-        WorkWatch watch = new WorkWatch(clock);
+        WorkWatch watch = new WorkWatch(new JobTable(), clock);
         watch.onTemplate(template);
         assertThat(watch.clock().status()).isEqualTo(Status.UP);
         clock.advance(Duration.ofSeconds(WorkWatch.MAX_SKEW_SECONDS + 1));
@@ -181,12 +181,12 @@ class PoolHealthTest {
             pool.start();
             JobTable jobs = new JobTable();
             jobs.add((Job) frontEnd.ingress().currentJob());
-            WorkWatch watch = new WorkWatch(clock);
+            WorkWatch watch = new WorkWatch(jobs, clock);
             watch.onTemplate(node.template(2, Hash256.ofDisplay("ab".repeat(32))));
 
             clock.advance(Duration.ofSeconds(11));
 
-            assertThat(watch.work(jobs, node.health(), 0).cause()).isEqualTo("miners have no work");
+            assertThat(watch.work(node.health(), 0).cause()).isEqualTo("miners have no work");
         }
     }
 

@@ -85,31 +85,30 @@ class PortWatchTest {
     @Test
     void workIsValidWhileItIsNewOrItsNodeIsWell() {
         VirtualClock clock = new VirtualClock(1_700_000_000);
-        WorkWatch watch = new WorkWatch(clock);
+        JobTable jobs = new JobTable();
+        WorkWatch watch = new WorkWatch(jobs, clock);
         FakeNode node = new FakeNode(FakeNode.HARD_BITS);
         try (Pool pool = PlainPool.builder(node, new FakeFrontEnd()).build()) {
             pool.start();
-            JobTable jobs = new JobTable();
-            assertThat(watch.isFresh(jobs, Status.UP, 300))
-                    .as("before the first job")
-                    .isFalse();
+
+            assertThat(watch.isFresh(Status.UP, 300)).as("before the first job").isFalse();
             jobs.add((io.otedama.job.Job) pool.snapshot().job());
             watch.onTemplate(node.template(1, node.network().genesis()));
             clock.advance(Duration.ofSeconds(300));
-            assertThat(watch.isFresh(jobs, Status.DEGRADED, 300)).isTrue();
+            assertThat(watch.isFresh(Status.DEGRADED, 300)).isTrue();
             clock.advance(Duration.ofSeconds(1));
-            assertThat(watch.isFresh(jobs, Status.UP, 300)).isTrue();
-            assertThat(watch.isFresh(jobs, Status.DEGRADED, 300))
+            assertThat(watch.isFresh(Status.UP, 300)).isTrue();
+            assertThat(watch.isFresh(Status.DEGRADED, 300))
                     .as("it answers, with old work")
                     .isFalse();
-            assertThat(watch.isFresh(jobs, Status.DOWN, 300)).isFalse();
+            assertThat(watch.isFresh(Status.DOWN, 300)).isFalse();
 
             watch.onTemplate(node.template(2, Hash256.ZERO));
             clock.advance(Duration.ofSeconds(300));
             watch.onTemplate(node.template(2, Hash256.ZERO));
-            assertThat(watch.isFresh(jobs, Status.UP, 300)).isTrue();
+            assertThat(watch.isFresh(Status.UP, 300)).isTrue();
             clock.advance(Duration.ofSeconds(1));
-            assertThat(watch.isFresh(jobs, Status.UP, 300))
+            assertThat(watch.isFresh(Status.UP, 300))
                     .as("no job was made of it")
                     .isFalse();
         }

@@ -27,11 +27,13 @@ public final class WorkWatch {
 
     private static final String CLOCK = "clock";
 
+    private final JobTable jobs;
     private final PoolClock clock;
     private volatile @Nullable Seen last;
     private volatile @Nullable Long skewSeconds;
 
-    public WorkWatch(PoolClock clock) {
+    public WorkWatch(JobTable jobs, PoolClock clock) {
+        this.jobs = jobs;
         this.clock = clock;
     }
 
@@ -59,22 +61,22 @@ public final class WorkWatch {
     }
 
     /** Miners can be given work that is probably not lost. */
-    public boolean isFresh(JobTable jobs, Status node) {
-        return isFresh(jobs, node, MAX_BLIND_SECONDS);
+    public boolean isFresh(Status node) {
+        return isFresh(node, MAX_BLIND_SECONDS);
     }
 
     /**
      * The same for another patience. A node that is well vouches for its work however old that is; of any other only templates tell,
      * for it may answer and have nothing but old work to offer.
      */
-    public boolean isFresh(JobTable jobs, Status node, long patienceSeconds) {
+    public boolean isFresh(Status node, long patienceSeconds) {
         return jobs.newest() != null
-                && !isLeftBehind(jobs, patienceSeconds)
+                && !isLeftBehind(patienceSeconds)
                 && (node == Status.UP || templateAgeSeconds() <= patienceSeconds);
     }
 
     /** Whether templates have been for another block than the newest job for so long: no job can be made of them. */
-    private boolean isLeftBehind(JobTable jobs, long patienceSeconds) {
+    private boolean isLeftBehind(long patienceSeconds) {
         MiningJob job = jobs.newest();
         Seen seen = last;
         return job != null
@@ -84,10 +86,8 @@ public final class WorkWatch {
     }
 
     /** Why there is no fresh work, given what the node says. */
-    public String reason(JobTable jobs, String node) {
-        return isLeftBehind(jobs, MAX_JOB_SECONDS)
-                ? "no job can be made of the node's new templates, see the log"
-                : node;
+    public String reason(String node) {
+        return isLeftBehind(MAX_JOB_SECONDS) ? "no job can be made of the node's new templates, see the log" : node;
     }
 
     /**
@@ -95,16 +95,16 @@ public final class WorkWatch {
      *
      * @param portSeconds after so long without work the miners' ports are closed; 0: never
      */
-    public ComponentHealth work(JobTable jobs, ComponentHealth node, long portSeconds) {
+    public ComponentHealth work(ComponentHealth node, long portSeconds) {
         MiningJob job = jobs.newest();
         if (job == null) {
             return withCause(ComponentHealth.down(WORK, "no job yet"), node);
         }
         ComponentHealth health = mining(job);
-        String why = reason(jobs, "no node has had good work for long");
-        if (portSeconds > 0 && !isFresh(jobs, node.status(), portSeconds)) {
+        String why = reason("no node has had good work for long");
+        if (portSeconds > 0 && !isFresh(node.status(), portSeconds)) {
             health = withCause(ComponentHealth.down(WORK, why + ": miners are sent away"), node);
-        } else if (!isFresh(jobs, node.status()) || isLeftBehind(jobs, MAX_JOB_SECONDS)) {
+        } else if (!isFresh(node.status()) || isLeftBehind(MAX_JOB_SECONDS)) {
             health = withCause(ComponentHealth.degraded(WORK, why + ": what is mined may be lost already"), node);
         }
         return health.with("height", job.height()).with("templateAgeSeconds", templateAgeSeconds());
