@@ -1,5 +1,6 @@
 package io.otedama.storage.journal;
 
+import io.otedama.internal.LittleEndian;
 import io.otedama.spi.RecordView;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -109,10 +110,9 @@ final class FrameFormat {
     }
 
     /** The frame of a clean close. */
-    void close(ByteBuffer bytes, ByteBuffer view, long lastSequence) {
-        bytes.putInt(LENGTH, RecordView.HEADER_BYTES);
-        bytes.putLong(SEQUENCE, lastSequence);
-        bytes.putInt(LAG, 0);
-        bytes.putInt(0, crc(view, 0, CLOSE_BYTES));
+    ByteBuffer close(long lastSequence) {
+        ByteBuffer frame = LittleEndian.bytes(CLOSE_BYTES);
+        frame.putInt(LAG, 0).putInt(LENGTH, RecordView.HEADER_BYTES).putLong(SEQUENCE, lastSequence);
+        return frame.putInt(0, crc(frame.duplicate(), 0, CLOSE_BYTES));
     }
 }

@@ -4,8 +4,6 @@ import io.otedama.error.JournalException;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -236,10 +234,8 @@ final class GroupCommit {
     }
 
     private void markClose(SegmentWriter writer) {
-        ByteBuffer frame = ByteBuffer.allocate(FrameFormat.CLOSE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        writer.format().close(frame, frame.duplicate(), acknowledged);
         try {
-            writer.write(frame);
+            writer.write(writer.format().close(acknowledged));
             writer.force();
         } catch (IOException e) {
             LOG.warn("the journal's clean end could not be marked, nothing is lost: {}", e.getMessage());
