@@ -58,10 +58,10 @@ final class CallSlots {
      *
      * @param guest not of those that fetch work
      * @param givenUp ends the wait early
-     * @return gives the room back; null when there was none in time
+     * @return gives the room back; null when there was none in time, or the caller was interrupted
      */
     @Nullable
-    Runnable take(Kind kind, boolean guest, long timeoutNs, BooleanSupplier givenUp) throws InterruptedException {
+    Runnable take(Kind kind, boolean guest, long timeoutNs, BooleanSupplier givenUp) {
         List<Semaphore> needed = switch (kind) {
             case URGENT -> List.of();
             case PATIENT -> List.of(patient);
@@ -77,13 +77,17 @@ final class CallSlots {
         return () -> needed.forEach(Semaphore::release);
     }
 
-    private static boolean acquire(Semaphore slots, long deadlineNs, BooleanSupplier givenUp)
-            throws InterruptedException {
-        while (!slots.tryAcquire(LOOK_UP_MS, TimeUnit.MILLISECONDS)) {
-            if (givenUp.getAsBoolean() || System.nanoTime() - deadlineNs >= 0) {
-                return false;
+    private static boolean acquire(Semaphore slots, long deadlineNs, BooleanSupplier givenUp) {
+        try {
+            while (!slots.tryAcquire(LOOK_UP_MS, TimeUnit.MILLISECONDS)) {
+                if (givenUp.getAsBoolean() || System.nanoTime() - deadlineNs >= 0) {
+                    return false;
+                }
             }
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
-        return true;
     }
 }

@@ -177,7 +177,11 @@ public final class JsonRpcClient implements AutoCloseable {
         HttpEntity body = call.body.apply(id);
         Answer answer;
         retries.onCall();
-        Runnable release = slot(call);
+        Duration patience = guest ? call.timeout : limits.connectTimeout();
+        Runnable release = slots.take(call.kind, guest, patience.toNanos(), () -> closed);
+        if (release == null) {
+            throw new BrokenOffException(name() + " has too many calls under way to take " + call.method);
+        }
         try {
             answer = exchangeOrRepeat(call, login, body);
         } catch (IOException e) {
@@ -191,20 +195,6 @@ public final class JsonRpcClient implements AutoCloseable {
             throw new UnauthorizedException(name());
         }
         return RpcMessage.result(name(), call.method, id, answer);
-    }
-
-    private Runnable slot(Call call) {
-        Duration patience = guest ? call.timeout : limits.connectTimeout();
-        Runnable slot = null;
-        try {
-            slot = slots.take(call.kind, guest, patience.toNanos(), () -> closed);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        if (slot == null) {
-            throw new BrokenOffException(name() + " has too many calls under way to take " + call.method);
-        }
-        return slot;
     }
 
     /** Once more when the node closed an idle connection in the moment we used it: it has not seen the call. */
