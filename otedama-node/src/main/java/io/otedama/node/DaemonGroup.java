@@ -18,7 +18,7 @@ record DaemonGroup(
         implements AutoCloseable {
     static DaemonGroup of(List<CoinDaemon> all, ChainGuard guard, NodeTiming timing, PoolClock clock) {
         List<BlockSubmitter> submitters = all.stream()
-                .<BlockSubmitter>map(daemon -> new RpcBlockSubmitter(daemon, guard::known))
+                .<BlockSubmitter>map(daemon -> new RpcBlockSubmitter(daemon, guard))
                 .toList();
         return new DaemonGroup(all, submitters, guard, timing, clock);
     }

@@ -12,7 +12,6 @@ import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,17 +36,14 @@ final class RpcBlockSubmitter implements BlockSubmitter {
     private static final Logger LOG = LoggerFactory.getLogger(RpcBlockSubmitter.class);
 
     private final CoinDaemon daemon;
-    private final Supplier<@Nullable Network> network;
+    private final ChainGuard guard;
 
     /** Of the last block that the node could not connect; null: it had all it needed. */
     private volatile @Nullable Hash256 missingParent;
 
-    /**
-     * @param network of the blocks; null: nothing is known of it
-     */
-    RpcBlockSubmitter(CoinDaemon daemon, Supplier<@Nullable Network> network) {
+    RpcBlockSubmitter(CoinDaemon daemon, ChainGuard guard) {
         this.daemon = daemon;
-        this.network = network;
+        this.guard = guard;
     }
 
     @Override
@@ -121,7 +117,7 @@ final class RpcBlockSubmitter implements BlockSubmitter {
 
     /** Some nodes ask for more work of a block that soon follows another, and less from second to second: one that comes early is lost. */
     private void checkTarget(byte[] rawBlock, Hash256 blockHash) {
-        Network chain = network.get();
+        Network chain = guard.known();
         if (chain == null || chain.rules().demands().blockTarget().isEmpty()) {
             return;
         }

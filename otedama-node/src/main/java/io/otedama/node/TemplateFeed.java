@@ -66,7 +66,7 @@ final class TemplateFeed implements TemplateSource {
     private final Thread thread = Threads.of(THREAD, this::run);
 
     private @Nullable CoinDaemon active;
-    private @Nullable NodeTemplate fetched;
+    private @Nullable BlockTemplate fetched;
     private long fetchedNs;
     private boolean lost;
     private volatile FeedState state = FeedState.NONE;
@@ -152,21 +152,19 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private boolean isFetchDue(CoinDaemon daemon, PendingHint.Pending pending) {
-        NodeTemplate known = fetched;
+        BlockTemplate known = fetched;
         if (daemon != active || known == null || pending.forced()) {
             return true;
         }
-        if (pending.hint() != null
-                && !Objects.equals(pending.hint().tip(), known.template().previousBlock())) {
+        if (pending.hint() != null && !Objects.equals(pending.hint().tip(), known.previousBlock())) {
             return true;
         }
         if (clock.nanoTime() - fetchedNs >= timing.refresh().toNanos()
                 || present.isOrphaned(daemon)
-                || present.isDifficultyOver(guard.known(), known.template(), fetchedNs)) {
+                || present.isDifficultyOver(guard.known(), known, fetchedNs)) {
             return true;
         }
-        return pending.isEmpty()
-                && !daemon.ask(rpc -> rpc.bestBlock()).equals(known.template().previousBlock());
+        return pending.isEmpty() && !daemon.ask(rpc -> rpc.bestBlock()).equals(known.previousBlock());
     }
 
     /**
@@ -199,14 +197,13 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private void fetch(CoinDaemon daemon, boolean forced) {
-        NodeTemplate answer = askForWork(daemon, network());
-        BlockTemplate template = answer.template();
+        BlockTemplate template = askForWork(daemon, network());
         WorkTip.Verdict verdict = present.judge(daemon, template);
         if (daemon != active) {
             LOG.info("work comes from {} now, height {}", daemon, template.height());
         }
         active = daemon;
-        fetched = answer;
+        fetched = template;
         fetchedNs = clock.nanoTime();
         lost = false;
         daemon.succeeded();
@@ -231,7 +228,7 @@ final class TemplateFeed implements TemplateSource {
      *
      * @throws NodeException when the daemon gives no work, or none that the pool can use
      */
-    private NodeTemplate askForWork(CoinDaemon daemon, Network network) {
+    private BlockTemplate askForWork(CoinDaemon daemon, Network network) {
         NodeTemplate answer = daemon.ask(rpc -> rpc.template(network));
         Set<String> known = tried.computeIfAbsent(daemon, d -> new HashSet<>());
         List<String> unknown = BlockTrial.unknownParts(answer);
@@ -243,7 +240,7 @@ final class TemplateFeed implements TemplateSource {
             LOG.warn("{}: {}", daemon, trial.about(answer));
             known.addAll(unknown);
         }
-        return answer;
+        return answer.template();
     }
 
     private Network network() {
