@@ -1,10 +1,17 @@
 package io.otedama.storage.replica;
 
 import io.otedama.internal.LittleEndian;
+import io.otedama.spi.JournalCursor;
+import io.otedama.storage.journal.FileJournal;
+import io.otedama.storage.journal.JournalDisk;
+import io.otedama.storage.journal.JournalFile;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a member that lacks a part of the journal asks another one, or tells it.
@@ -61,5 +68,61 @@ record JournalQuestion(Kind kind, long position, String name) {
                 .putLong(position)
                 .put(file)
                 .flip();
+    }
+
+    /**
+     * Gives the journal of this member. Any thread.
+     *
+     * @param journal null on a witness, which has none
+     * @param applied which the journal has had before this call: its records may be newer
+     */
+    ByteBuffer answer(@Nullable FileJournal journal, AppliedMark applied) throws IOException {
+        if (journal == null && (kind != Kind.RECORDS || position < Long.MAX_VALUE)) {
+            throw new IOException("a witness has no journal");
+        }
+        ByteBuffer answer =
+                LittleEndian.bytes(1 + AppliedMark.BYTES + BatchEntry.MAX_BYTES).put((byte) 1);
+        try {
+            if (journal == null || kind == Kind.RECORDS) {
+                applied.write(answer);
+                answer.put(records(journal, applied.leadership()));
+            } else {
+                putFiles(journal.disk(), answer);
+            }
+            return answer.flip();
+        } catch (NoSuchFileException e) {
+            return answer.clear().put((byte) 0).flip();
+        }
+    }
+
+    private void putFiles(JournalDisk disk, ByteBuffer answer) throws IOException {
+        if (kind == Kind.FILES) {
+            answer.put(String.join("\n", disk.list()).getBytes(StandardCharsets.UTF_8));
+            return;
+        }
+        if (!disk.list().contains(name)) {
+            throw new NoSuchFileException(name);
+        }
+        try (JournalFile file = disk.open(name, false)) {
+            if (kind == Kind.SIZE) {
+                answer.putLong(file.size());
+            } else {
+                int unused = file.read(answer.limit(answer.position() + MOST_BYTES), position);
+            }
+        }
+    }
+
+    private ByteBuffer records(@Nullable FileJournal journal, long leadership) {
+        ByteBuffer entry = BatchEntry.begin(leadership, position, 0);
+        if (journal != null && position <= journal.durableSequence()) {
+            try (JournalCursor records = journal.readFrom(position)) {
+                boolean hasRoom = true;
+                while (hasRoom && records.next()) {
+                    hasRoom = BatchEntry.add(
+                            entry, records.record(), records.record().sequence());
+                }
+            }
+        }
+        return entry.flip();
     }
 }

@@ -47,7 +47,7 @@ final class JournalStateMachine extends BaseStateMachine {
     private final @Nullable FileJournal journal;
     private final AgreedWriter entries;
     private final ReplicaFormats formats;
-    private final JournalAnswers answers;
+
     private final Path markFile;
     private final Leadership leadership;
     private final GroupHealth health;
@@ -96,7 +96,6 @@ final class JournalStateMachine extends BaseStateMachine {
         this.forced = AppliedMark.read(markFile);
         this.applied = forced;
         this.entries = new AgreedWriter(journal, forced.leadership(), formats);
-        this.answers = new JournalAnswers(journal, () -> applied);
     }
 
     /** Whether the journal on this machine takes no records. */
@@ -215,7 +214,7 @@ final class JournalStateMachine extends BaseStateMachine {
                 }
                 default ->
                     CompletableFuture.completedFuture(
-                            Message.valueOf(UnsafeByteOperations.unsafeWrap(answers.answer(asked))));
+                            Message.valueOf(UnsafeByteOperations.unsafeWrap(asked.answer(journal, applied))));
             };
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);

@@ -48,8 +48,8 @@ class RemoteJournalTest {
             assertThat(old.firstSequence()).isGreaterThan(1);
             old.archiveBefore(RECORDS / 2);
             await().until(() -> old.disk().list().stream().anyMatch(name -> name.endsWith(".archive")));
-            JournalAnswers answers = new JournalAnswers(old, () -> AppliedMark.NONE);
-            RemoteJournal remote = new RemoteJournal("a", answers::answer);
+
+            RemoteJournal remote = new RemoteJournal("a", question -> question.answer(old, AppliedMark.NONE));
             NioDisk place = new NioDisk(directory.resolve("new"));
             new JournalCopy(remote, place, null).copyAll(sequence -> {});
             assertThat(place.list()).anyMatch(name -> name.endsWith(".archive"));
@@ -70,10 +70,10 @@ class RemoteJournalTest {
     @Test
     void onlyFilesOfTheJournalAreGiven() {
         try (FileJournal journal = FileJournal.open(directory.resolve("a"), JournalConfig.defaults())) {
-            RemoteJournal remote = new RemoteJournal("a", new JournalAnswers(journal, () -> AppliedMark.NONE)::answer);
+            RemoteJournal remote = new RemoteJournal("a", question -> question.answer(journal, AppliedMark.NONE));
             assertThatThrownBy(() -> remote.open("../b", false)).isInstanceOf(NoSuchFileException.class);
-            JournalAnswers witness = new JournalAnswers(null, () -> AppliedMark.NONE);
-            assertThatThrownBy(() -> witness.answer(new JournalQuestion(Kind.FILES, 0, "")))
+
+            assertThatThrownBy(() -> new JournalQuestion(Kind.FILES, 0, "").answer(null, AppliedMark.NONE))
                     .hasMessageContaining("a witness has no journal");
         }
     }
