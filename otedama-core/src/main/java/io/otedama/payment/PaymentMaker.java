@@ -209,8 +209,8 @@ final class PaymentMaker {
             if (!ledger.stillOwes(batch)) {
                 throw new PoolException("balances changed while a payment was prepared; it is planned again");
             }
-            pass = broadcasts.open(); // asked now that the coins are locked: whoever paid before has sent its
-            // transaction
+            // asked now that the coins are locked: whoever paid before has sent its transaction
+            pass = broadcasts.open();
         } catch (PoolException e) {
             wallet.unlock(own);
             throw e;
