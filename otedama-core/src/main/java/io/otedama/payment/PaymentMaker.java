@@ -215,6 +215,10 @@ final class PaymentMaker {
             wallet.unlock(own);
             throw e;
         }
+        keepAndSend(id, batch, transaction, pass);
+    }
+
+    private void keepAndSend(long id, Batch batch, PreparedTransaction transaction, BroadcastCheck.Pass pass) {
         doubt = new Doubt(id, transaction.inputs());
         Kept kept = ledger.publish(intent(id, batch, transaction));
         if (kept == Kept.UNKNOWN) {

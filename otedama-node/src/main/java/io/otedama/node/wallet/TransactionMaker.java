@@ -173,9 +173,7 @@ final class TransactionMaker {
                 inputs.addAll(added);
                 long paid = rest.isEmpty() ? dearest + left : dearest;
                 return lockAndSign(new FundedPlan(inputs, plan.outputs(), rest, paid), added)
-                        .orElseThrow(() -> new WalletException(
-                                Reason.REFUSED,
-                                "somebody else has taken the coins meanwhile; nothing was sent, try again"));
+                        .orElseThrow(TransactionMaker::coinsTaken);
             }
             more = more == null ? new CoinSelection(rpc.unspent()) : more;
             more.takeOne();
@@ -183,6 +181,11 @@ final class TransactionMaker {
             value = last.outputValue() + fee + more.value();
             bytes += CoinSelection.INPUT_BYTES;
         }
+    }
+
+    private static WalletException coinsTaken() {
+        return new WalletException(
+                Reason.REFUSED, "somebody else has taken the coins meanwhile; nothing was sent, try again");
     }
 
     private PaymentOutput change(List<PaymentOutput> before, long amount) {
