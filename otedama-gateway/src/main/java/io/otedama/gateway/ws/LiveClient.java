@@ -8,7 +8,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,10 +23,9 @@ final class LiveClient {
 
     private final LiveSocket socket;
     private final long sinceNs;
-    private final Set<String> topics = new LinkedHashSet<>();
 
-    /** Subscribed, and nothing sent of it yet. */
-    private final Set<String> fresh = new LinkedHashSet<>();
+    /** With the state that was offered last of each; empty: none yet. */
+    private final Map<String, String> topics = new LinkedHashMap<>();
 
     private final Map<String, String> states = new LinkedHashMap<>();
     private final Deque<String> events = new ArrayDeque<>();
@@ -63,7 +61,7 @@ final class LiveClient {
      */
     synchronized List<String> become(Caller known, Predicate<String> mayHear, boolean withNames) {
         caller = known;
-        List<String> dropped = topics.stream().filter(mayHear.negate()).toList();
+        List<String> dropped = topics.keySet().stream().filter(mayHear.negate()).toList();
         dropped.forEach(this::unsubscribe);
         if (names && !withNames) {
             names = false;
@@ -76,16 +74,15 @@ final class LiveClient {
     }
 
     synchronized Set<String> topics() {
-        return Set.copyOf(topics);
+        return Set.copyOf(topics.keySet());
     }
 
     /** False when it has too many. */
     synchronized boolean subscribe(String topic) {
-        if (!topics.contains(topic) && topics.size() >= MAX_TOPICS) {
+        if (!topics.containsKey(topic) && topics.size() >= MAX_TOPICS) {
             return false;
         }
-        topics.add(topic);
-        fresh.add(topic);
+        topics.put(topic, "");
         return true;
     }
 
@@ -115,7 +112,6 @@ final class LiveClient {
 
     synchronized void unsubscribe(String topic) {
         topics.remove(topic);
-        fresh.remove(topic);
         states.remove(topic);
         lost.remove(topic);
         if (topic.equals(LiveTopic.BLOCKS)) {
@@ -123,14 +119,9 @@ final class LiveClient {
         }
     }
 
-    /** True once for each topic that was subscribed since. */
-    synchronized boolean takeFresh(String topic) {
-        return fresh.remove(topic);
-    }
-
-    /** Sends the newest state of a topic, or keeps it until the client reads; an older one that waits is lost. */
+    /** Sends the newest state of a topic, or keeps it until the client reads; an older one that waits is lost. Nothing is sent twice, nor an empty state. */
     synchronized void offerState(String topic, String text) {
-        if (!topics.contains(topic)) {
+        if (text.isEmpty() || !topics.containsKey(topic) || text.equals(topics.put(topic, text))) {
             return;
         }
         if (isFree()) {
@@ -142,7 +133,7 @@ final class LiveClient {
 
     /** Sends a block's event, in order; when too many wait, the oldest is lost. */
     synchronized void onEvent(EventView event) {
-        if (!topics.contains(LiveTopic.BLOCKS) || event.id() <= lastEventId) {
+        if (!topics.containsKey(LiveTopic.BLOCKS) || event.id() <= lastEventId) {
             return;
         }
         lastEventId = event.id();

@@ -17,6 +17,7 @@ import io.otedama.spi.PoolClock;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,9 +58,6 @@ public final class LiveHub {
     private final Semaphore places;
 
     private final Set<LiveClient> clients = ConcurrentHashMap.newKeySet();
-
-    /** What was told last, by topic. */
-    private Map<String, String> told = new HashMap<>();
 
     private long heartbeatMillis;
 
@@ -132,8 +130,7 @@ public final class LiveHub {
     public void tick() {
         endSome();
         Map<String, String> now = new HashMap<>();
-        each(client -> tellNews(client, now));
-        told = now;
+        each(client -> tell(client, client.topics(), now));
         long time = clock.epochMillis();
         if (time - heartbeatMillis >= HEARTBEAT_MILLIS) {
             heartbeatMillis = time;
@@ -141,25 +138,11 @@ public final class LiveHub {
         }
     }
 
-    private void tellNews(LiveClient client, Map<String, String> now) {
-        for (String topic : client.topics()) {
-            String text = now.computeIfAbsent(topic, this::state);
-            boolean fresh = client.takeFresh(topic);
-            if (!text.isEmpty() && (fresh || !text.equals(told.get(topic)))) {
-                client.offerState(topic, text);
-            }
-        }
-    }
-
-    private void tellFresh(LiveClient client) {
-        for (String topic : client.topics()) {
-            if (client.takeFresh(topic)) {
-                String text = state(topic);
-                if (!text.isEmpty()) {
-                    client.offerState(topic, text);
-                }
-            }
-        }
+    /**
+     * @param states as far as they were looked up for others, by topic
+     */
+    private void tell(LiveClient client, Collection<String> topics, Map<String, String> states) {
+        topics.forEach(topic -> client.offerState(topic, states.computeIfAbsent(topic, this::state)));
     }
 
     /** Empty for a topic without a state, or when it cannot be told now. */
@@ -218,7 +201,6 @@ public final class LiveHub {
         } catch (ProblemException e) {
             client.say(LiveMessage.error(String.valueOf(e.getMessage())));
         }
-        tellFresh(client);
     }
 
     private void authenticate(LiveClient client, InetAddress address, JsonNode token) {
@@ -243,7 +225,7 @@ public final class LiveHub {
     private void subscribe(LiveClient client, JsonNode message) {
         List<String> wanted = topics(message, "subscribe");
         Caller caller = client.caller();
-        boolean blocks = false;
+        List<String> taken = new ArrayList<>();
         for (String topic : wanted) {
             if (!LiveTopic.exists(topic)) {
                 client.say(LiveMessage.error("there is no such topic"));
@@ -252,9 +234,10 @@ public final class LiveHub {
             } else if (!client.subscribe(topic)) {
                 client.say(LiveMessage.error("a client has at most " + LiveClient.MAX_TOPICS + " topics"));
             } else {
-                blocks |= topic.equals(LiveTopic.BLOCKS);
+                taken.add(topic);
             }
         }
+        boolean blocks = taken.contains(LiveTopic.BLOCKS);
         JsonNode after = message.get("after");
         boolean names = mayHearNames(caller);
         if (blocks && after != null && after.canConvertToLong() && after.isIntegralNumber()) {
@@ -262,6 +245,7 @@ public final class LiveHub {
         } else if (blocks) {
             client.follow(events, names);
         }
+        tell(client, taken, new HashMap<>());
     }
 
     private static List<String> topics(JsonNode message, String name) {
