@@ -260,10 +260,9 @@ public final class Gateway implements PoolComponent {
         if (assembly == null) {
             throw new IllegalStateException("the gateway has not started");
         }
-        PoolSource.About about = assembly.about();
+
         InetSocketAddress address = bound;
-        return new PoolSource.About(
-                about.card(), about.startedAt(), address == null ? "" : url(address), assembly.credentials());
+        return assembly.about(address == null ? "" : url(address));
     }
 
     private String url(InetSocketAddress address) {

@@ -6,7 +6,6 @@ import io.otedama.gateway.GatewayBuilder.GatewayParts;
 import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.http.AccessRule;
-import io.otedama.gateway.http.AddressRequestLimit;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ApiRouter;
@@ -98,7 +97,8 @@ final class GatewayAssembly implements AutoCloseable {
         EventTimes memory = new EventTimes();
         CoinList coins = new CoinList(pool, pictures, memory, clock);
         this.own = new PoolSource.About(parts.card(), clock.epochMillis(), "", null);
-        PoolViews views = new PoolViews(coins.own(), memory, this::about);
+        PoolViews views =
+                new PoolViews(coins.own(), memory, () -> pool.elsewhere().orElse(own));
         ApiTerms terms = terms(config, parts, coins);
         this.api = new ApiRouter(routes(config, parts, views), terms);
         this.hub = new LiveHub(terms, views, events, clock, config.limits().maxLiveClients());
@@ -110,7 +110,7 @@ final class GatewayAssembly implements AutoCloseable {
 
     private ApiTerms terms(GatewayConfig config, GatewayParts parts, CoinList coins) {
         RequestLimit limit = parts.requestLimit() == null
-                ? new AddressRequestLimit(config.limits(), parts.clock())
+                ? ApiTerms.perAddress(config.limits(), parts.clock())
                 : parts.requestLimit();
         return new ApiTerms(
                 coins,
@@ -170,14 +170,10 @@ final class GatewayAssembly implements AutoCloseable {
         }
     }
 
-    /** Of the pool, which may be on another machine; of one in this process without address and credentials. */
-    PoolSource.About about() {
-        return pool.elsewhere().orElse(own);
-    }
-
-    /** For gateways on other machines: all keys and tokens, so not for each request. */
-    String credentials() {
-        return authenticator.published();
+    /** For gateways on other machines: with all keys and tokens, so not for each request. */
+    PoolSource.About about(String address) {
+        PoolSource.About shown = pool.elsewhere().orElse(own);
+        return new PoolSource.About(shown.card(), shown.startedAt(), address, authenticator.published());
     }
 
     /** For tests that every operation is described, checked, guarded. */

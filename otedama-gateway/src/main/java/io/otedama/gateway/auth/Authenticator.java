@@ -62,7 +62,7 @@ public final class Authenticator {
     public String published() {
         try {
             return JSON.writeValueAsString(
-                    new Published(new String(good.store.published(), StandardCharsets.UTF_8), good.tokens.published()));
+                    new Published(new String(good.store.content(), StandardCharsets.UTF_8), good.tokens.published()));
         } catch (JsonProcessingException e) {
             throw new PoolException("credentials cannot be told", e);
         }

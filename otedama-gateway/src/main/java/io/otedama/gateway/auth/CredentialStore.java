@@ -37,7 +37,7 @@ final class CredentialStore {
 
     private final PoolClock clock;
     private final PrivateFile file;
-    private final Map<String, Entry> entries;
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
     private volatile boolean unsaved;
     private long savedMillis;
 
@@ -51,7 +51,7 @@ final class CredentialStore {
     CredentialStore(@Nullable Path path, PoolClock clock) {
         this.clock = clock;
         this.file = new PrivateFile(path);
-        this.entries = read(file.read());
+        file.read().ifPresent(this::read);
         this.savedMillis = clock.epochMillis();
     }
 
@@ -65,10 +65,6 @@ final class CredentialStore {
         boolean isToken() {
             return hash == null;
         }
-
-        boolean isValidAt(long epochMillis) {
-            return key.isValidAt(epochMillis);
-        }
     }
 
     private record Content(int format, Collection<Entry> keys) {}
@@ -76,25 +72,15 @@ final class CredentialStore {
     /** Of a pool on another machine, which alone changes them. */
     static CredentialStore of(byte[] published, PoolClock clock) {
         CredentialStore store = new CredentialStore(null, clock);
-        store.entries.putAll(read(Optional.of(published)));
+        store.read(published);
         return store;
     }
 
-    /** As {@link #of} takes them: hashes, and no secrets. */
-    synchronized byte[] published() {
-        return content();
-    }
-
-    private static Map<String, Entry> read(Optional<byte[]> bytes) {
-        Map<String, Entry> entries = new ConcurrentHashMap<>();
-        if (bytes.isEmpty()) {
-            return entries;
-        }
+    private void read(byte[] bytes) {
         try {
-            for (Entry entry : JSON.readValue(bytes.get(), Content.class).keys) {
+            for (Entry entry : JSON.readValue(bytes, Content.class).keys) {
                 entries.put(entry.key.id(), entry);
             }
-            return entries;
         } catch (IOException | RuntimeException e) {
             throw new PoolException("the file of API keys is damaged: restore it, or delete it to begin anew", e);
         }
@@ -107,7 +93,7 @@ final class CredentialStore {
     synchronized void add(Entry entry, int most) {
         long now = clock.epochMillis();
         boolean full = count(entry.isToken()) >= most; // a key that is still known is told that it has expired
-        entries.values().removeIf(old -> (full || old.isToken()) && !old.isValidAt(now));
+        entries.values().removeIf(old -> (full || old.isToken()) && !old.key.isValidAt(now));
         if (count(entry.isToken()) >= most) {
             throw new PoolException("there are " + most + (entry.isToken() ? " tokens" : " keys")
                     + " already: delete some, or let them expire sooner");
@@ -142,14 +128,15 @@ final class CredentialStore {
 
     /** True when it is there and has not expired. */
     boolean isGood(String id) {
-        return find(id).filter(entry -> entry.isValidAt(clock.epochMillis())).isPresent();
+        return find(id).filter(entry -> entry.key.isValidAt(clock.epochMillis()))
+                .isPresent();
     }
 
     /** Newest first; of tokens those that have not expired. */
     synchronized List<ApiKey> list(boolean tokens) {
         long now = clock.epochMillis();
         return entries.values().stream()
-                .filter(entry -> entry.isToken() == tokens && (!tokens || entry.isValidAt(now)))
+                .filter(entry -> entry.isToken() == tokens && (!tokens || entry.key.isValidAt(now)))
                 .map(Entry::key)
                 .sorted(Comparator.comparingLong(ApiKey::createdAt).reversed().thenComparing(ApiKey::id))
                 .toList();
@@ -263,7 +250,8 @@ final class CredentialStore {
         savedMillis = clock.epochMillis();
     }
 
-    private byte[] content() {
+    /** As the file has them and {@link #of} takes them: hashes, and no secrets. */
+    synchronized byte[] content() {
         try {
             return JSON.writeValueAsBytes(new Content(1, entries.values()));
         } catch (JsonProcessingException e) {

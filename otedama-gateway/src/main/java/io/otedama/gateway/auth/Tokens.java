@@ -329,16 +329,12 @@ public final class Tokens {
             this.maxTokens = maxTokens;
             this.clock = clock;
             this.file = new PrivateFile(path);
-            this.untilById = read();
+            this.untilById = file.read().map(RevokedTokens::read).orElseGet(HashMap::new);
         }
 
-        private Map<String, Long> read() {
-            Optional<byte[]> bytes = file.read();
-            if (bytes.isEmpty()) {
-                return new HashMap<>();
-            }
+        private static Map<String, Long> read(byte[] bytes) {
             try {
-                return JSON.readValue(bytes.get(), new TypeReference<HashMap<String, Long>>() {});
+                return JSON.readValue(bytes, new TypeReference<HashMap<String, Long>>() {});
             } catch (IOException e) {
                 throw new PoolException(
                         "the list of revoked tokens is damaged: restore it, or delete it together with the"

@@ -244,8 +244,7 @@ public record ApiRequest(
     }
 
     private @Nullable JsonNode node(String name) {
-        JsonNode node = body == null ? null : body.get(name);
-        return node == null || node.isNull() ? null : node;
+        return body == null ? null : body.get(name);
     }
 
     /** An error about what the client sent. */

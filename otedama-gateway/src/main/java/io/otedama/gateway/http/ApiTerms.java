@@ -1,10 +1,13 @@
 package io.otedama.gateway.http;
 
+import io.otedama.gateway.auth.AddressTable;
 import io.otedama.gateway.auth.Authenticator;
 import io.otedama.gateway.auth.Caller;
 import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.auth.RefusedException;
 import io.otedama.gateway.view.CoinList;
+import io.otedama.security.TokenBucket;
+import io.otedama.spi.PoolClock;
 import java.net.InetAddress;
 
 /**
@@ -43,6 +46,17 @@ public record ApiTerms(
                     ? tooMany(waitSeconds)
                     : new ProblemException(ProblemType.UNAUTHORIZED, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** A token bucket for each address that asked lately. */
+    public static RequestLimit perAddress(HttpLimits limits, PoolClock clock) {
+        AddressTable<TokenBucket> buckets = new AddressTable<>(
+                HttpLimits.MAX_ADDRESSES,
+                () -> new TokenBucket(limits.requestBurst(), limits.requestsPerSecond(), clock.nanoTime()));
+        return address -> buckets.with(address, bucket -> {
+            long now = clock.nanoTime();
+            return bucket.tryTake(1, now) ? 0L : Math.max(bucket.waitNs(1, now), 1);
+        });
     }
 
     private static ProblemException tooMany(long waitSeconds) {

@@ -3,6 +3,7 @@ package io.otedama.gateway.view;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.StoredBlockCredit;
 import io.otedama.spi.StoredCredits;
+import io.otedama.spi.StoredCredits.Credit;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +13,7 @@ public final class CreditViews {
     private CreditViews() {}
 
     /** One block, all accounts. */
-    public record OfBlock(String hash, List<Part> items, String explanation) {}
-
-    /** One account's part of a block. */
-    public record Part(String account, long owed, long direct) {}
+    public record OfBlock(String hash, List<Credit> items, String explanation) {}
 
     /**
      * One account's part of one block.
@@ -32,21 +30,18 @@ public final class CreditViews {
             String explanation) {}
 
     public static OfBlock ofBlock(BlockView block, StoredCredits credits) {
-        List<Part> items = credits.credits().stream()
-                .map(c -> new Part(c.account(), c.owed(), c.direct()))
-                .toList();
-        return new OfBlock(block.hash(), items, blockWords(block, items));
+        return new OfBlock(block.hash(), credits.credits(), blockWords(block, credits.credits()));
     }
 
-    private static String blockWords(BlockView block, List<Part> items) {
+    private static String blockWords(BlockView block, List<Credit> items) {
         if (items.isEmpty()) {
             return block.status() == Status.ORPHANED
                     ? "The chain has another block at height " + block.height()
                             + ": nothing is credited for this one, and the work done counts for the next."
                     : "Nothing is credited for it yet: it is not in the chain, or the store has not got to it.";
         }
-        long owed = items.stream().mapToLong(Part::owed).sum();
-        long direct = items.stream().mapToLong(Part::direct).sum();
+        long owed = items.stream().mapToLong(Credit::owed).sum();
+        long direct = items.stream().mapToLong(Credit::direct).sum();
         return String.format(
                 Locale.ROOT,
                 "%d base units are shared out over %d accounts by the pool's terms of that time: %d are owed and paid"

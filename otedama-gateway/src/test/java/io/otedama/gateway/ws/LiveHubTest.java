@@ -10,7 +10,6 @@ import io.otedama.gateway.auth.FailureThrottle;
 import io.otedama.gateway.auth.Scope;
 import io.otedama.gateway.auth.Tokens;
 import io.otedama.gateway.http.AccessRule;
-import io.otedama.gateway.http.AddressRequestLimit;
 import io.otedama.gateway.http.Addresses;
 import io.otedama.gateway.http.ApiTerms;
 import io.otedama.gateway.http.HttpLimits;
@@ -50,7 +49,7 @@ class LiveHubTest {
                 new AccessRule(access, name -> name),
                 authenticator,
                 throttle,
-                new AddressRequestLimit(HttpLimits.DEFAULT, clock),
+                ApiTerms.perAddress(HttpLimits.DEFAULT, clock),
                 new OriginRule(List.of()),
                 new Addresses(List.of()),
                 pools);
