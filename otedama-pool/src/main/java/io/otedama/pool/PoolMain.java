@@ -239,7 +239,9 @@ public final class PoolMain extends CommandGroup {
     /** What is expected to go wrong gets a sentence, not a stack trace. */
     private int explain(Exception e) {
         if (e instanceof ConfigurationException wrong) {
-            Problems.list(output, wrong.problems());
+            int count = wrong.problems().size();
+            output.note("the settings have " + count + (count == 1 ? " problem:" : " problems:"));
+            wrong.problems().forEach(problem -> output.note("  " + problem));
             return ExitCode.CONFIGURATION;
         }
         if (e instanceof PoolException) {

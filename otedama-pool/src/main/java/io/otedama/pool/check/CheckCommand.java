@@ -69,13 +69,10 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
                 tryHashing(
                         Objects.requireNonNullElseGet(settings.engine().algorithm(), () -> ProofOfWorks.of(network)));
             }
+            problems.throwIfAny();
         } catch (ConfigurationException e) {
             output().contract("check: problems=" + e.problems().size());
             throw e;
-        }
-        if (!problems.isEmpty()) {
-            output().contract("check: problems=" + problems.list().size());
-            problems.throwIfAny();
         }
         output().contract("check: ok"
                 + (taken.isEmpty() ? "" : " portsTaken=" + taken.list().size()));

@@ -26,6 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Looks whether a pool could listen where it shall, and whether anybody else could connect there. */
 record ListenCheck(PoolSettings settings) {
+    /** Columns of {@code /proc/net/tcp}. */
+    private static final int ADDRESS = 1;
+
+    private static final int STATE = 3;
+    private static final int INODE = 9;
+    private static final String LISTENS = "0A";
+
     /**
      * Takes each port for a moment.
      *
@@ -38,7 +45,7 @@ record ListenCheck(PoolSettings settings) {
             places.forEach((key, address) -> tryPort(key, address, Set.of(), problems, taken));
         } else if (settings.replica() == null) { // a member gets its ports, and perhaps its address, when it leads
             FileJournal.user(DataDirectory.journal(data))
-                    .flatMap(ProcessPorts::of)
+                    .flatMap(ListenCheck::portsOf)
                     .ifPresent(own -> places.forEach((key, address) -> tryPort(key, address, own, problems, taken)));
         }
     }
@@ -94,43 +101,30 @@ record ListenCheck(PoolSettings settings) {
         }
     }
 
-    /** The TCP ports on which a process listens, as Linux tells them in {@code /proc}. */
-    private static final class ProcessPorts {
-        /** Columns of {@code /proc/net/tcp}. */
-        private static final int ADDRESS = 1;
-
-        private static final int STATE = 3;
-        private static final int INODE = 9;
-        private static final String LISTENS = "0A";
-
-        private ProcessPorts() {}
-
-        /** Empty when the system does not tell this user. */
-        static Optional<Set<Integer>> of(ProcessHandle process) {
-            Path proc = Path.of("/proc", Long.toString(process.pid()));
-            try (Stream<Path> open = Files.list(proc.resolve("fd"))) {
-                Set<String> files = open.map(ProcessPorts::target).collect(Collectors.toSet());
-                Set<Integer> ports = new HashSet<>();
-                for (Path table : List.of(proc.resolve("net/tcp"), proc.resolve("net/tcp6"))) {
-                    try (Stream<String> rows = Files.exists(table) ? Files.lines(table) : Stream.empty()) {
-                        rows.map(row -> row.strip().split(" +"))
-                                .filter(row ->
-                                        row[STATE].equals(LISTENS) && files.contains("socket:[" + row[INODE] + "]"))
-                                .forEach(row -> ports.add(Integer.parseInt(row[ADDRESS].replaceFirst(".*:", ""), 16)));
-                    }
+    /** The TCP ports on which a process listens, as Linux tells them in {@code /proc}; empty when the system does not tell this user. */
+    private static Optional<Set<Integer>> portsOf(ProcessHandle process) {
+        Path proc = Path.of("/proc", Long.toString(process.pid()));
+        try (Stream<Path> open = Files.list(proc.resolve("fd"))) {
+            Set<String> files = open.map(ListenCheck::target).collect(Collectors.toSet());
+            Set<Integer> ports = new HashSet<>();
+            for (Path table : List.of(proc.resolve("net/tcp"), proc.resolve("net/tcp6"))) {
+                try (Stream<String> rows = Files.exists(table) ? Files.lines(table) : Stream.empty()) {
+                    rows.map(row -> row.strip().split(" +"))
+                            .filter(row -> row[STATE].equals(LISTENS) && files.contains("socket:[" + row[INODE] + "]"))
+                            .forEach(row -> ports.add(Integer.parseInt(row[ADDRESS].replaceFirst(".*:", ""), 16)));
                 }
-                return ports.isEmpty() ? Optional.empty() : Optional.of(ports);
-            } catch (IOException | UncheckedIOException e) {
-                return Optional.empty();
             }
+            return ports.isEmpty() ? Optional.empty() : Optional.of(ports);
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.empty();
         }
+    }
 
-        private static String target(Path descriptor) {
-            try {
-                return Files.readSymbolicLink(descriptor).toString();
-            } catch (IOException e) {
-                return ""; // closed meanwhile
-            }
+    private static String target(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString();
+        } catch (IOException e) {
+            return ""; // closed meanwhile
         }
     }
 }

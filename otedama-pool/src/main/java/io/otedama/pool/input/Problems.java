@@ -2,7 +2,6 @@ package io.otedama.pool.input;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
-import io.otedama.pool.console.CommandOutput;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -76,11 +75,5 @@ public final class Problems {
         return new ConfigurationException(wrong.problems().stream()
                 .map(p -> new ConfigProblem(names.apply(p.key()), p.problem(), p.remedy()))
                 .toList());
-    }
-
-    /** Shows mistakes to a person. */
-    public static void list(CommandOutput output, List<ConfigProblem> problems) {
-        output.note("the settings have " + problems.size() + (problems.size() == 1 ? " problem:" : " problems:"));
-        problems.forEach(problem -> output.note("  " + problem));
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -79,9 +80,7 @@ public record FederationSettings(
     public Federation open(PoolSettings pool, StratumServer server) {
         FederationBuilder builder = builder();
         if (publicHost != null) {
-            builder.miners(
-                    new PublicAddresses(publicHost, pool, server)::urls,
-                    pool.limits().maxConnections());
+            builder.miners(() -> publicUrls(pool, server), pool.limits().maxConnections());
         }
         return builder.build();
     }
@@ -145,39 +144,31 @@ public record FederationSettings(
         }
     }
 
-    /** Where miners of other pools can connect: the host that the operator has named, with the ports in use. Any thread. */
-    private record PublicAddresses(String host, PoolSettings settings, StratumServer server) {
-
-        /** As URLs; none as long as no port is open. */
-        List<String> urls() {
-            if (!server.isAccepting()) {
-                return List.of();
-            }
-            try {
-                return urls(OpenPort.of(settings, server));
-            } catch (IllegalStateException e) {
-                return List.of(); // it has just been closed
-            }
+    /** Where miners of other pools can connect: the host that the operator has named, with the ports in use; none as long as no port is open. Any thread. */
+    private List<String> publicUrls(PoolSettings pool, StratumServer server) {
+        if (!server.isAccepting()) {
+            return List.of();
         }
-
-        private List<String> urls(List<OpenPort> open) {
+        try {
             List<String> urls = new ArrayList<>();
-            for (OpenPort port : open) {
+            for (OpenPort port : OpenPort.of(pool, server)) {
                 if (!port.isTls()) {
                     urls.add(url("stratum+tcp", port.bound()));
                 }
-                if (port.wished().tls() != TlsUse.OFF && settings.ports().tls() != null) {
+                if (port.wished().tls() != TlsUse.OFF && pool.ports().tls() != null) {
                     urls.add(url("stratum+ssl", port.bound()));
                 }
             }
-            if (settings.sv2() != null) {
+            if (pool.sv2() != null) {
                 urls.add(url("stratum2+tcp", server.sv2Address()) + "/" + server.authorityKey());
             }
             return urls;
+        } catch (IllegalStateException e) {
+            return List.of(); // it has just been closed
         }
+    }
 
-        private String url(String protocol, InetSocketAddress open) {
-            return protocol + "://" + HostPorts.text(host, open.getPort());
-        }
+    private String url(String protocol, InetSocketAddress open) {
+        return protocol + "://" + HostPorts.text(Objects.requireNonNull(publicHost), open.getPort());
     }
 }

@@ -2,7 +2,6 @@ package io.otedama.pool.settings;
 
 import io.otedama.MergedCoin;
 import io.otedama.chain.Network;
-import io.otedama.node.CoreNode;
 import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payment.PaymentPolicy;
@@ -37,8 +36,7 @@ public record MergedSettings(
      * @param data null: there is none
      */
     public MergedCoin open(@Nullable Path data) {
-        CoreNodeBuilder builder = CoreNode.builder().network(chain);
-        nodes.forEach(builder::endpoint);
+        CoreNodeBuilder builder = NodeReader.builder(nodes, List.of()).network(chain);
         MergedCoin coin = MergedCoin.of(chain, builder.buildMerged(), address);
         return wallet == null ? coin : coin.paidFrom(wallet.open(data, chain), wallet.policy());
     }
