@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.event.PoolEvent;
 import io.otedama.gateway.http.PublicAccess;
-import io.otedama.gateway.view.PublicHealth;
+import io.otedama.gateway.route.HealthProbe;
 import io.otedama.spi.ComponentHealth;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
@@ -110,7 +110,7 @@ class ClientHabitsTest {
         assertThat(rig.get("/health/ready", "Authorization", "Bearer old").statusCode())
                 .as("a probe is answered whatever it sends")
                 .isEqualTo(200);
-        ComponentHealth told = PublicHealth.of(ComponentHealth.degraded("node", "http://10.0.0.1:8332 is away")
+        ComponentHealth told = HealthProbe.forStrangers(ComponentHealth.degraded("node", "http://10.0.0.1:8332 is away")
                 .with("workFrom", "10.0.0.1:8332")
                 .with("workHeight", 7)
                 .with(ComponentHealth.down("10.0.0.1:8332", "/var/lib/pool is full")));

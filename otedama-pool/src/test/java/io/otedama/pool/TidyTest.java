@@ -47,7 +47,6 @@ class TidyTest {
             entry(
                     "io.otedama.accounting",
                     "one state machine: its parts call each other, and two of them are called from outside"),
-            entry("io.otedama.gateway.view", "a record for each answer of the HTTP API, and what fills it"),
             entry(
                     "io.otedama.node.regtest",
                     "a whole daemon in one JVM, of which nine types are seen; they lie in its middle"),

@@ -12,7 +12,6 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.ShareJournal;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +28,6 @@ import org.slf4j.LoggerFactory;
  * whose journal it reads.
  */
 public final class Notifier implements AutoCloseable {
-    /** News of one kind that come within it are one message. */
-    static final Duration PAUSE = Duration.ofMinutes(1);
 
     static final long LOOK_MS = 1_000;
     static final long CLOSE_MS = 5_000;

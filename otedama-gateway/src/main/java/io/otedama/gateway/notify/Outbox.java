@@ -102,7 +102,7 @@ final class Outbox implements AutoCloseable {
 
     /** Gives each target a queue that brings it its news. */
     void start() {
-        targets.forEach(target -> queues.add(new TargetQueue(target, this, Notifier.PAUSE, PoolClock.system())));
+        targets.forEach(target -> queues.add(new TargetQueue(target, this, PoolClock.system())));
         queues.forEach(TargetQueue::start);
     }
 

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * wait in their order. While it refuses one message, only news of that kind wait.
  */
 final class TargetQueue implements AutoCloseable {
+    /** For so long after a message all news of its kind are gathered for the next one. */
+    static final Duration PAUSE = Duration.ofMinutes(1);
+
     /** A message that is refused for good so often is put aside. */
     static final int MAX_REFUSALS = 3;
 
@@ -43,7 +46,7 @@ final class TargetQueue implements AutoCloseable {
     private final NotifyTarget target;
     private final Outbox outbox;
     private final Delivery delivery;
-    private final Duration pause;
+
     private final PoolClock clock;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-notify");
     private final Attempts all;
@@ -83,14 +86,11 @@ final class TargetQueue implements AutoCloseable {
         }
     }
 
-    /**
-     * @param pause for so long after a message all news of its kind are gathered for the next one
-     */
-    TargetQueue(NotifyTarget target, Outbox outbox, Duration pause, PoolClock clock) {
+    TargetQueue(NotifyTarget target, Outbox outbox, PoolClock clock) {
         this.target = target;
         this.outbox = outbox;
         this.delivery = delivery(target, clock);
-        this.pause = pause;
+
         this.clock = clock;
         this.all = new Attempts();
         this.deliveredNs = clock.nanoTime();
@@ -137,7 +137,7 @@ final class TargetQueue implements AutoCloseable {
             deliveredNs = clock.nanoTime();
             all.ended();
             its.ended();
-            its.waitAtLeast(digest.kind().gathered(pause).toNanos());
+            its.waitAtLeast(digest.kind().gathered(PAUSE).toNanos());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // closed: the next start sends it
         } catch (NotTakenException e) {
@@ -170,7 +170,7 @@ final class TargetQueue implements AutoCloseable {
                         .toList());
         outbox.delivered(target, digest);
         of(digest.kind()).ended();
-        of(digest.kind()).waitAtLeast(pause.toNanos());
+        of(digest.kind()).waitAtLeast(PAUSE.toNanos());
         loss = new Loss(words, clock.nanoTime());
     }
 

@@ -4,13 +4,16 @@ import io.otedama.PoolHealth;
 import io.otedama.Trouble;
 import io.otedama.gateway.view.Cached;
 import io.otedama.gateway.view.PoolSource;
-import io.otedama.gateway.view.PublicHealth;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * What an orchestrator asks. Degraded is not dead: a pool with one node of two is ready. Any thread. However many ask, one of
@@ -18,6 +21,11 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HealthProbe {
     private static final long MAX_AGE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private static final Pattern FIGURE = Pattern.compile("-?[0-9]+(\\.[0-9]+)?|[0-9a-f]{64}|true|false");
+
+    /** Of a kind of part, and not of one machine or file. */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9 -]*");
 
     private final Cached<PoolHealth> newest;
 
@@ -44,7 +52,7 @@ public final class HealthProbe {
         /** For those without a credential: which parts are down, and not the words about it. */
         Report forStrangers() {
             List<ComponentHealth> told =
-                    components.stream().map(PublicHealth::of).toList();
+                    components.stream().map(HealthProbe::forStrangers).toList();
             List<String> down = reasons.isEmpty()
                     ? List.of()
                     : told.stream()
@@ -90,5 +98,24 @@ public final class HealthProbe {
                 health.components(),
                 health.hasWork(),
                 health.troubles());
+    }
+
+    /**
+     * What those without a credential are told of a component: which part is how, its figures, and the fixed words of cause and remedy. What else it says may be of
+     * addresses, paths and the operator's reasons.
+     */
+    public static ComponentHealth forStrangers(ComponentHealth health) {
+        return forStrangers(health, health.component());
+    }
+
+    private static ComponentHealth forStrangers(ComponentHealth health, String name) {
+        Map<String, String> figures = new TreeMap<>(health.facts());
+        figures.values().removeIf(value -> !FIGURE.matcher(value).matches());
+        List<ComponentHealth> inside = new ArrayList<>();
+        for (ComponentHealth part : health.parts()) {
+            boolean named = NAME.matcher(part.component()).matches();
+            inside.add(forStrangers(part, named ? part.component() : name + " " + (inside.size() + 1)));
+        }
+        return new ComponentHealth(name, health.status(), "", figures, inside, health.cause(), health.remedy());
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.gateway.route;
 
+import io.otedama.MergedCoinStatus;
 import io.otedama.OfflineCoin;
 import io.otedama.chain.Hash256;
 import io.otedama.gateway.http.ApiRequest;
@@ -8,18 +9,19 @@ import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.view.BlockView;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
-import io.otedama.gateway.view.LuckView;
-import io.otedama.gateway.view.MergedView;
 import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PoolPicture;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PoolViews;
-import io.otedama.gateway.view.PublicHealth;
 import io.otedama.gateway.view.RoundView;
+import io.otedama.gateway.view.RoundView.LuckView;
+import io.otedama.ledger.BlockBook;
+import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.StoredRound;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The pool as a whole: itself, its parts, blocks, rounds, luck. */
 public record PoolRoutes(PoolSource pool, PoolViews views) {
@@ -61,7 +63,7 @@ public record PoolRoutes(PoolSource pool, PoolViews views) {
         List<ComponentHealth> health = pool.health().components();
         return request.readsWords()
                 ? health
-                : health.stream().map(PublicHealth::of).toList();
+                : health.stream().map(HealthProbe::forStrangers).toList();
     }
 
     private Page<BlockView> blocks(ApiRequest request) {
@@ -99,5 +101,49 @@ public record PoolRoutes(PoolSource pool, PoolViews views) {
         request.store(); // without one there are no rounds
         List<StoredRound> newest = request.coin().rounds();
         return LuckView.of(newest.subList(0, Math.min(newest.size(), LuckView.NEEDED)));
+    }
+
+    /** A coin that is mined along with the pool's own; amounts in its base units. */
+    record MergedView(
+            String chain,
+            String ticker,
+            int height,
+            long workAt,
+            int blocks,
+            int orphaned,
+            @Nullable Last lastBlock,
+            long immature,
+            long payable,
+            long paying,
+            long paid,
+            @Nullable String lastError) {
+        /** The newest block that was found. */
+        public record Last(int height, String hash, String status, long at) {}
+
+        public static MergedView of(MergedCoinStatus coin) {
+            List<BlockBook.Entry> blocks = coin.blocks();
+            BlockBook.Entry last = blocks.isEmpty() ? null : blocks.get(blocks.size() - 1);
+            return new MergedView(
+                    coin.chain(),
+                    coin.ticker(),
+                    coin.height(),
+                    coin.workMillis(),
+                    blocks.size(),
+                    (int) blocks.stream()
+                            .filter(block -> block.status() == Status.ORPHANED)
+                            .count(),
+                    last == null
+                            ? null
+                            : new Last(
+                                    last.height(),
+                                    last.hash().toString(),
+                                    last.status().name(),
+                                    last.statusMillis()),
+                    coin.immature(),
+                    coin.payable(),
+                    coin.paying(),
+                    coin.paid(),
+                    coin.lastError());
+        }
     }
 }

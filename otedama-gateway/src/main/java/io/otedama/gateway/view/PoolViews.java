@@ -8,6 +8,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.StoreException;
+import io.otedama.gateway.view.RoundView.LuckView;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.MiningJob;

@@ -50,7 +50,7 @@ class TargetQueueTest {
         outbox = new Outbox(directory.resolve("notify.json"), List.of(target), 0);
         outbox.add(
                 List.of(new News(Kind.BLOCK_FOUND, 1, "poison", Map.of()), new News(Kind.ALARM, 2, "fire", Map.of())));
-        queue = new TargetQueue(target, outbox, Notifier.PAUSE, clock);
+        queue = new TargetQueue(target, outbox, clock);
     }
 
     private void pass(int seconds) {

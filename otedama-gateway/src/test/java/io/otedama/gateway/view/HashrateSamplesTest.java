@@ -2,6 +2,8 @@ package io.otedama.gateway.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.otedama.gateway.view.HistoryViews.HashrateSamples;
+import io.otedama.gateway.view.HistoryViews.SeriesView;
 import org.junit.jupiter.api.Test;
 
 class HashrateSamplesTest {
