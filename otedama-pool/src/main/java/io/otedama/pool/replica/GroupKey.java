@@ -154,6 +154,11 @@ public final class GroupKey {
         return new ReplicaConfig(group(), name, members, directory, tls, GroupAuthority.certificate(files));
     }
 
+    /** As {@link #config(String, List, Path, Path)}, with the places that these have in a data directory. */
+    public ReplicaConfig config(String name, List<Member> members, Path data) {
+        return config(name, members, DataDirectory.replicaMembers(data), DataDirectory.replica(data));
+    }
+
     /** Members of different groups do not talk to each other. */
     private UUID group() {
         return UUID.nameUUIDFromBytes(("otedama group " + text).getBytes(StandardCharsets.US_ASCII));

@@ -211,8 +211,7 @@ public final class ReplicaCommands extends CommandGroup {
 
             List<Member> members = new ArrayList<>(List.of(own.as(Kind.WITNESS)));
             others.forEach(other -> members.add(ReplicaSettings.member(other)));
-            ReplicaConfig config =
-                    key.config(own.name(), members, DataDirectory.replicaMembers(data), DataDirectory.replica(data));
+            ReplicaConfig config = key.config(own.name(), members, data);
             try (Witness witness = Replica.isMember(config) ? Witness.start(config) : join(config)) {
                 if (witness != null) {
                     output().contract("replica: " + own.name() + " votes");

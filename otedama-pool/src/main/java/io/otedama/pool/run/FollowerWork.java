@@ -25,8 +25,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,10 +63,10 @@ final class FollowerWork implements AutoCloseable {
         store = settings.store() == null ? CoinStore.ofPool(data, null).open() : null; // a server has one for all
         projector = store == null ? null : new StoreProjector(journal, store);
         http = new GatewayRun(settings);
-        page = new FollowerPage(member::health, this::follows, new TroubleTimes());
+        page = new FollowerPage(member, new TroubleTimes());
         news = settings.news().isEmpty()
                 ? null
-                : new FollowerNotifier(page::health, this::follows, journal, settings.news(), DataDirectory.news(data));
+                : new FollowerNotifier(page::health, page::follows, journal, settings.news(), DataDirectory.news(data));
     }
 
     /**
@@ -94,7 +92,7 @@ final class FollowerWork implements AutoCloseable {
         while (!Threads.awaitStop(end, wait, TimeUnit.SECONDS)) {
             wait = LOOK_S;
             var unusedHealth = page.health(); // notes when a trouble begins
-            if (follows()) { // before that, this one may have to begin at once
+            if (page.follows()) { // before that, this one may have to begin at once
                 try {
                     var unused = snapshots.take();
                     checkStart();
@@ -106,21 +104,6 @@ final class FollowerWork implements AutoCloseable {
                 }
             }
         }
-    }
-
-    /** Not ready, so that miners are sent to the one that leads; nothing is wrong either. */
-    static PoolHealth health(ComponentHealth member, TroubleTimes times) {
-        return new PoolHealth(
-                PoolState.NEW,
-                true,
-                true,
-                false,
-                List.of(member.detail()),
-                times.stamp(List.of(member), System.currentTimeMillis()));
-    }
-
-    private boolean follows() {
-        return member.role() == Role.FOLLOWS;
     }
 
     private void checkStart() {
@@ -151,26 +134,36 @@ final class FollowerWork implements AutoCloseable {
     /**
      * What people and load balancers see of this machine while another one runs the pool. Any thread.
      *
-     * @param member who leads
-     * @param follows whether another machine does
      * @param times since when its trouble lasts, as far as somebody has looked
      */
-    private record FollowerPage(Supplier<ComponentHealth> member, BooleanSupplier follows, TroubleTimes times)
-            implements PoolSource {
+    record FollowerPage(Replica member, TroubleTimes times) implements PoolSource {
+        /** Whether another machine leads. */
+        boolean follows() {
+            return member.role() == Role.FOLLOWS;
+        }
+
         @Override
         public PoolState state() {
             return PoolState.NEW;
         }
 
+        /** Not ready, so that miners are sent to the one that leads; nothing is wrong either. */
         @Override
         public PoolHealth health() {
-            return FollowerWork.health(member.get(), times);
+            ComponentHealth own = member.health();
+            return new PoolHealth(
+                    PoolState.NEW,
+                    true,
+                    true,
+                    false,
+                    List.of(own.detail()),
+                    times.stamp(List.of(own), System.currentTimeMillis()));
         }
 
         @Override
         public PoolSnapshot snapshot() {
-            throw new IllegalStateException((follows.getAsBoolean() ? "another machine" : "nobody") + " runs the pool: "
-                    + member.get().detail());
+            throw new IllegalStateException((follows() ? "another machine" : "nobody") + " runs the pool: "
+                    + member.health().detail());
         }
 
         @Override

@@ -76,7 +76,8 @@ public final class PoolMember implements AutoCloseable {
             throws InterruptedException {
         ReplicaEngine.require();
         boolean isFirst = Files.exists(DataDirectory.foundsGroup(data));
-        ReplicaConfig config = config(isFirst ? group.alone() : group, data);
+        ReplicaConfig config =
+                GroupKey.ofMember(data).config(group.name(), (isFirst ? group.alone() : group).roster(), data);
         if (isFirst || Replica.isMember(config)) {
             return new PoolMember(settings, data, config, output, stop);
         }
@@ -97,11 +98,6 @@ public final class PoolMember implements AutoCloseable {
                 LOG.info("this machine has not joined yet, tried again until it has: {}", e.getMessage());
             }
         }
-    }
-
-    private static ReplicaConfig config(ReplicaSettings group, Path data) {
-        return GroupKey.ofMember(data)
-                .config(group.name(), group.roster(), DataDirectory.replicaMembers(data), DataDirectory.replica(data));
     }
 
     /**
@@ -134,7 +130,7 @@ public final class PoolMember implements AutoCloseable {
 
     /** Of this machine while it runs no pool. Any thread. */
     public PoolHealth health() {
-        return FollowerWork.health(replica.health(), times);
+        return new FollowerWork.FollowerPage(replica, times).health();
     }
 
     /** Whether the others still follow this machine. */
