@@ -26,10 +26,15 @@ public final class EarlierDataCheck {
 
     private EarlierDataCheck() {}
 
-    /** Warns when miners are to be paid and there are no books yet. */
+    /** Whether miners are to be paid and there are no books yet. */
+    static boolean beginsBooks(PoolSettings settings) {
+        return settings.payout() != null && settings.data() != null && !areIn(settings.data());
+    }
+
+    /** Warns when the pool {@link #beginsBooks}. */
     public static void warnWithoutBooks(PoolSettings settings) {
         Path data = settings.data();
-        if (settings.payout() == null || data == null || areIn(data)) {
+        if (data == null || !beginsBooks(settings)) {
             return;
         }
         LOG.warn("this pool begins new books, in which nobody is owed anything: {}", data.toAbsolutePath());

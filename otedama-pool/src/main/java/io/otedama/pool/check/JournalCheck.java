@@ -47,8 +47,8 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
         if (data == null) {
             return Optional.empty();
         }
+        hintAtOthers(data);
         if (!hasSegments(DataDirectory.journal(data))) {
-            hintAtOthers(data);
             return Optional.empty();
         }
         Problems found = problems;
@@ -77,7 +77,7 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
     }
 
     private void hintAtOthers(Path data) {
-        List<Path> others = settings.payout() == null ? List.of() : EarlierDataCheck.here(data);
+        List<Path> others = EarlierDataCheck.beginsBooks(settings) ? EarlierDataCheck.here(data) : List.of();
         if (!others.isEmpty()) {
             hints.add(
                     DATA,
@@ -86,7 +86,7 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
         }
     }
 
-    /** Whether there are books. */
+    /** Whether there is a journal to be read, with records or without. */
     private static boolean hasSegments(Path journal) {
         try {
             // none also when the way to it is closed, which is a problem of the data directory

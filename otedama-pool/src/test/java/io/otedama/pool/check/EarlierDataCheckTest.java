@@ -3,7 +3,13 @@ package io.otedama.pool.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Directories;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.input.Problems;
+import io.otedama.pool.input.Section;
 import io.otedama.pool.settings.DataDirectory;
+import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.SettingsReader;
 import io.otedama.spi.BootRecord;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
@@ -12,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +56,37 @@ class EarlierDataCheckTest {
     void aStartThatFailedHasNone() throws IOException {
         journal(elsewhere, false);
         assertThat(EarlierDataCheck.of(DATA, home, elsewhere)).isEmpty();
+    }
+
+    /** Only a relative name has others, so both lie below the module's own directory. */
+    @Test
+    void checkNamesTheOthersAlsoAfterAStartThatFailed() throws IOException {
+        Path own = Files.createTempDirectory(Path.of("target"), "books");
+        Path other = Path.of("target").resolve(own);
+        try {
+            journal(own, false);
+            journal(other, true);
+            Map<String, Object> written = Map.of(
+                    "nodes",
+                    "http://u:p@127.0.0.1:1",
+                    "address",
+                    "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080",
+                    "payout",
+                    "pplns",
+                    "data",
+                    own.resolve(DATA).toString());
+            Problems problems = new Problems(key -> key);
+            Problems hints = new Problems(key -> key);
+            PoolSettings settings = new SettingsReader(
+                            new Section("", written, problems, new EnvironmentText(name -> null)), problems)
+                    .read();
+            assertThat(new JournalCheck(settings, problems, hints).check(null)).isEmpty();
+            assertThat(problems.list()).isEmpty();
+            assertThat(hints.list()).singleElement().asString().contains("has no books yet", other.toString());
+        } finally {
+            Directories.delete(own);
+            Directories.delete(other);
+        }
     }
 
     @Test
