@@ -4,7 +4,6 @@
  * <pre>
  *   PoolSettings --PoolAssembly--&gt; Pool + StratumServer + GatewayRun + federation --PoolRun--&gt; exit code
  *   with replica:  PoolMember --each time it leads--&gt; PoolAssembly; FollowerPage meanwhile
- *   run --replace: Replacement: when this pool could start, the one before is told to stop
  * </pre>
  */
 @NullMarked

@@ -96,7 +96,7 @@ public record SettingsReader(
         if (data == null && !root.has("data")) {
             root.refuseWithout("a journal on disk", "Name its directory with data", "durability", "journal");
         }
-        ShareDifficulty difficulty = DifficultyReader.read(root);
+        ShareDifficulty difficulty = ShareDifficulty.read(root);
         InetSocketAddress listen = root.has("listen")
                 ? root.parsed("listen", ListenAddress::parse)
                 : ListenAddress.parse(PoolSettings.DEFAULT_LISTEN);
