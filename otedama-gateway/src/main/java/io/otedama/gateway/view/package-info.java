@@ -2,8 +2,8 @@
  * What clients are shown: plain records that become JSON, and where they come from. Knows nothing of HTTP.
  *
  * <pre>
- *   PoolSource --snapshot, at most once a second--> PoolPicture --> PoolViews, SortedPages  --> records
- *             --query--> CoinViews, HistoryViews                                       --> records
+ *   PoolSource --snapshot, at most once a second--> PoolPicture --> PoolViews, SortedPages --> records
+ *             --query--> CoinViews, HistoryViews                                        --> records
  *             --events--> EventTimes (times), EventRing (GET /events, WebSocket)
  * </pre>
  *
