@@ -20,6 +20,13 @@ public final class ByteArrays {
         return whole.array();
     }
 
+    /** The lowest bytes of a number, up to eight, the most significant first. */
+    public static void putBigEndian(byte[] bytes, int offset, int length, long value) {
+        for (int i = 0; i < length; i++) {
+            bytes[offset + i] = (byte) (value >>> (8 * (length - 1 - i)));
+        }
+    }
+
     /** The number in up to eight bytes, the most significant first. */
     public static long bigEndian(byte[] bytes, int offset, int length) {
         long value = 0;

@@ -188,7 +188,7 @@ final class AddressEntry implements BoundedTable.Ranked {
     /** What strangers did, and, where there is no such thing, what the workers did together: to be explained. */
     synchronized GuardRecord told(long nowMillis) {
         BehaviourScore conduct = strangers == null && crowd != null ? crowd : strangers(nowMillis);
-        return conduct.record(source.text(), conduct.events(), nowMillis);
+        return conduct.record(source.subject(null).toString(), conduct.events(), nowMillis);
     }
 
     /**
@@ -196,6 +196,7 @@ final class AddressEntry implements BoundedTable.Ranked {
      * kept with each of them.
      */
     synchronized GuardRecord record(long nowMillis) {
+        String subject = source.subject(null).toString();
         List<StandingEvent> events = new ArrayList<>(strangers == null ? List.of() : strangers.events());
         StandingEvent work = crowd == null ? null : crowd.work();
         if (work != null) {
@@ -203,8 +204,8 @@ final class AddressEntry implements BoundedTable.Ranked {
             events.sort(Comparator.comparingLong(StandingEvent::epochMillis).reversed());
         }
         return strangers == null
-                ? new GuardRecord(source.text(), 0, 0, GuardStep.NONE.name(), nowMillis, events, null)
-                : strangers.record(source.text(), events, nowMillis);
+                ? new GuardRecord(subject, 0, 0, GuardStep.NONE.name(), nowMillis, events, null)
+                : strangers.record(subject, events, nowMillis);
     }
 
     /** Takes in a {@link #record}, none of whose times is later than now. */

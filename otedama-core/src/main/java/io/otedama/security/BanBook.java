@@ -19,12 +19,10 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class BanBook {
-    /** A source, or a worker of a source. */
-    private record Key(Source source, @Nullable String worker) {}
 
     private final GuardConfig config;
-    private final Map<Key, BanRecord> sources = new ConcurrentHashMap<>();
-    private final Map<AddressRange, BanRecord> networks = new ConcurrentHashMap<>();
+    private final Map<Subject, BanRecord> sources = new ConcurrentHashMap<>();
+    private final Map<Subject, BanRecord> networks = new ConcurrentHashMap<>();
     private volatile int version;
 
     BanBook(GuardConfig config) {
@@ -39,29 +37,29 @@ final class BanBook {
     /** The ban in force against an address, null when there is none. */
     @Nullable
     BanRecord of(byte[] address, Source source, long nowMillis) {
-        BanRecord own = sources.get(new Key(source, null));
-        if (own != null && own.isInForce(nowMillis)) {
+        BanRecord own = of(source, null, nowMillis);
+        if (own != null) {
             return own;
         }
         for (BanRecord ban : networks.values()) {
-            if (ban.isInForce(nowMillis) && ban.network().contains(address)) {
+            if (ban.isInForce(nowMillis) && ban.subject().network().contains(address)) {
                 return ban;
             }
         }
         return null;
     }
 
-    /** The ban in force against a worker of a source, null when there is none. */
+    /** The ban in force against a source itself or a worker of it, null when there is none. */
     @Nullable
-    BanRecord of(Source source, String worker, long nowMillis) {
-        BanRecord ban = sources.get(new Key(source, worker));
+    BanRecord of(Source source, @Nullable String worker, long nowMillis) {
+        BanRecord ban = sources.get(source.subject(worker));
         return ban != null && ban.isInForce(nowMillis) ? ban : null;
     }
 
     /** A ban by behaviour: each one lasts twice as long as the one before, as far as that is remembered. */
     synchronized BanRecord punish(Source source, @Nullable String worker, String reason, long nowMillis) {
-        Key key = new Key(source, worker);
-        BanRecord before = sources.get(key);
+        Subject subject = source.subject(worker);
+        BanRecord before = find(subject);
         if (before != null && before.isInForce(nowMillis)) {
             return before; // another connection was faster
         }
@@ -70,7 +68,7 @@ final class BanBook {
         long longest = config.maxBan().toMillis();
         int doublings = Math.min(times - 1, Long.numberOfLeadingZeros(first) - 1);
         long millis = Math.min(first << doublings, longest);
-        BanRecord ban = new BanRecord(source.range(), worker, nowMillis, nowMillis + millis, times, reason);
+        BanRecord ban = new BanRecord(subject, nowMillis, nowMillis + millis, times, reason);
         keep(ban, nowMillis);
         return ban;
     }
@@ -81,9 +79,10 @@ final class BanBook {
      * @throws IllegalArgumentException when there are as many networks as can be
      */
     synchronized BanRecord decree(AddressRange network, Duration duration, String reason, long nowMillis) {
-        BanRecord before = find(network.toString());
+        Subject subject = new Subject(network, null);
+        BanRecord before = find(subject);
         int times = 1 + (before == null ? 0 : before.timesAt(nowMillis, memoryMillis()));
-        BanRecord ban = new BanRecord(network, null, nowMillis, nowMillis + duration.toMillis(), times, reason);
+        BanRecord ban = new BanRecord(subject, nowMillis, nowMillis + duration.toMillis(), times, reason);
         if (!keep(ban, nowMillis)) {
             throw new IllegalArgumentException(
                     GuardConfig.MAX_NETWORKS + " networks are banned already; end one of those bans first");
@@ -93,8 +92,7 @@ final class BanBook {
 
     /** Takes in a ban that was kept over a restart, unless there is one by now that ends later. */
     synchronized void recall(BanRecord ban, long nowMillis) {
-        Source source = Source.of(ban.network());
-        BanRecord known = source == null ? networks.get(ban.network()) : sources.get(new Key(source, ban.worker()));
+        BanRecord known = find(ban.subject());
         if (known == null || known.untilMillis() < ban.untilMillis()) {
             keep(ban, nowMillis);
         }
@@ -102,22 +100,18 @@ final class BanBook {
 
     /** Takes in a ban; false when it is of a network and there are as many as can be. */
     synchronized boolean keep(BanRecord ban, long nowMillis) {
-        Source source = Source.of(ban.network());
-        if (source == null) {
-            if (networks.size() >= GuardConfig.MAX_NETWORKS && !networks.containsKey(ban.network())) {
-                networks.values().removeIf(old -> !old.isInForce(nowMillis));
-                if (networks.size() >= GuardConfig.MAX_NETWORKS) {
-                    return false;
-                }
+        Map<Subject, BanRecord> shelf = shelfOf(ban.subject());
+        boolean isNew = !shelf.containsKey(ban.subject());
+        if (ban.subject().source() == null) {
+            if (isNew
+                    && networks.size() >= GuardConfig.MAX_NETWORKS
+                    && !networks.values().removeIf(old -> !old.isInForce(nowMillis))) {
+                return false;
             }
-            networks.put(ban.network(), ban);
-        } else {
-            Key key = new Key(source, ban.worker());
-            if (sources.size() >= config.maxBans() && !sources.containsKey(key)) {
-                makeRoom(nowMillis);
-            }
-            sources.put(key, ban);
+        } else if (isNew && sources.size() >= config.maxBans()) {
+            makeRoom(nowMillis);
         }
+        shelf.put(ban.subject(), ban);
         version++;
         return true;
     }
@@ -127,28 +121,26 @@ final class BanBook {
         sources.values().removeIf(ban -> ban.timesAt(nowMillis, memoryMillis()) == 0);
         int surplus = sources.size() - config.maxBans() + 1;
         if (surplus > 0) {
-            List<Map.Entry<Key, BanRecord>> all = new ArrayList<>(sources.entrySet());
-            all.sort(Comparator.comparingLong(entry -> entry.getValue().untilMillis()));
-            int gone = Math.max(surplus, config.maxBans() / 16);
-            all.subList(0, gone).forEach(entry -> sources.remove(entry.getKey()));
+            sources.values().stream()
+                    .sorted(Comparator.comparingLong(BanRecord::untilMillis))
+                    .limit(Math.max(surplus, config.maxBans() / 16))
+                    .forEach(ban -> sources.remove(ban.subject()));
         }
     }
 
     /** The ban of exactly that subject, in force or over. */
     @Nullable
-    BanRecord find(String subject) {
-        return all().stream()
-                .filter(ban -> ban.subject().equals(subject))
-                .findFirst()
-                .orElse(null);
+    BanRecord find(Subject subject) {
+        return shelfOf(subject).get(subject);
     }
 
-    /** Strikes out a ban and what led to its length; false when it is not in the book. */
-    synchronized boolean lift(BanRecord ban) {
-        Source source = Source.of(ban.network());
-        boolean known = source == null
-                ? networks.remove(ban.network()) != null
-                : sources.remove(new Key(source, ban.worker())) != null;
+    private Map<Subject, BanRecord> shelfOf(Subject subject) {
+        return subject.source() == null ? networks : sources;
+    }
+
+    /** Strikes out a ban and what led to its length; null when it is not in the book. */
+    synchronized @Nullable BanRecord lift(Subject subject) {
+        BanRecord known = shelfOf(subject).remove(subject);
         version++; // last: who sees the new number must not find the old ban
         return known;
     }

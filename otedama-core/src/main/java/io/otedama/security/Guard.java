@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -164,7 +165,7 @@ public final class Guard {
                 .filter(ban -> ban.isInForce(now))
                 .sorted(Comparator.comparingLong(BanRecord::untilMillis)
                         .reversed()
-                        .thenComparing(BanRecord::subject))
+                        .thenComparing(ban -> ban.subject().toString()))
                 .limit(most)
                 .map(BanRecord::view)
                 .toList();
@@ -204,12 +205,12 @@ public final class Guard {
      * @return false when there is none of exactly that
      */
     public boolean unban(String network) {
-        BanRecord ban = judge.bans.find(canonical(network));
-        if (ban == null || !judge.bans.lift(ban)) {
-            return false;
+        Subject subject = Subject.parse(network);
+        BanRecord ban = subject == null ? null : judge.bans.lift(subject);
+        if (ban != null) {
+            judge.lifted(ban.subject());
         }
-        judge.lifted(ban);
-        return true;
+        return ban != null;
     }
 
     /** What is known of an address, a banned network, a worker, or a worker from an address; empty when nothing is. */
@@ -219,7 +220,7 @@ public final class Guard {
 
     /** The one spelling of a subject: networks in numbers; a text that is no network stays as it is. */
     public String canonical(String subject) {
-        return archive.canonical(subject);
+        return Objects.toString(Subject.parse(subject), subject);
     }
 
     /** Entries held now: addresses, subnets, workers, bans. */

@@ -18,36 +18,11 @@ record GuardArchive(GuardJudge judge) {
     /** Most events that a standing lists. */
     private static final int MAX_EVENTS = 100;
 
-    // ---- subjects: NETWORK, or NETWORK and WORKER
-
-    private record Subject(AddressRange network, @Nullable String worker) {
-        @Override
-        public String toString() {
-            return worker == null ? network.toString() : network + " " + worker;
-        }
-    }
-
-    private static @Nullable Subject parse(String text) {
-        int space = text.indexOf(' ');
-        try {
-            AddressRange network = AddressRange.parse(space < 0 ? text : text.substring(0, space));
-            return new Subject(network, space < 0 ? null : text.substring(space + 1));
-        } catch (IllegalArgumentException e) {
-            return null;
-        }
-    }
-
-    /** The one spelling of a subject; a text that is none stays as it is. */
-    String canonical(String text) {
-        Subject subject = parse(text);
-        return subject == null ? text : subject.toString();
-    }
-
     // ---- standing
 
     Optional<Standing> standing(String text) {
         long now = judge.clock.epochMillis();
-        Subject subject = parse(text);
+        Subject subject = Subject.parse(text);
         List<GuardRecord> found = new ArrayList<>();
         if (subject == null) {
             judge.workers.forEach(entry -> {
@@ -60,8 +35,8 @@ record GuardArchive(GuardJudge judge) {
         }
         List<BanRecord> bans = judge.bans.all().stream()
                 .filter(ban -> subject == null
-                        ? text.equals(ban.worker())
-                        : ban.subject().equals(subject.toString()))
+                        ? text.equals(ban.subject().worker())
+                        : ban.subject().equals(subject))
                 .toList();
         Ban cover = subject == null ? null : cover(subject);
         return standing(text, found, bans, cover, now);
@@ -98,7 +73,7 @@ record GuardArchive(GuardJudge judge) {
     }
 
     private Optional<GuardRecord> known(Subject subject, Function<AddressEntry, GuardRecord> ofAddress, long now) {
-        Source source = sourceOf(subject.network());
+        Source source = sourceOf(subject);
         if (source == null) {
             return Optional.empty();
         }
@@ -110,13 +85,14 @@ record GuardArchive(GuardJudge judge) {
     }
 
     /** An IPv6 address is known by its /64. */
-    private static @Nullable Source sourceOf(AddressRange network) {
+    private static @Nullable Source sourceOf(Subject subject) {
+        AddressRange network = subject.network();
         boolean address = network.prefixBits() == 8 * network.firstAddress().length;
-        return address ? Source.of(network.firstAddress()) : Source.of(network);
+        return address ? Source.of(network.firstAddress()) : subject.source();
     }
 
     private @Nullable Ban cover(Subject subject) {
-        Source source = sourceOf(subject.network());
+        Source source = sourceOf(subject);
         if (source == null) {
             return null;
         }
@@ -133,9 +109,9 @@ record GuardArchive(GuardJudge judge) {
         judge.addresses.forEach(entry -> put(all, entry.record(now), entry.workedSince(lately)));
         judge.workers.forEach(entry -> put(all, entry.record(now), false));
         for (BanRecord ban : judge.bans.all()) {
-            GuardRecord known = all.get(ban.subject());
-            GuardRecord record = known == null ? conductOf(ban, now) : known;
-            all.put(ban.subject(), record.withBan(ban.view()));
+            all.compute(
+                    ban.subject().toString(),
+                    (text, known) -> (known == null ? conductOf(ban, now) : known).withBan(ban.view()));
         }
         return all.values().stream()
                 .filter(record -> record.subject().length() <= GuardRecord.MAX_SUBJECT_CHARS) // not with many addresses
@@ -159,19 +135,19 @@ record GuardArchive(GuardJudge judge) {
 
     /** What led to a ban, as far as it is remembered: the points are forgiven by then, the events are not. */
     private GuardRecord conductOf(BanRecord ban, long now) {
-        return known(new Subject(ban.network(), ban.worker()), entry -> entry.record(now), now)
+        return known(ban.subject(), entry -> entry.record(now), now)
                 .orElseGet(() -> new GuardRecord(
-                        ban.subject(), 0, 0, GuardStep.NONE.name(), ban.sinceMillis(), List.of(), null));
+                        ban.subject().toString(), 0, 0, GuardStep.NONE.name(), ban.sinceMillis(), List.of(), null));
     }
 
     /** Takes in what a store kept; what is no subject, or was kept by a future version, is passed over. */
     void restore(GuardRecord record) {
-        Subject subject = parse(record.subject());
+        Subject subject = Subject.parse(record.subject());
         if (subject == null) {
             return;
         }
         long now = judge.clock.epochMillis();
-        Source source = Source.of(subject.network());
+        Source source = subject.source();
         if (source != null && (record.badMilli() > 0 || !record.events().isEmpty())) {
             AddressEntry address = judge.address(source);
             if (subject.worker() == null) {
@@ -182,15 +158,9 @@ record GuardArchive(GuardJudge judge) {
         }
         Ban ban = record.ban();
         if (ban != null) {
-            BanRecord kept = new BanRecord(
-                    subject.network(),
-                    subject.worker(),
-                    ban.sinceMillis(),
-                    ban.untilMillis(),
-                    ban.times(),
-                    ban.reason());
-            judge.bans.recall(kept, now);
-            judge.keepOut(kept, kept.untilMillis());
+            judge.bans.recall(
+                    new BanRecord(subject, ban.sinceMillis(), ban.untilMillis(), ban.times(), ban.reason()), now);
+            judge.keepOut(subject, ban.untilMillis());
         }
     }
 

@@ -95,6 +95,13 @@ final class GuardJudge {
                 nowMillis);
     }
 
+    /** Null for a worker, a network of another size, and an address that is not remembered. */
+    @Nullable
+    AddressEntry findAddress(Subject subject) {
+        Source source = subject.worker() == null ? subject.source() : null;
+        return source == null ? null : addresses.find(source);
+    }
+
     // ---- what follows from it
 
     /** Misbehaviour without a worker's name. */
@@ -139,35 +146,35 @@ final class GuardJudge {
     }
 
     void announce(BanRecord ban) {
-        keepOut(ban, ban.untilMillis());
+        keepOut(ban.subject(), ban.untilMillis());
         changes.incrementAndGet();
         metrics.bans.increment();
-        events.accept(new PoolEvent.Banned(ban.sinceMillis(), ban.subject(), ban.untilMillis(), ban.reason()));
+        events.accept(
+                new PoolEvent.Banned(ban.sinceMillis(), ban.subject().toString(), ban.untilMillis(), ban.reason()));
     }
 
     /** Those who worked at the address get time to come back after that. */
-    void keepOut(BanRecord ban, long untilMillis) {
-        Source source = ban.worker() == null ? Source.of(ban.network()) : null;
-        AddressEntry address = source == null ? null : addresses.find(source);
+    void keepOut(Subject banned, long untilMillis) {
+        AddressEntry address = findAddress(banned);
         if (address != null) {
             address.keptOutUntil(untilMillis);
         }
     }
 
     /** A ban was ended: what led to it is forgiven. */
-    void lifted(BanRecord ban) {
+    void lifted(Subject banned) {
         long now = clock.epochMillis();
-        keepOut(ban, now);
+        keepOut(banned, now);
         changes.incrementAndGet();
-        events.accept(new PoolEvent.BanLifted(now, ban.subject()));
-        Source source = Source.of(ban.network());
-        AddressEntry address = source == null ? null : addresses.find(source);
-        String name = ban.worker();
+        events.accept(new PoolEvent.BanLifted(now, banned.toString()));
+        Source source = banned.source();
+        String name = banned.worker();
         WorkerEntry worker = source == null || name == null ? null : workers.find(new WorkerEntry.Key(source, name));
         if (worker != null) {
             worker.forgive(now, false);
         }
-        if (address != null && name == null) {
+        AddressEntry address = findAddress(banned);
+        if (address != null) {
             address.forgive(now);
         }
     }

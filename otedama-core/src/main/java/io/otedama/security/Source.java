@@ -34,12 +34,6 @@ record Source(boolean v6, long bits) {
                 : new Source(true, prefix);
     }
 
-    /** The source that is exactly this network, null when it is a larger or a smaller one. */
-    static @Nullable Source of(AddressRange network) {
-        boolean whole = network.prefixBits() == (network.isIpv6() ? 8 * PREFIX_BYTES : 8 * IPV4_BYTES);
-        return whole ? of(network.firstAddress()) : null;
-    }
-
     /**
      * The neighbourhood that shares limits: IPv4 /24, the smallest network that is routed, or IPv6 /48, what a provider
      * gives to one site; with /64 the neighbourhood would be the source itself, and one site has 65,536 of those.
@@ -48,17 +42,11 @@ record Source(boolean v6, long bits) {
         return new Source(v6, bits & (v6 ? IPV6_SITE : IPV4_SUBNET));
     }
 
-    /** {@code 203.0.113.7}, {@code 2001:db8:0:0:0:0:0:0/64}. */
-    String text() {
-        return range().toString();
-    }
-
-    AddressRange range() {
+    /** {@code 203.0.113.7}, {@code 2001:db8:0:0:0:0:0:0/64}, or a worker from there. */
+    Subject subject(@Nullable String worker) {
         byte[] bytes = new byte[v6 ? IPV6_BYTES : IPV4_BYTES];
         int length = v6 ? PREFIX_BYTES : IPV4_BYTES;
-        for (int i = 0; i < length; i++) {
-            bytes[i] = (byte) (bits >>> (8 * (length - 1 - i)));
-        }
-        return new AddressRange(bytes, 8 * length);
+        ByteArrays.putBigEndian(bytes, 0, length, bits);
+        return new Subject(new AddressRange(bytes, 8 * length), worker);
     }
 }

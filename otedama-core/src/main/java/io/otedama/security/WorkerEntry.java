@@ -117,7 +117,7 @@ final class WorkerEntry implements BoundedTable.Ranked {
     }
 
     synchronized GuardRecord record(long nowMillis) {
-        return conduct.record(key.source().text() + " " + key.worker(), conduct.events(), nowMillis);
+        return conduct.record(key.source().subject(key.worker()).toString(), conduct.events(), nowMillis);
     }
 
     synchronized void restore(GuardRecord kept) {

@@ -4,6 +4,7 @@ import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
+import io.otedama.internal.ByteArrays;
 import io.otedama.job.Job;
 import io.otedama.job.MergedCommitment.SolvedBlock;
 import io.otedama.job.Solution;
@@ -141,16 +142,10 @@ public final class ShareCandidate {
 
     /** Writes extranonce1 and extranonce2, big-endian each; returns their size. */
     int writeExtranonce(byte[] out, int offset) {
-        writeBigEndian(out, offset, extranonce1, extranonce1Size);
+        ByteArrays.putBigEndian(out, offset, extranonce1Size, extranonce1);
         int high = Math.max(0, extranonce2Size - Long.BYTES);
-        writeBigEndian(out, offset + extranonce1Size, extranonce2High, high);
-        writeBigEndian(out, offset + extranonce1Size + high, extranonce2, extranonce2Size - high);
+        ByteArrays.putBigEndian(out, offset + extranonce1Size, high, extranonce2High);
+        ByteArrays.putBigEndian(out, offset + extranonce1Size + high, extranonce2Size - high, extranonce2);
         return extranonce1Size + extranonce2Size;
-    }
-
-    private static void writeBigEndian(byte[] out, int offset, long value, int size) {
-        for (int i = 0; i < size; i++) {
-            out[offset + i] = (byte) (value >>> (8 * (size - 1 - i)));
-        }
     }
 }

@@ -33,7 +33,7 @@ class BanBookTest {
     void aBanIsInForceUntilItsLastMillisecond() {
         BanBook book = book(16);
         BanRecord ban = book.punish(SOURCE, null, "test", 1_000);
-        byte[] bytes = ban.network().firstAddress();
+        byte[] bytes = ban.subject().network().firstAddress();
         assertThat(book.of(bytes, SOURCE, ban.untilMillis() - 1)).isEqualTo(ban);
         assertThat(book.of(bytes, SOURCE, ban.untilMillis())).isNull();
         assertThat(book.of(SOURCE, "alice", 1_000)).isNull();
@@ -66,9 +66,9 @@ class BanBookTest {
         assertThat(book.all()).hasSize(32);
         book.punish(new Source(false, 99), null, "test", 40);
         assertThat(book.all()).hasSize(31);
-        assertThat(book.find("0.0.0.0")).isNull();
-        assertThat(book.find("0.0.0.2")).isNotNull();
-        assertThat(book.find("0.0.0.99")).isNotNull();
+        assertThat(book.find(Subject.parse("0.0.0.0"))).isNull();
+        assertThat(book.find(Subject.parse("0.0.0.2"))).isNotNull();
+        assertThat(book.find(Subject.parse("0.0.0.99"))).isNotNull();
     }
 
     @Test

@@ -41,12 +41,9 @@ public final class ShortIds {
     static byte[] of(Hash256 block, List<TemplateTransaction> transactions) {
         ShortIds ids = new ShortIds(block);
         byte[] out = new byte[BYTES * transactions.size()];
-        int at = 0;
-        for (TemplateTransaction transaction : transactions) {
-            long id = ids.of(transaction.wtxid());
-            for (int shift = 8 * (BYTES - 1); shift >= 0; shift -= 8) {
-                out[at++] = (byte) (id >>> shift);
-            }
+        for (int i = 0; i < transactions.size(); i++) {
+            ByteArrays.putBigEndian(
+                    out, i * BYTES, BYTES, ids.of(transactions.get(i).wtxid()));
         }
         return out;
     }

@@ -1,0 +1,34 @@
+package io.otedama.security;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whom a ban or a standing is about, written as {@code NETWORK} or {@code NETWORK WORKER}.
+ *
+ * @param worker from there alone; null for everything from there
+ */
+record Subject(AddressRange network, @Nullable String worker) {
+    /** Null when the text does not begin with a network. */
+    static @Nullable Subject parse(String text) {
+        int space = text.indexOf(' ');
+        try {
+            AddressRange network = AddressRange.parse(space < 0 ? text : text.substring(0, space));
+            return new Subject(network, space < 0 ? null : text.substring(space + 1));
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** The source that is exactly this network, null when it is a larger or a smaller one. */
+    @Nullable
+    Source source() {
+        return network.prefixBits() == (network.isIpv6() ? Long.SIZE : Integer.SIZE)
+                ? Source.of(network.firstAddress())
+                : null;
+    }
+
+    @Override
+    public String toString() {
+        return worker == null ? network.toString() : network + " " + worker;
+    }
+}
