@@ -2,26 +2,23 @@ package io.otedama.security;
 
 import io.otedama.annotation.Internal;
 import java.net.InetAddress;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
- * How many connections are open, per address and in total. Any thread, no locks held while waiting, no clock.
+ * How many connections are open, per address and in total. Any thread, no clock; looking takes no lock.
  *
  * <p>An IPv6 address counts by its /64, since a subscriber gets at least that much; an IPv4 address mapped into IPv6
  * counts as the IPv4 address. An address is remembered only while it has a connection, so the total bounds the memory.
  *
- * <p>The limits are never exceeded. While a connection is being refused for its address, the last free place of the pool
- * may for an instant seem taken.
+ * <p>The limits are never exceeded.
  */
 @Internal
 public final class AddressCounter {
     private final int maxPerAddress;
     private final int maxTotal;
-    private final AtomicInteger total = new AtomicInteger();
-    private final ConcurrentMap<Source, Integer> counts = new ConcurrentHashMap<>();
+    private final Map<Source, Integer> counts = new ConcurrentHashMap<>();
+    private volatile int total;
 
     /**
      * @param maxPerAddress most connections from one IPv4 address or IPv6 /64, at least 1
@@ -46,22 +43,17 @@ public final class AddressCounter {
      * @param address 4 or 16 bytes, most significant first
      * @throws IllegalArgumentException when it has another length
      */
-    public AddressVerdict acquire(byte[] address) {
+    public synchronized AddressVerdict acquire(byte[] address) {
         Source source = Source.of(address);
-        if (!takePlace()) {
+        if (total >= maxTotal) {
             return AddressVerdict.POOL_FULL;
         }
-        boolean[] admitted = new boolean[1];
-        counts.compute(source, (key, count) -> {
-            int open = count == null ? 0 : count;
-            admitted[0] = open < maxPerAddress;
-            return admitted[0] ? Integer.valueOf(open + 1) : count;
-        });
-        if (admitted[0]) {
-            return AddressVerdict.ADMITTED;
+        if (counts.getOrDefault(source, 0) >= maxPerAddress) {
+            return AddressVerdict.ADDRESS_FULL;
         }
-        total.decrementAndGet();
-        return AddressVerdict.ADDRESS_FULL;
+        counts.merge(source, 1, Integer::sum);
+        total++;
+        return AddressVerdict.ADMITTED;
     }
 
     /** Uncounts an admitted connection that ended; false, and nothing changes, when none is open from there. */
@@ -73,16 +65,14 @@ public final class AddressCounter {
      * @param address 4 or 16 bytes, most significant first
      * @throws IllegalArgumentException when it has another length
      */
-    public boolean release(byte[] address) {
-        boolean[] released = new boolean[1];
-        counts.computeIfPresent(Source.of(address), (key, count) -> {
-            released[0] = true;
-            return count == 1 ? null : Integer.valueOf(count - 1);
-        });
-        if (released[0]) {
-            total.decrementAndGet();
+    public synchronized boolean release(byte[] address) {
+        Source source = Source.of(address);
+        if (!counts.containsKey(source)) {
+            return false;
         }
-        return released[0];
+        counts.computeIfPresent(source, (key, count) -> count == 1 ? null : count - 1);
+        total--;
+        return true;
     }
 
     /** Whether both count as one: the same IPv4 address, or the same IPv6 /64. */
@@ -92,13 +82,12 @@ public final class AddressCounter {
 
     /** Connections open now. */
     public int total() {
-        return total.get();
+        return total;
     }
 
     /** Connections open now from the address, or from its /64. */
     public int count(InetAddress address) {
-        @Nullable Integer count = counts.get(Source.of(address.getAddress()));
-        return count == null ? 0 : count;
+        return counts.getOrDefault(Source.of(address.getAddress()), 0);
     }
 
     /** True when more than half of the places are taken: those of the address, or all. */
@@ -109,16 +98,5 @@ public final class AddressCounter {
     /** Addresses remembered now, never more than connections; an approximation while other threads open and close. */
     public int addresses() {
         return counts.size();
-    }
-
-    private boolean takePlace() {
-        int open = total.get();
-        while (open < maxTotal) {
-            if (total.compareAndSet(open, open + 1)) {
-                return true;
-            }
-            open = total.get();
-        }
-        return false;
     }
 }
