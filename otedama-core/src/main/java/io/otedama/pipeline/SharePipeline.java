@@ -17,7 +17,9 @@ import io.otedama.error.ErrorHandler;
 import io.otedama.internal.NamedThreadFactory;
 import io.otedama.internal.Threads;
 import io.otedama.job.Job;
+import io.otedama.metrics.FlightEvents;
 import io.otedama.metrics.HashrateEstimate;
+import io.otedama.metrics.PipelineStageEvent;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.share.DuplicateFilter;
 import io.otedama.spi.JournalSource;
@@ -132,8 +134,9 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
                         new JournalStage(journal, filter, clock, errors, metrics, bests, maxBatch)),
                 List.of(new AccountStage(accounting, merged, retain, refusals), new ReplyStage(metrics, clock)),
                 List.of(new PublishStage(metrics, clock)));
-        for (List<Stage> group : StageGroup.onThreads(config.stageThreads(), groups)) {
-            barrier = ring.newBarrier(add(barrier, new StageGroup(ring, group, failed::get)));
+        List<Stage> all = groups.stream().flatMap(List::stream).toList();
+        for (List<Stage> group : config.stageThreads() == 1 ? List.of(all) : groups) {
+            barrier = ring.newBarrier(add(barrier, new StageGroup(group)));
         }
         this.last = processors.get(processors.size() - 1).getSequence();
         ring.addGatingSequences(last);
@@ -161,7 +164,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     private Sequence add(SequenceBarrier barrier, EventHandler<ShareEvent> handler) {
         BatchEventProcessor<ShareEvent> processor =
                 new BatchEventProcessorBuilder().setMaxBatchSize(maxBatch).build(ring, barrier, handler);
-        processor.setExceptionHandler(new FatalStop(failed, this::halt, errors));
+        processor.setExceptionHandler(new FatalStop());
         processors.add(processor);
         return processor.getSequence();
     }
@@ -363,12 +366,11 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     /** Halts every stage: nothing may be credited or answered behind a stage that failed. Tells once. Any stage's thread. */
-    private record FatalStop(AtomicBoolean failed, Runnable halt, ErrorHandler errors)
-            implements ExceptionHandler<ShareEvent> {
+    private final class FatalStop implements ExceptionHandler<ShareEvent> {
         @Override
         public void handleEventException(Throwable error, long sequence, ShareEvent event) {
             if (failed.compareAndSet(false, true)) {
-                halt.run();
+                halt();
                 errors.onError("pipeline, sequence " + sequence, error, true);
             }
         }
@@ -381,6 +383,51 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
         @Override
         public void handleOnShutdownException(Throwable error) {
             errors.onError("pipeline shutdown", error, false);
+        }
+    }
+
+    /**
+     * Runs several stages on one thread: stage by stage over the whole batch, so that a later stage sees only events that the
+     * earlier one has finished, its end of batch included. The Disruptor frees the batch's slots after the last one.
+     */
+    @SuppressWarnings("removal")
+    private final class StageGroup implements EventHandler<ShareEvent> {
+
+        private final List<Stage> stages;
+
+        private long batchStart = -1;
+
+        private StageGroup(List<Stage> stages) {
+            this.stages = List.copyOf(stages);
+        }
+
+        @Override
+        public void onEvent(ShareEvent event, long sequence, boolean endOfBatch) {
+            if (batchStart < 0) {
+                batchStart = sequence;
+            }
+            // the Disruptor moves a failed stage's sequence on all the same: what lies behind it must not take that for
+            // success
+            if (!endOfBatch || failed.get()) {
+                return;
+            }
+            for (int s = 0; s < stages.size(); s++) {
+                Stage stage = stages.get(s);
+                PipelineStageEvent recording = FlightEvents.begin(PipelineStageEvent::beginIfWanted);
+                for (long i = batchStart; i <= sequence; i++) {
+                    stage.onEvent(ring.get(i));
+                }
+                stage.onBatchEnd();
+                if (recording != null) {
+                    recording.end(stage.getClass().getSimpleName(), batchStart, (int) (sequence - batchStart + 1));
+                }
+            }
+            batchStart = -1;
+        }
+
+        @Override
+        public void onShutdown() {
+            stages.forEach(Stage::onEnd);
         }
     }
 }

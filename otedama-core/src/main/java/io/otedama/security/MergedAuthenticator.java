@@ -8,10 +8,18 @@ import io.otedama.spi.Admission;
 import io.otedama.spi.Admission.Admitted;
 import io.otedama.spi.MergedName;
 import io.otedama.spi.MinerAuthenticator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets miners name addresses on chains that are mined along: {@code DOGE=ADDRESS} in the password, or as a part of the user name where
@@ -52,7 +60,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
 
     @Override
     public Admission admit(String user, String password) {
-        MergedAddresses wishes = new MergedAddresses(chains, !wishesOnly);
+        MergedAddresses wishes = new MergedAddresses();
         String name = wishes.readName(user);
         if (name.length() > own.maxNameChars()) {
             return Admission.refused("user name without the addresses on other chains must have at most "
@@ -74,8 +82,8 @@ public final class MergedAuthenticator implements MinerAuthenticator {
     }
 
     private Admission withAddresses(Admitted admitted, String name, MergedAddresses wishes) {
-        if (!wishes.ambiguity().isEmpty()) {
-            return Admission.refused(wishes.ambiguity());
+        if (!wishes.ambiguous.isEmpty()) {
+            return Admission.refused(wishes.ambiguous);
         }
         Map<String, String> accounts = new LinkedHashMap<>();
         for (Map.Entry<String, Network> chain : chains.entrySet()) {
@@ -102,7 +110,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
     /** Which address is paid where several were named; empty when there is no such coin. */
     private String several(MergedAddresses wishes, String worker) {
         return chains.keySet().stream()
-                .filter(ticker -> wishes.hasSeveral(ticker)
+                .filter(ticker -> wishes.twice.contains(ticker)
                         && !MergedName.account(worker, ticker).isEmpty())
                 .map(ticker -> "you name several addresses for " + ticker + ": only "
                         + MergedName.account(worker, ticker) + " is paid")
@@ -118,5 +126,116 @@ public final class MergedAuthenticator implements MinerAuthenticator {
                 ? ""
                 : "you have no address for " + String.join(", ", tickers) + " and are not paid any: write "
                         + tickers.get(0) + "=ADDRESS into the password or the user name";
+    }
+
+    /**
+     * The addresses on other chains that one login names, as miners write them for any pool: {@code DOGE=ADDRESS}, {@code DOGE:ADDRESS} or
+     * the address alone, in the password or behind the own address in the user name. What was probably meant so and is not understood is
+     * told.
+     */
+    private final class MergedAddresses {
+        /** No address is shorter. */
+        private static final int MIN_CHARS = 25;
+
+        /** Behind the first part of a user name: a key with what belongs to it, or a text that is long enough for an address. */
+        private static final Pattern BEHIND_NAME =
+                Pattern.compile("[^A-Za-z0-9](?:([A-Za-z][A-Za-z0-9-]*)[=:]([A-Za-z0-9]*)" + "|([A-Za-z0-9]{"
+                        + MIN_CHARS + ",}))(?![A-Za-z0-9])");
+
+        private final Map<String, String> named = new HashMap<>();
+        private final TreeSet<String> unknown = new TreeSet<>();
+
+        /** Chains for which an address has taken the place of another one. */
+        private final Set<String> twice = new TreeSet<>();
+
+        /** Why nobody can tell which chain an address is for; empty when all are clear. */
+        private String ambiguous = "";
+
+        /** Takes the addresses out of a user name; returns what is left of it. */
+        String readName(String user) {
+            Matcher parts = BEHIND_NAME.matcher(user);
+            StringBuilder rest = new StringBuilder();
+            while (parts.find()) {
+                String alone = parts.group(3);
+                boolean taken = alone == null ? take(parts.group(1), parts.group(2), MIN_CHARS) : take(alone, true);
+                parts.appendReplacement(rest, taken ? "" : Matcher.quoteReplacement(parts.group()));
+            }
+            return parts.appendTail(rest).toString();
+        }
+
+        /** The password's word comes before that of the user name. */
+        void readPassword(String password) {
+            PasswordList.words(password).forEach(word -> take(word, wishesOnly)); // nothing is guessed in a secret
+
+            PasswordList.read(password).forEach(option -> take(option.getKey(), option.getValue(), 1));
+        }
+
+        /**
+         * @param wishChars length from which the value of an unknown key is a wish
+         */
+        private boolean take(String key, String value, int wishChars) {
+            String ticker = ticker(key);
+            if (ticker != null) {
+                name(ticker, value);
+            } else if (value.length() >= wishChars && PasswordList.isOtherWish(key, value)) {
+                unknown.add(key + "=");
+            }
+            return ticker != null;
+        }
+
+        /** An address without a key belongs to the one chain where it is valid; else to the one that it was probably meant for. */
+        private boolean take(String word, boolean guess) {
+            if (word.length() < MIN_CHARS) {
+                return false;
+            }
+            List<String> fitting = tickers(word, Address::isValid);
+            if (fitting.isEmpty() && guess) {
+                fitting = tickers(word, Address::isMeantFor);
+            }
+            if (fitting.size() > 1) {
+                ambiguous = word + " can be an address on several chains: write "
+                        + fitting.stream().map(ticker -> ticker + "=" + word).collect(Collectors.joining(" or "));
+            } else if (fitting.size() == 1) {
+                name(fitting.get(0), word);
+            } else if (Address.fault(word).isEmpty()) {
+                unknown.add(word);
+            }
+            return !fitting.isEmpty();
+        }
+
+        private void name(String ticker, String address) {
+            String before = named.put(ticker, address);
+            if (before != null && !before.isEmpty() && !before.equalsIgnoreCase(address)) {
+                twice.add(ticker);
+            }
+        }
+
+        private List<String> tickers(String word, BiPredicate<String, Network> test) {
+            return chains.entrySet().stream()
+                    .filter(chain -> test.test(word, chain.getValue()))
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+
+        /** Of the chain that a miner calls by its ticker or its name, in letters of any case; null when it is none. */
+        private @Nullable String ticker(String name) {
+            for (Map.Entry<String, Network> chain : chains.entrySet()) {
+                if (name.equalsIgnoreCase(chain.getKey())
+                        || name.equalsIgnoreCase(chain.getValue().name())) {
+                    return chain.getKey();
+                }
+            }
+            return null;
+        }
+
+        /** What was named for a chain; empty: nothing. */
+        String address(String ticker) {
+            return named.getOrDefault(ticker, "");
+        }
+
+        /** What was not understood, and what can be written; empty when all was. */
+        String remark() {
+            return PasswordList.remark(unknown, chains.keySet());
+        }
     }
 }

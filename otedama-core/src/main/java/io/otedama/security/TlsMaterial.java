@@ -1,10 +1,12 @@
 package io.otedama.security;
 
 import io.otedama.annotation.Internal;
+import io.otedama.chain.SavedText;
 import io.otedama.error.PoolException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,7 +23,9 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** A certificate chain and the private key that belongs to it, checked against each other. Immutable; shows no secret. */
 @Internal
@@ -209,5 +213,68 @@ public final class TlsMaterial {
     @Override
     public String toString() {
         return chain.get(0).getSubjectX500Principal() + " until " + expiresAt;
+    }
+
+    /** Finds the blocks of a PEM file (RFC 7468). Pure; decodes base64 and nothing else. */
+    static final class PemReader {
+        /** Blocks of one file. */
+        static final int MAX_BLOCKS = 16;
+
+        private static final String BEGIN = "-----BEGIN ";
+        private static final String END = "-----END ";
+        private static final String DASHES = "-----";
+
+        /** Such as {@code Proc-Type: 4,ENCRYPTED} in keys of the older form. */
+        private static final Pattern HEADER = Pattern.compile("(?m)^[A-Za-z0-9-]+:.*$");
+
+        private PemReader() {}
+
+        /** One block; the content may be a secret. */
+        @SuppressWarnings("ArrayRecordComponent") // read once
+        record Block(String label, byte[] content) {
+            @Override
+            public String toString() {
+                return label;
+            }
+
+            void erase() {
+                Arrays.fill(content, (byte) 0);
+            }
+        }
+
+        /**
+         * @throws IllegalArgumentException when a block does not end, is no base64, or there are more than {@value #MAX_BLOCKS};
+         *     shows nothing of the content
+         */
+        static List<Block> blocks(byte[] pem) {
+            String text = SavedText.decode(pem);
+            List<Block> blocks = new ArrayList<>();
+            int begin = text.indexOf(BEGIN);
+            while (begin >= 0) {
+                if (blocks.size() == MAX_BLOCKS) {
+                    throw new IllegalArgumentException("has more than " + MAX_BLOCKS + " PEM blocks");
+                }
+                int labelEnd = text.indexOf(DASHES, begin + BEGIN.length());
+                String label = labelEnd < 0 ? "" : text.substring(begin + BEGIN.length(), labelEnd);
+                String end = END + label + DASHES;
+                int bodyEnd = labelEnd < 0 ? -1 : text.indexOf(end, labelEnd);
+                if (bodyEnd < 0) {
+                    throw new IllegalArgumentException("has a PEM block without an end; is the file complete?");
+                }
+                blocks.add(new Block(label, decode(text.substring(labelEnd + DASHES.length(), bodyEnd))));
+                begin = text.indexOf(BEGIN, bodyEnd + end.length());
+            }
+            return blocks;
+        }
+
+        private static byte[] decode(String body) {
+            String base64 = HEADER.matcher(body).replaceAll("").replaceAll("[ \t\r\n]", "");
+            try {
+                return Base64.getDecoder().decode(base64.getBytes(StandardCharsets.ISO_8859_1));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(
+                        "has a PEM block that is no base64"); // the cause would show a piece of it
+            }
+        }
     }
 }

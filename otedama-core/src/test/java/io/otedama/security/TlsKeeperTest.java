@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.security.TlsMaterial.PemReader;
 import io.otedama.spi.ComponentHealth.Status;
 import io.otedama.spi.PoolClock;
 import io.otedama.testkit.TestCertificate;
