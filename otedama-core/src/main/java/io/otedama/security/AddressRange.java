@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.internal.ByteArrays;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -96,9 +97,10 @@ public final class AddressRange {
                 && Arrays.equals(range.network, network);
     }
 
+    /** By the first 64 bits: a sum of bytes would be the same for many neighbours, which are banned together. */
     @Override
     public int hashCode() {
-        return 31 * Arrays.hashCode(network) + prefixBits;
+        return 31 * Long.hashCode(ByteArrays.bigEndian(network, 0, Math.min(network.length, Long.BYTES))) + prefixBits;
     }
 
     /** The network in numbers; the prefix only where it says something: {@code 203.0.113.7}, {@code 10.0.0.0/8}. */

@@ -100,24 +100,27 @@ final class BanBook {
 
     /** Takes in a ban; false when it is of a network and there are as many as can be. */
     synchronized boolean keep(BanRecord ban, long nowMillis) {
-        Map<Subject, BanRecord> shelf = shelfOf(ban.subject());
-        boolean isNew = !shelf.containsKey(ban.subject());
-        if (ban.subject().source() == null) {
-            if (isNew
-                    && networks.size() >= GuardConfig.MAX_NETWORKS
-                    && !networks.values().removeIf(old -> !old.isInForce(nowMillis))) {
-                return false;
-            }
-        } else if (isNew && sources.size() >= config.maxBans()) {
-            makeRoom(nowMillis);
+        if (find(ban.subject()) == null && !makeRoomFor(ban.subject(), nowMillis)) {
+            return false;
         }
-        shelf.put(ban.subject(), ban);
+        shelfOf(ban.subject()).put(ban.subject(), ban);
         version++;
         return true;
     }
 
+    private boolean makeRoomFor(Subject subject, long nowMillis) {
+        if (subject.source() == null) {
+            return networks.size() < GuardConfig.MAX_NETWORKS
+                    || networks.values().removeIf(old -> !old.isInForce(nowMillis));
+        }
+        if (sources.size() >= config.maxBans()) {
+            forgetSome(nowMillis);
+        }
+        return true;
+    }
+
     /** A sixteenth at a time, so that a flood of bans does not sort the book for each. */
-    private void makeRoom(long nowMillis) {
+    private void forgetSome(long nowMillis) {
         sources.values().removeIf(ban -> ban.timesAt(nowMillis, memoryMillis()) == 0);
         int surplus = sources.size() - config.maxBans() + 1;
         if (surplus > 0) {
@@ -138,9 +141,9 @@ final class BanBook {
         return subject.source() == null ? networks : sources;
     }
 
-    /** Strikes out a ban and what led to its length; null when it is not in the book. */
-    synchronized @Nullable BanRecord lift(Subject subject) {
-        BanRecord known = shelfOf(subject).remove(subject);
+    /** Strikes out a ban and what led to its length; false when it is not in the book. */
+    synchronized boolean lift(Subject subject) {
+        boolean known = shelfOf(subject).remove(subject) != null;
         version++; // last: who sees the new number must not find the old ban
         return known;
     }

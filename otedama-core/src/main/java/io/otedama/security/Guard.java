@@ -131,8 +131,7 @@ public final class Guard {
 
     /** True while everything from there is refused. */
     public boolean isBanned(InetAddress from) {
-        byte[] bytes = from.getAddress();
-        return judge.banOf(bytes, Source.of(bytes), null) != null;
+        return judge.banOf(from.getAddress(), null) != null;
     }
 
     /**
@@ -206,11 +205,11 @@ public final class Guard {
      */
     public boolean unban(String network) {
         Subject subject = Subject.parse(network);
-        BanRecord ban = subject == null ? null : judge.bans.lift(subject);
-        if (ban != null) {
-            judge.lifted(ban.subject());
+        if (subject == null || !judge.bans.lift(subject)) {
+            return false;
         }
-        return ban != null;
+        judge.lifted(subject);
+        return true;
     }
 
     /** What is known of an address, a banned network, a worker, or a worker from an address; empty when nothing is. */

@@ -92,11 +92,10 @@ record GuardArchive(GuardJudge judge) {
     }
 
     private @Nullable Ban cover(Subject subject) {
-        Source source = sourceOf(subject);
-        if (source == null) {
+        if (sourceOf(subject) == null) {
             return null;
         }
-        BanRecord ban = judge.banOf(subject.network().firstAddress(), source, subject.worker());
+        BanRecord ban = judge.banOf(subject.network().firstAddress(), subject.worker());
         return ban == null ? null : ban.view();
     }
 

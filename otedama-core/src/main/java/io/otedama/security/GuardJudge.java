@@ -189,11 +189,12 @@ final class GuardJudge {
 
     /** Refused from that address at the moment, as its worker or altogether; null when it is not. */
     @Nullable
-    BanRecord banOf(byte[] bytes, Source source, @Nullable String worker) {
+    BanRecord banOf(byte[] bytes, @Nullable String worker) {
         long now = clock.epochMillis();
         if (isExempt(bytes) || isAllowed(bytes)) {
             return null;
         }
+        Source source = Source.of(bytes);
         BanRecord whole = bans.of(bytes, source, now);
         return whole != null || worker == null ? whole : bans.of(source, worker, now);
     }

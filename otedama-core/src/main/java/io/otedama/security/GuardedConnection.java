@@ -141,7 +141,7 @@ public final class GuardedConnection {
     }
 
     private @Nullable BanRecord banOf(@Nullable String name) {
-        return allowed ? null : judge.banOf(bytes, Source.of(bytes), name);
+        return allowed ? null : judge.banOf(bytes, name);
     }
 
     /** Why a worker that logs in may not mine here, for its owner to read; null when it may. A refusal is counted. */
