@@ -3,6 +3,7 @@ package io.otedama.share;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.LittleEndian;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ public final class DuplicateFilter {
     private static final int MAX_ENTRY_BYTES = 48;
 
     private final int initialCapacity;
-    private final int maxCapacity;
+
     // most recently current first; a block that is current again moves to the front and is the last to be forgotten
     private final @Nullable Hash256[] blocks = new Hash256[BLOCKS_KEPT];
     private final HashSegments[] sets = new HashSegments[BLOCKS_KEPT];
@@ -38,11 +39,11 @@ public final class DuplicateFilter {
      */
     public DuplicateFilter(int initialCapacity, int maxCapacity) {
         this.initialCapacity = initialCapacity;
-        this.maxCapacity = maxCapacity;
+
         for (int i = 0; i < BLOCKS_KEPT; i++) {
-            sets[i] = new HashSegments(0, maxCapacity);
+            sets[i] = new HashSegments(maxCapacity);
         }
-        spare = new HashSegments(0, maxCapacity);
+        spare = new HashSegments(maxCapacity);
     }
 
     /**
@@ -90,7 +91,7 @@ public final class DuplicateFilter {
             return Result.BLOCK_FORGOTTEN;
         }
         spare.clearSome(CLEARED_WORDS);
-        return sets[i].add(headerHash, maxCapacity);
+        return sets[i].add(headerHash);
     }
 
     /** Takes back a hash that could not be recorded. */
@@ -131,13 +132,13 @@ public final class DuplicateFilter {
         private static final long MIXER = 0xd6e8feb86659fd93L;
 
         private final HashSet128[] segments = new HashSet128[SEGMENTS];
+        private final int maxCapacity;
         private int size;
         private int clearing;
 
-        HashSegments(int capacity, int maxCapacity) {
-            for (int i = 0; i < SEGMENTS; i++) {
-                segments[i] = new HashSet128(share(capacity), maxCapacity);
-            }
+        HashSegments(int maxCapacity) {
+            this.maxCapacity = maxCapacity;
+            Arrays.setAll(segments, i -> new HashSet128());
         }
 
         /** Empties it; keeps the memory, grows it when it is less than asked for. */
@@ -162,9 +163,8 @@ public final class DuplicateFilter {
             return capacity == 0 ? 0 : mean + mean / 8 + 1;
         }
 
-        Result add(byte[] hash, int maxCapacity) {
-            HashSet128 segment = segmentOf(hash);
-            Result result = segment.add(hash, size < maxCapacity ? Integer.MAX_VALUE : segment.size());
+        Result add(byte[] hash) {
+            Result result = segmentOf(hash).add(hash, size < maxCapacity);
             if (result == Result.NEW) {
                 size++;
             }
@@ -172,10 +172,9 @@ public final class DuplicateFilter {
         }
 
         void remove(byte[] hash) {
-            HashSet128 segment = segmentOf(hash);
-            int before = segment.size();
-            segment.remove(hash);
-            size -= before - segment.size();
+            if (segmentOf(hash).remove(hash)) {
+                size--;
+            }
         }
 
         int size() {

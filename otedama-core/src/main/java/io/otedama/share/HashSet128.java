@@ -13,18 +13,12 @@ import java.util.Arrays;
 final class HashSet128 {
     private static final int MIN_SLOTS = 16;
 
-    private long[] words;
-    private int mask;
+    private long[] words = new long[2 * MIN_SLOTS];
+    private int mask = MIN_SLOTS - 1;
     private int size;
 
     /** Words that {@link #clearSome} has cleared since the set was given up. */
     private int cleared;
-
-    HashSet128(int capacity, int maxCapacity) {
-        int slots = slotsFor(Math.min(capacity, maxCapacity));
-        words = new long[2 * slots];
-        mask = slots - 1;
-    }
 
     /** Empties it; keeps the memory, grows it when it is less than asked for. */
     void reset(int capacity) {
@@ -51,14 +45,14 @@ final class HashSet128 {
         return cleared == words.length;
     }
 
-    Result add(byte[] hash, int maxCapacity) {
+    Result add(byte[] hash, boolean hasRoom) {
         long a = (long) LittleEndian.LONGS.get(hash, 0);
         long b = second(a, (long) LittleEndian.LONGS.get(hash, 8));
         int i = slot(a, b);
         if (words[2 * i] == a && words[2 * i + 1] == b) {
             return Result.DUPLICATE;
         }
-        if (size >= maxCapacity) {
+        if (!hasRoom) {
             return Result.FULL;
         }
         if ((size + 1) * 4L > (mask + 1) * 3L) {
@@ -71,13 +65,13 @@ final class HashSet128 {
         return Result.NEW;
     }
 
-    /** Backward-shift deletion: later members of the probe run move up, so that no search ends too early. */
-    void remove(byte[] hash) {
+    /** Backward-shift deletion: later members of the probe run move up, so that no search ends too early. False when it was not there. */
+    boolean remove(byte[] hash) {
         long a = (long) LittleEndian.LONGS.get(hash, 0);
         long b = second(a, (long) LittleEndian.LONGS.get(hash, 8));
         int hole = slot(a, b);
         if (isEmpty(hole)) {
-            return;
+            return false;
         }
         for (int i = (hole + 1) & mask; !isEmpty(i); i = (i + 1) & mask) {
             int home = home(words[2 * i], words[2 * i + 1]);
@@ -90,10 +84,7 @@ final class HashSet128 {
         words[2 * hole] = 0;
         words[2 * hole + 1] = 0;
         size--;
-    }
-
-    int size() {
-        return size;
+        return true;
     }
 
     private void grow() {

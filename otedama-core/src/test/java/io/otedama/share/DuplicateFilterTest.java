@@ -76,7 +76,8 @@ class DuplicateFilterTest {
         SeededRandom random = SeededRandom.forTest(getClass());
         for (int round = 0; round < 30; round++) {
             int max = 1 + random.nextInt(3000);
-            HashSegments set = new HashSegments(random.nextInt(64), max);
+            HashSegments set = new HashSegments(max);
+            set.reset(random.nextInt(64));
             Set<Integer> model = new HashSet<>();
             int universe = 1 + random.nextInt(2 * max);
             for (int step = 0; step < 4000; step++) {
@@ -88,7 +89,7 @@ class DuplicateFilterTest {
                 } else {
                     Result expected =
                             model.contains(key) ? Result.DUPLICATE : model.size() >= max ? Result.FULL : Result.NEW;
-                    assertThat(set.add(hash, max))
+                    assertThat(set.add(hash))
                             .as("round %d step %d", round, step)
                             .isEqualTo(expected);
                     if (expected == Result.NEW) {
@@ -131,12 +132,12 @@ class DuplicateFilterTest {
 
     @Test
     void rule14_theAllZeroHashIsAHashLikeOthers() {
-        HashSegments set = new HashSegments(4, 10);
-        assertThat(set.add(new byte[32], 10)).isEqualTo(Result.NEW);
-        assertThat(set.add(new byte[32], 10)).isEqualTo(Result.DUPLICATE);
+        HashSegments set = new HashSegments(10);
+        assertThat(set.add(new byte[32])).isEqualTo(Result.NEW);
+        assertThat(set.add(new byte[32])).isEqualTo(Result.DUPLICATE);
         set.remove(new byte[32]);
         assertThat(set.size()).isZero();
-        assertThat(set.add(new byte[32], 10)).isEqualTo(Result.NEW);
+        assertThat(set.add(new byte[32])).isEqualTo(Result.NEW);
     }
 
     @Test
