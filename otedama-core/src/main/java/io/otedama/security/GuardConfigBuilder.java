@@ -29,7 +29,7 @@ public final class GuardConfigBuilder {
             new RateLimit(1_000_000_000, 500_000_000),
             new RateLimit(200_000, 5_000));
     private RateLimit workerShares = new RateLimit(20_000, 2_000);
-    private final Map<Misbehaviour, Integer> points = defaultPoints();
+    private final Map<Misbehaviour, Integer> points = new EnumMap<>(Misbehaviour.class);
     private GuardLadder ladder = GuardLadder.DEFAULT;
     private int tolerancePermille = 500;
     private int maxGoodPoints = GuardLadder.MAX_POINTS;
@@ -46,7 +46,11 @@ public final class GuardConfigBuilder {
     private List<AddressRange> allow = List.of();
     private List<AddressRange> deny = List.of();
 
-    GuardConfigBuilder() {}
+    GuardConfigBuilder() {
+        for (Misbehaviour kind : Misbehaviour.values()) {
+            points.put(kind, kind.defaultPoints());
+        }
+    }
 
     /** One address; default: a farm of 4,096 connections may come back at once. */
     public GuardConfigBuilder address(GuardRates rates) {
@@ -203,13 +207,5 @@ public final class GuardConfigBuilder {
                 exempt,
                 allow,
                 deny);
-    }
-
-    private static Map<Misbehaviour, Integer> defaultPoints() {
-        Map<Misbehaviour, Integer> all = new EnumMap<>(Misbehaviour.class);
-        for (Misbehaviour kind : Misbehaviour.values()) {
-            all.put(kind, kind.defaultPoints());
-        }
-        return all;
     }
 }

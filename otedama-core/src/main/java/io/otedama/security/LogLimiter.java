@@ -35,11 +35,6 @@ public final class LogLimiter {
 
     /** What a client sent, fit for a log: printable ASCII only, at most 32 characters. */
     public static String clean(String text) {
-        StringBuilder out = new StringBuilder();
-        for (int i = 0; i < text.length() && i < 32; i++) {
-            char c = text.charAt(i);
-            out.append(c > ' ' && c < 127 ? c : '?');
-        }
-        return out.toString();
+        return RepeatLog.clean(text.substring(0, Math.min(text.length(), 32))).replace(' ', '?');
     }
 }

@@ -84,10 +84,7 @@ public final class SecretFile {
         if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return; // on Windows a file has the rights of its directory, which are the operator's business
         }
-        Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
-        permissions.addAll(Files.getPosixFilePermissions(file));
-        permissions.removeAll(OWNERS);
-        if (!permissions.isEmpty()) {
+        if (!OWNERS.containsAll(Files.getPosixFilePermissions(file))) {
             throw new PoolException("the " + what + " " + file + " is open to others than its owner; run: chmod 600 "
                     + file + " (and if others may have read it, replace the key)");
         }

@@ -1,7 +1,6 @@
 package io.otedama.session;
 
 import io.otedama.spi.ClientClass;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -9,12 +8,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** How many sessions are open of each class of clients. Any thread. */
 public final class ClientCensus {
-    private final Map<ClientClass, AtomicInteger> open;
+    private final Map<ClientClass, AtomicInteger> open = new EnumMap<>(ClientClass.class);
 
     public ClientCensus() {
-        Map<ClientClass, AtomicInteger> counts = new EnumMap<>(ClientClass.class);
-        ClientClass.all().forEach(kind -> counts.put(kind, new AtomicInteger()));
-        open = Collections.unmodifiableMap(counts);
+        ClientClass.all().forEach(kind -> open.put(kind, new AtomicInteger()));
     }
 
     private AtomicInteger of(ClientClass clientClass) {

@@ -5,7 +5,6 @@ import io.otedama.metrics.WorkerStatistics;
 import io.otedama.spi.Owner;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ public final class Worker {
     /** Connections and shares on their way to the journal; the table keeps a worker that has any. */
     final AtomicInteger uses = new AtomicInteger();
 
-    private final AtomicBoolean journaled = new AtomicBoolean();
+    private volatile boolean journaled;
     private final WorkerStatistics statistics = new WorkerStatistics();
     private volatile Owner owner;
     private volatile @Nullable Difficulty lastDifficulty;
@@ -88,12 +87,12 @@ public final class Worker {
 
     /** True once a worker record is in the journal. */
     public boolean isJournaled() {
-        return journaled.get();
+        return journaled;
     }
 
     /** Called by the journal thread; false when the record could not be kept. */
     public void markJournaled(boolean value) {
-        journaled.set(value);
+        journaled = value;
     }
 
     /** True while a connection uses it, or a share of it is on its way. */

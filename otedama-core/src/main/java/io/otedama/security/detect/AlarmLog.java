@@ -5,7 +5,6 @@ import io.otedama.internal.RecentMap;
 import io.otedama.spi.PoolControl.Alarm;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -45,17 +44,15 @@ public final class AlarmLog {
         lastMillis.remove(topic); // enters again as the youngest
         lastMillis.put(topic, alarm.epochMillis());
         if (alarms.size() == MAX_ALARMS) {
-            alarms.removeFirst();
+            alarms.removeLast();
         }
-        alarms.addLast(alarm);
+        alarms.addFirst(alarm);
         return true;
     }
 
     /** A copy, newest first. */
     public synchronized List<Alarm> newestFirst() {
-        List<Alarm> copy = new ArrayList<>(alarms);
-        Collections.reverse(copy);
-        return copy;
+        return new ArrayList<>(alarms);
     }
 
     private record Topic(String kind, String subject) {}
