@@ -228,9 +228,10 @@ public final class Federation implements BlockRelay {
     @Override
     public void onTemplate(BlockTemplate template) {
         ifAttached(pool -> {
-            pool.tips.onOwnTip(new Tip(template.height() - 1, template.previousBlock()));
+            Tip tip = new Tip(template.height() - 1, template.previousBlock());
+            pool.tips.onOwnTip(tip);
             work.execute(() -> pool.blocks.onTemplate(template));
-            work.execute(() -> pool.others.onTemplate(template));
+            work.execute(() -> pool.proofs.onOwnTip(tip));
         });
     }
 
@@ -282,6 +283,7 @@ public final class Federation implements BlockRelay {
         private final TipWatch tips;
         private final BlockExchange blocks;
         private final Links links;
+        private final TipProofs proofs;
         private final OfferBook offers;
         private final MemberMessages others;
 
@@ -295,7 +297,8 @@ public final class Federation implements BlockRelay {
             offers = new OfferBook(links.keys(), scope, System::currentTimeMillis);
             OwnOffer own =
                     new OwnOffer(identity, scope, host, settings.doors, settings.capacity, System::currentTimeMillis);
-            others = new MemberMessages(links.context(work), offers, own, new TipProofs(with));
+            proofs = new TipProofs(with);
+            others = new MemberMessages(links.context(work), offers, own, proofs);
             blocks.spreadBy(others);
         }
 

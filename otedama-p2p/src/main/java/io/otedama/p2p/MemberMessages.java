@@ -1,6 +1,5 @@
 package io.otedama.p2p;
 
-import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.p2p.gossip.Gossip;
@@ -40,10 +39,6 @@ final class MemberMessages implements BlockExchange.Spreading {
         this.offers = offers;
         this.own = own;
         this.proofs = proofs;
-    }
-
-    void onTemplate(BlockTemplate template) {
-        proofs.onTemplate(template);
     }
 
     void onOpen(Link link) {

@@ -1,7 +1,6 @@
 package io.otedama.p2p;
 
 import io.otedama.chain.BlockHeader;
-import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.p2p.link.Link;
 import io.otedama.p2p.link.MemberKey;
@@ -50,7 +49,6 @@ final class TipProofs {
 
     /** With one member. */
     private static final class Talk {
-
         private final TreeMap<Integer, Headway> branch = new TreeMap<>();
         private @Nullable Tip shown;
         private boolean deepened;
@@ -70,11 +68,11 @@ final class TipProofs {
         talks.remove(link);
     }
 
-    void onTemplate(BlockTemplate template) {
-        work.onTarget(template.target());
-        Tip now = new Tip(template.height() - 1, template.previousBlock());
-        if (!now.equals(tip)) {
-            trail.onTip(now);
+    void onOwnTip(Tip now) {
+        Tip before = tip;
+        tip = now;
+        if (!now.equals(before)) {
+            trail.onTip(before, now);
         }
     }
 
@@ -173,7 +171,7 @@ final class TipProofs {
         with.tips().onShown(from.member(), hashes, proven);
     }
 
-    /** Headers of our nodes' chain, from the tip back as far as members need them.  They are shown once there is no gap. */
+    /** Headers of our nodes' chain, from the tip back as far as members need them. They are shown once there is no gap. */
     private final class HeaderTrail {
         /** Behind the tip, unless a member needs more. */
         static final int USUAL = 32;
@@ -189,11 +187,10 @@ final class TipProofs {
         private int failures;
         private boolean failed;
 
-        void onTip(Tip now) {
-            if (tip != null) {
-                needed = Math.min(needed, tip.height()); // members know what was shown to them
+        void onTip(@Nullable Tip before, Tip now) {
+            if (before != null) {
+                needed = Math.min(needed, before.height()); // members know what was shown to them
             }
-            tip = now;
             failures = 0;
             keep(lowest(now, 0), now.height());
             fill();

@@ -129,7 +129,7 @@ class SplitChainTest {
                         .build();
                 watch.onOwnTip(new Tip(best.size(), nodes.tip));
                 exchange.onTemplate(template);
-                proofs.onTemplate(template);
+                proofs.onOwnTip(new Tip(best.size(), nodes.tip));
             }
         }
 

@@ -3,7 +3,6 @@ package io.otedama.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.BlockHeader;
-import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.p2p.link.Link;
@@ -96,15 +95,7 @@ class TipProofsTest {
         chain.forEach(header -> known.put(header.hash(), header.toBytes()));
         Tip tip = tip(chain);
         watch.onOwnTip(tip);
-        proofs.onTemplate(BlockTemplate.builder()
-                .height(tip.height() + 1)
-                .previousBlock(tip.hash())
-                .bits(EASY_BITS)
-                .minTime(1)
-                .curTime(2)
-                .coinbaseValue(50)
-                .transactions(List.of())
-                .build());
+        proofs.onOwnTip(tip);
     }
 
     private void theirs(List<BlockHeader> chain) {
