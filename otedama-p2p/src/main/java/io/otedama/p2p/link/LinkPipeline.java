@@ -3,7 +3,6 @@ package io.otedama.p2p.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultMessageSizeEstimator;
@@ -13,6 +12,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.MessageToByteEncoder;
 import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.otedama.p2p.wire.LinkMessage;
@@ -111,47 +111,22 @@ final class LinkPipeline extends ChannelInitializer<SocketChannel> {
      * Lets what is written in one turn of the event loop go out together, as one TLS record when it fits. Nothing waits for more to come,
      * and a found block not even for the end of the turn. Event loop.
      */
-    private static final class SharedFlush extends ChannelOutboundHandlerAdapter {
+    private static final class SharedFlush extends FlushConsolidationHandler {
         /** The most that a TLS record has: there is nothing to gain with more. */
         private static final int RECORD_BYTES = 16 * 1024;
 
-        private boolean due;
-        private boolean urgent;
+        private SharedFlush() {
+            super(Integer.MAX_VALUE, true);
+        }
 
         @Override
         public void write(ChannelHandlerContext context, Object written, ChannelPromise promise) {
-            urgent |= written instanceof CompactBlock
+            boolean urgent = written instanceof CompactBlock
                     || (written instanceof LinkMessage message && message.sizeBytes() >= RECORD_BYTES);
             var unused = context.write(written, promise);
-        }
-
-        @Override
-        public void flush(ChannelHandlerContext context) {
             if (urgent) {
-                flushNow(context);
-            } else if (!due) {
-                due = true;
-                context.executor().execute(() -> flushIfDue(context)); // behind all that waits to be written now
+                context.flush();
             }
-        }
-
-        private void flushIfDue(ChannelHandlerContext context) {
-            if (due) {
-                flushNow(context);
-            }
-        }
-
-        private void flushNow(ChannelHandlerContext context) {
-            due = false;
-            urgent = false;
-            context.flush();
-        }
-
-        /** The other side learns why. */
-        @Override
-        public void close(ChannelHandlerContext context, ChannelPromise promise) {
-            flushIfDue(context);
-            var unused = context.close(promise);
         }
     }
 }
