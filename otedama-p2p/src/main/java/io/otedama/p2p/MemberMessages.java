@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * that prove their tips. One thread.
  */
 final class MemberMessages implements BlockExchange.Spreading {
-    private static final int HEAD_BYTES = 100;
 
     private final Gossip gossip;
     private final OfferBook offers;
@@ -83,7 +82,7 @@ final class MemberMessages implements BlockExchange.Spreading {
             own.heard(news.record());
             Judgement judgement = offers.judge(news.record());
             if (judgement == Judgement.NEW) {
-                gossip.spread(id, news, size(news), from.member());
+                gossip.spread(id, news, from.member());
             } else {
                 gossip.drop(id);
             }
@@ -106,11 +105,10 @@ final class MemberMessages implements BlockExchange.Spreading {
     @Override
     public void spread(CompactBlock block, @Nullable MemberKey from) {
         Hash256 id = Sha256d.of(block.header());
-        int size = HEAD_BYTES + block.coinbase().length + block.shortIds().length + block.mweb().length;
         if (from == null) {
-            gossip.sent(id, block, size);
+            gossip.sent(id, block);
         } else {
-            gossip.spread(id, block, size, from);
+            gossip.spread(id, block, from);
         }
     }
 
@@ -120,12 +118,8 @@ final class MemberMessages implements BlockExchange.Spreading {
         SignedRecord offer = own.next();
         if (offer != null) {
             News news = new News(offer);
-            gossip.spread(news.id(), news, size(news), null);
+            gossip.spread(news.id(), news, null);
         }
-    }
-
-    private static int size(News news) {
-        return HEAD_BYTES + news.record().body().length;
     }
 
     /** The pool ends, which others hear at once. */

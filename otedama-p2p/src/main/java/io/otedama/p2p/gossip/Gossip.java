@@ -95,7 +95,7 @@ public final class Gossip {
      * @param lastRound in which it is announced once more
      * @param given how often to whom
      */
-    private record Item(LinkMessage content, int size, long sinceMs, long lastRound, Map<MemberKey, Integer> given) {}
+    private record Item(LinkMessage content, long sinceMs, long lastRound, Map<MemberKey, Integer> given) {}
 
     /** A content that pools have announced and none has given yet. */
     private static final class Search {
@@ -150,11 +150,11 @@ public final class Gossip {
      *
      * @param from who has given it, or null
      */
-    public void spread(Hash256 id, LinkMessage content, int size, @Nullable MemberKey from) {
+    public void spread(Hash256 id, LinkMessage content, @Nullable MemberKey from) {
         if (seen.contains(id)) {
             return;
         }
-        keep(id, content, size);
+        keep(id, content);
         List<Neighbour> others = shuffledBut(from);
         int pushes = others.size() <= PUSHED_TO_ALL ? others.size() : PUSHES;
         for (int i = 0; i < others.size(); i++) {
@@ -163,19 +163,19 @@ public final class Gossip {
     }
 
     /** As {@link #spread}, of what all have been sent already: it is kept for those that it did not reach. */
-    public void sent(Hash256 id, LinkMessage content, int size) {
+    public void sent(Hash256 id, LinkMessage content) {
         if (!seen.contains(id)) {
-            keep(id, content, size);
+            keep(id, content);
         }
     }
 
-    private void keep(Hash256 id, LinkMessage content, int size) {
+    private void keep(Hash256 id, LinkMessage content) {
         drop(id);
         if (kept.isEmpty()) {
             world.after(ROUND_MS, this::round);
         }
-        kept.put(id, new Item(content, size, world.nowMs(), round + ROUNDS, new HashMap<>()));
-        RecentMap.trimBytes(kept.values(), Item::size, MAX_BYTES);
+        kept.put(id, new Item(content, world.nowMs(), round + ROUNDS, new HashMap<>()));
+        RecentMap.trimBytes(kept.values(), item -> item.content().sizeBytes(), MAX_BYTES);
     }
 
     private List<Neighbour> shuffledBut(@Nullable MemberKey left) {

@@ -86,7 +86,7 @@ class GossipSpreadTest {
             }
             if (news.record().isSigned()) {
                 arrivals.put(id, pool.nowMs());
-                gossip.spread(id, news, 100, from);
+                gossip.spread(id, news, from);
             } else {
                 gossip.drop(id);
                 gossip.leave(from); // as a pool that closes the link
@@ -161,7 +161,7 @@ class GossipSpreadTest {
                         SignedRecord.SERVICE, anything(world.random()).toBytes()));
                 long begun = world.nowMs();
                 source.arrivals.put(news.id(), begun);
-                source.gossip.spread(news.id(), news, 100, null);
+                source.gossip.spread(news.id(), news, null);
                 world.run(ENOUGH_MS);
                 honest.forEach(site -> {
                     Long at = site.arrivals.get(news.id());

@@ -59,13 +59,13 @@ class GossipTest {
     @Test
     void fewPoolsGetEverythingManySomeOfThem() {
         among(Gossip.PUSHED_TO_ALL, rig -> {
-            rig.gossip.spread(id(1), new Ping(1), 8, null);
-            rig.gossip.spread(id(1), new Ping(1), 8, null);
+            rig.gossip.spread(id(1), new Ping(1), null);
+            rig.gossip.spread(id(1), new Ping(1), null);
             rig.world.run(500);
             assertThat(rig.sent(Ping.class)).hasSize(Gossip.PUSHED_TO_ALL);
         });
         among(Gossip.PUSHED_TO_ALL + 2, rig -> {
-            rig.gossip.spread(id(1), new Ping(1), 8, rig.others.get(0));
+            rig.gossip.spread(id(1), new Ping(1), rig.others.get(0));
             rig.world.run(500);
             assertThat(rig.sent(Ping.class)).hasSize(Gossip.PUSHES);
             assertThat(rig.sent(Have.class)).hasSize(Gossip.PUSHED_TO_ALL + 1 - Gossip.PUSHES);
@@ -85,7 +85,7 @@ class GossipTest {
             assertThat(rig.sent(Want.class)).hasSize(2);
             rig.gossip.drop(id(1));
             assertThat(rig.gossip.receive(rig.others.get(2), id(1))).isFalse();
-            rig.gossip.spread(id(1), new Ping(1), 8, null);
+            rig.gossip.spread(id(1), new Ping(1), null);
             rig.world.run(MINUTE_MS);
             assertThat(rig.sent(Ping.class)).isEmpty();
         });
@@ -94,7 +94,7 @@ class GossipTest {
     @Test
     void whoComesLateHearsOfTheLatest() {
         among(1, rig -> {
-            rig.gossip.sent(id(1), new Ping(1), 8);
+            rig.gossip.sent(id(1), new Ping(1));
             rig.gossip.join(new Contact(rig.others.get(0), "", 0));
             rig.world.run(500);
             assertThat(rig.sent(Have.class)).containsExactly(new Have(List.of(id(1))));
@@ -115,8 +115,9 @@ class GossipTest {
             assertThat(rig.gossip.remembered()).isEqualTo(2 + Gossip.MAX_SEARCHES_EACH);
             rig.world.run(MINUTE_MS);
             assertThat(rig.gossip.remembered()).isEqualTo(2);
+            LinkMessage content = new LinkMessage.WholeBlock(id(0), new byte[100_000]);
             for (int i = 0; i < 10_000; i++) {
-                rig.gossip.spread(id(i), new Ping(i), 100_000, null);
+                rig.gossip.spread(id(i), content, null);
             }
             long kept = Gossip.MAX_BYTES / 100_000;
             assertThat(rig.gossip.remembered()).isEqualTo((int) (2 + Gossip.MAX_SEEN + kept));
