@@ -1,9 +1,9 @@
 package io.otedama.p2p;
 
-import io.otedama.chain.Hash256;
 import io.otedama.p2p.link.Links;
 import io.otedama.p2p.link.Member;
 import io.otedama.p2p.link.MemberKey;
+import io.otedama.p2p.wire.LinkMessage.Tip;
 import io.otedama.spi.ComponentHealth;
 import java.util.List;
 import java.util.Optional;
@@ -35,13 +35,14 @@ public record MemberState(
         boolean linked = links.to(key) != null;
         Optional<String> difference =
                 linked ? links.troubles().warning(key).or(() -> tips.difference(key)) : Optional.empty();
+        Optional<Tip> proven = tips.proven(key);
         return new MemberState(
                 key.text(),
                 key.shortText(),
                 member.host() == null ? "" : member.host() + ":" + member.port(),
                 linked,
-                tips.height(key),
-                tips.block(key).map(Hash256::toString).orElse(""),
+                proven.map(Tip::height).orElse(-1),
+                proven.map(tip -> tip.hash().toString()).orElse(""),
                 linked
                         ? difference.orElseGet(() -> tips.standing(key))
                         : links.troubles().of(member),

@@ -178,18 +178,11 @@ final class TipWatch {
         return lowest != null && lowest <= common - SETTLED_BLOCKS ? lowest : null;
     }
 
-    /** Of the newest block that it has proven, or -1. */
-    synchronized int height(MemberKey member) {
-        Branch branch = members.get(member);
-        return branch == null || branch.proven.isEmpty() ? -1 : branch.proven.lastKey();
-    }
-
     /** The newest block that it has proven. */
-    synchronized Optional<Hash256> block(MemberKey member) {
-        Branch branch = members.get(member);
-        return branch == null || branch.proven.isEmpty()
-                ? Optional.empty()
-                : Optional.of(branch.proven.lastEntry().getValue());
+    synchronized Optional<Tip> proven(MemberKey member) {
+        return Optional.ofNullable(members.get(member))
+                .map(branch -> branch.proven.lastEntry())
+                .map(last -> new Tip(last.getKey(), last.getValue()));
     }
 
     /** How its newest block stands to ours now, which often passes. */

@@ -157,18 +157,18 @@ class TipProofsTest {
         proofs.onOpen(link);
         List<BlockHeader> longer = grow(chain, 5, 1, true);
         theirs(longer);
-        assertThat(watch.height(OTHER)).isEqualTo(-1);
+        assertThat(watch.proven(OTHER)).isEmpty();
         assertThat(watch.standing(OTHER)).isEqualTo("it says that it is at block 54, without proof");
         alarm();
         assertThat(watch.difference(OTHER).orElseThrow()).contains("says, without proof, that it builds on block 54");
         proofs.onProof(link, proof(longer, 52)); // leads to block 51, which we do not know
-        assertThat(watch.height(OTHER)).isEqualTo(-1);
+        assertThat(watch.proven(OTHER)).isEmpty();
         alarm();
         assertThat(alarms).isEmpty();
 
         proofs.onProof(link, proof(longer, 50));
-        assertThat(watch.height(OTHER)).isEqualTo(54);
-        assertThat(watch.block(OTHER)).contains(tip(longer).hash());
+        assertThat(watch.proven(OTHER).map(Tip::height)).contains(54);
+        assertThat(watch.proven(OTHER).map(Tip::hash)).contains(tip(longer).hash());
         assertThat(watch.standing(OTHER)).isEqualTo("5 blocks ahead");
         alarm();
         assertThat(alarms).singleElement().asString().startsWith("pool 0a0a0a0a: pool 0a0a0a0a builds on block 54");
@@ -196,7 +196,7 @@ class TipProofsTest {
         theirs(idle);
         proofs.onProof(link, proof(idle, 5));
         assertThat(closed).contains("without proof of work");
-        assertThat(watch.height(OTHER)).isEqualTo(-1);
+        assertThat(watch.proven(OTHER)).isEmpty();
     }
 
     /** It may be of another algorithm, or in the header of another chain. */
@@ -224,12 +224,12 @@ class TipProofsTest {
         List.of(longer.get(8), longer.get(9), longer.get(13), longer.get(14))
                 .forEach(header -> gap.writeBytes(header.toBytes()));
         proofs.onProof(link, new TipProof(14, gap.toByteArray()));
-        assertThat(watch.height(OTHER)).isEqualTo(-1);
+        assertThat(watch.proven(OTHER)).isEmpty();
         gap.reset();
         gap.writeBytes(longer.get(2).toBytes());
         gap.writeBytes(proof(longer, 9).headers());
         proofs.onProof(link, new TipProof(14, gap.toByteArray()));
-        assertThat(watch.height(OTHER)).isEqualTo(14);
+        assertThat(watch.proven(OTHER).map(Tip::height)).contains(14);
         assertThat(closed).isEmpty();
     }
 
@@ -271,7 +271,7 @@ class TipProofsTest {
         List<BlockHeader> chain = grow(List.of(), 50, 1, true);
         ours(chain);
         theirs(chain.subList(0, 30));
-        assertThat(watch.height(OTHER)).isEqualTo(29);
+        assertThat(watch.proven(OTHER).map(Tip::height)).contains(29);
         alarm();
         assertThat(alarms).singleElement().asString().contains("its node may stand still");
     }

@@ -5,6 +5,7 @@ import io.otedama.chain.Hex;
 import io.otedama.internal.Sha256;
 import io.otedama.p2p.link.MemberKey;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.random.RandomGenerator;
 
@@ -36,7 +37,7 @@ record NodeId(long a, long b, long c, long d) {
 
     /** Leading bits that both have, 0 to 256. */
     int sharedBits(NodeId other) {
-        long[] xor = {a ^ other.a, b ^ other.b, c ^ other.c, d ^ other.d};
+        long[] xor = distance(other);
         for (int i = 0; i < xor.length; i++) {
             if (xor[i] != 0) {
                 return i * Long.SIZE + Long.numberOfLeadingZeros(xor[i]);
@@ -47,16 +48,11 @@ record NodeId(long a, long b, long c, long d) {
 
     /** The nearest to this place first. */
     Comparator<NodeId> byDistance() {
-        return (x, y) -> {
-            int order = Long.compareUnsigned(x.a ^ a, y.a ^ a);
-            if (order == 0) {
-                order = Long.compareUnsigned(x.b ^ b, y.b ^ b);
-            }
-            if (order == 0) {
-                order = Long.compareUnsigned(x.c ^ c, y.c ^ c);
-            }
-            return order == 0 ? Long.compareUnsigned(x.d ^ d, y.d ^ d) : order;
-        };
+        return (x, y) -> Arrays.compareUnsigned(distance(x), distance(y));
+    }
+
+    private long[] distance(NodeId other) {
+        return new long[] {a ^ other.a, b ^ other.b, c ^ other.c, d ^ other.d};
     }
 
     /**
