@@ -37,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,7 +78,7 @@ final class BlockExchange {
     private static final Logger LOG = LoggerFactory.getLogger(BlockExchange.class);
 
     private final FetchContext with;
-    private final LongSupplier clock;
+
     private final ProofCheck proof;
     private final BlockFetch fetch;
     private final boolean relays;
@@ -119,7 +118,7 @@ final class BlockExchange {
      */
     BlockExchange(FetchContext with, boolean relays) {
         this.with = with;
-        this.clock = with.clock();
+
         this.proof = with.proof();
         this.relays = relays;
         this.fetch = new BlockFetch(with);
@@ -241,7 +240,7 @@ final class BlockExchange {
         }
         seen.add(hash);
         CompactBlockRebuild rebuild =
-                new CompactBlockRebuild(from, compact, hash, known(hash, compact.shortIds()), clock.getAsLong());
+                new CompactBlockRebuild(from, compact, hash, known(hash, compact.shortIds()), with.nowNs());
         int[] missing = rebuild.missing();
         if (missing.length == 0) {
             finish(rebuild);
@@ -350,7 +349,7 @@ final class BlockExchange {
     }
 
     private boolean mayAsk(Link from, int cost) {
-        long nowNs = clock.getAsLong();
+        long nowNs = with.nowNs();
         TokenBucket budget =
                 budgets.computeIfAbsent(from.member(), key -> new TokenBucket(BURST_BLOCKS, BLOCKS_PER_SECOND, nowNs));
         return relays && links.contains(from) && budget.tryTake(cost, nowNs);
@@ -389,7 +388,7 @@ final class BlockExchange {
 
     /** Now and then: asks for what does not come by itself. */
     void tick() {
-        long nowNs = clock.getAsLong();
+        long nowNs = with.nowNs();
         List<CompactBlockRebuild> overdue = rebuilds.values().stream()
                 .filter(rebuild -> nowNs - rebuild.askedAtNs() > PATIENCE_NS)
                 .toList();

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +37,7 @@ final class BlockFetch {
     private static final Logger LOG = LoggerFactory.getLogger(BlockFetch.class);
 
     private final FetchContext with;
-    private final LongSupplier clock;
+
     private final Map<Link, Branch> branches = new LinkedHashMap<>();
 
     /** A member's tip that our chain had a moment ago: mostly all members have the same. */
@@ -48,7 +47,6 @@ final class BlockFetch {
 
     BlockFetch(FetchContext with) {
         this.with = with;
-        this.clock = with.clock();
     }
 
     /** What a member says it builds on, and how far we are with that. */
@@ -80,7 +78,7 @@ final class BlockFetch {
 
     /** What our nodes refused or left aside before may be welcome now. */
     void onOwnTip() {
-        long nowNs = clock.getAsLong();
+        long nowNs = with.nowNs();
         branches.values().stream().filter(branch -> !branch.shared).forEach(branch -> {
             branch.pauseNs = HEAD_START_NS;
             branch.dueNs = Math.min(branch.dueNs, nowNs);
@@ -90,7 +88,7 @@ final class BlockFetch {
     void onTip(Link from, Tip theirs) {
         Branch branch = branches.get(from);
         if (branch != null && !theirs.equals(branch.tip)) {
-            long startNs = clock.getAsLong() + HEAD_START_NS;
+            long startNs = with.nowNs() + HEAD_START_NS;
             // a member whose blocks come quickly would else always have its head start
             branch.dueNs = branch.shared ? startNs : Math.min(branch.dueNs, startNs);
             branch.tip = theirs;
@@ -114,9 +112,9 @@ final class BlockFetch {
 
     private void ended(Link from, Branch branch, Hash256 goal, Catchup.End end) {
         String pool = from.member().shortText();
-        branch.pause(clock.getAsLong());
+        branch.pause(with.nowNs());
         if (end == Catchup.End.TOO_FAR) {
-            branch.dueNs = clock.getAsLong() + TOO_FAR_NS;
+            branch.dueNs = with.nowNs() + TOO_FAR_NS;
             branch.shared = true;
             LOG.warn(
                     "the nodes lack more than {} blocks of pool {}'s chain: see whether they have peers",
@@ -142,7 +140,7 @@ final class BlockFetch {
 
     /** Now and then: goes on with what is under way, and looks whether our nodes have what members build on. */
     void tick() {
-        long nowNs = clock.getAsLong();
+        long nowNs = with.nowNs();
         List.copyOf(branches.entrySet()).forEach(entry -> {
             Branch branch = entry.getValue();
             Tip theirs = branch.tip;
@@ -169,7 +167,7 @@ final class BlockFetch {
     }
 
     private void looked(Link from, Branch branch, Tip theirs, Holding holding) {
-        long nowNs = clock.getAsLong();
+        long nowNs = with.nowNs();
         branch.looks = false;
         if (branches.get(from) != branch || branch.catchup != null || !theirs.equals(branch.tip)) {
             return;

@@ -119,7 +119,7 @@ final class Catchup {
     }
 
     private void onProgress() {
-        progressNs = with.clock().getAsLong();
+        progressNs = with.nowNs();
     }
 
     private void onEnd(End how) {
@@ -276,7 +276,7 @@ final class Catchup {
 
     /** Now and then: asks again for what was put off, and ends what does not go on. */
     void tick() {
-        long silentNs = with.clock().getAsLong() - progressNs;
+        long silentNs = with.nowNs() - progressNs;
         if (search.way.isEmpty() && silentNs > FIRST_PATIENCE_NS) {
             onEnd(End.NO_HEADERS);
         } else if (silentNs > PATIENCE_NS && !submits) {

@@ -34,6 +34,10 @@ record FetchContext(
                 new TipWatch(System::nanoTime, watch, ProofCheck.decides(network)));
     }
 
+    long nowNs() {
+        return clock.getAsLong();
+    }
+
     /** As {@link OwnNodes#submit}. This and the following answer on the thread of the rest. */
     void submit(byte[] rawBlock, Hash256 hash, Hash256 parent, Consumer<Answer> then) {
         nodes.submit(rawBlock, hash, parent, onOwnThread(then));

@@ -145,7 +145,7 @@ final class TipProofs {
     }
 
     private boolean mayCheck(MemberKey member) {
-        long nowNs = with.clock().getAsLong();
+        long nowNs = with.nowNs();
         return budgets.computeIfAbsent(member, key -> new TokenBucket(BURST, 1, nowNs))
                 .tryTake(1, nowNs);
     }
