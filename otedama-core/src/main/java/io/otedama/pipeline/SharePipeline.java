@@ -392,9 +392,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
      */
     @SuppressWarnings("removal")
     private final class StageGroup implements EventHandler<ShareEvent> {
-
         private final List<Stage> stages;
-
         private long batchStart = -1;
 
         private StageGroup(List<Stage> stages) {
@@ -406,8 +404,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
             if (batchStart < 0) {
                 batchStart = sequence;
             }
-            // the Disruptor moves a failed stage's sequence on all the same: what lies behind it must not take that for
-            // success
+            // a failed stage's sequence moves on all the same: what lies behind it must not take that for success
             if (!endOfBatch || failed.get()) {
                 return;
             }

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class BanBook {
-
     private final GuardConfig config;
     private final Map<Subject, BanRecord> sources = new ConcurrentHashMap<>();
     private final Map<Subject, BanRecord> networks = new ConcurrentHashMap<>();

@@ -166,7 +166,6 @@ public final class MergedAuthenticator implements MinerAuthenticator {
         /** The password's word comes before that of the user name. */
         void readPassword(String password) {
             PasswordList.words(password).forEach(word -> take(word, wishesOnly)); // nothing is guessed in a secret
-
             PasswordList.read(password).forEach(option -> take(option.getKey(), option.getValue(), 1));
         }
 

@@ -39,7 +39,6 @@ public final class DuplicateFilter {
      */
     public DuplicateFilter(int initialCapacity, int maxCapacity) {
         this.initialCapacity = initialCapacity;
-
         for (int i = 0; i < BLOCKS_KEPT; i++) {
             sets[i] = new HashSegments(maxCapacity);
         }

@@ -64,7 +64,7 @@ final class BlockExchange {
     /** Half a megabyte of transactions takes four seconds over a line of a megabit; the whole block would come behind them. */
     static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Blocks that are kept, and what they may take; the newest stays in any case. */
+    /** Blocks that are kept for questions, and what they may take; the newest stays in any case. */
     private static final int MAX_SHELF_BLOCKS = 64;
 
     private static final long MAX_SHELF_BYTES = 64L * 1024 * 1024;
@@ -78,7 +78,6 @@ final class BlockExchange {
     private static final Logger LOG = LoggerFactory.getLogger(BlockExchange.class);
 
     private final FetchContext with;
-
     private final ProofCheck proof;
     private final BlockFetch fetch;
     private final boolean relays;
@@ -88,6 +87,7 @@ final class BlockExchange {
 
     /** The latest blocks, to answer questions about them. */
     private final Map<Hash256, FoundBlock> shelf = RecentMap.byAge(MAX_SHELF_BLOCKS);
+
     /** Blocks of this pool that no member has taken yet: whoever links hears of them. */
     private final Map<Hash256, CompactBlock> undelivered = RecentMap.byAge(MAX_UNDELIVERED);
 
@@ -118,7 +118,6 @@ final class BlockExchange {
      */
     BlockExchange(FetchContext with, boolean relays) {
         this.with = with;
-
         this.proof = with.proof();
         this.relays = relays;
         this.fetch = new BlockFetch(with);

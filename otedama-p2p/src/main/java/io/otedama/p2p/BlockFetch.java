@@ -37,7 +37,6 @@ final class BlockFetch {
     private static final Logger LOG = LoggerFactory.getLogger(BlockFetch.class);
 
     private final FetchContext with;
-
     private final Map<Link, Branch> branches = new LinkedHashMap<>();
 
     /** A member's tip that our chain had a moment ago: mostly all members have the same. */

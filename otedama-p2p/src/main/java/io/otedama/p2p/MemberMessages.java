@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * that prove their tips. One thread.
  */
 final class MemberMessages implements BlockExchange.Spreading {
-
     private final Gossip gossip;
     private final OfferBook offers;
     private final OwnOffer own;

@@ -212,7 +212,6 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
         reads.shutdownNow();
         looks.shutdownNow();
         daemons.values().forEach(daemon -> daemon.sender.close(0)); // breaks off what is under way
-
         if (!Threads.finish(thread, CLOSE_WAIT_MS)) {
             LOG.warn("a node is still busy with another pool's block");
         }
@@ -240,7 +239,6 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
 
         private final NodeSubmitter sender;
         private final BlockSubmitter submitter;
-
         private final Set<Hash256> refused = RecentMap.set(MAX_REFUSED);
         private Hash256 refusedOn = Hash256.ZERO;
         private long refusedNs;
@@ -350,7 +348,6 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
         }
 
         private Part part(Hash256 block) {
-            // while it downloads the chain it does not say where a block is, but whether it has it
             try {
                 return switch (chain.find(block).state()) {
                     case UNKNOWN -> Part.NOTHING;
@@ -358,7 +355,7 @@ final class OwnDaemons implements OwnNodes, AutoCloseable {
                     case IN_CHAIN -> Part.CHAIN;
                 };
             } catch (NodeException e) {
-
+                // while it downloads the chain it does not say where a block is, but whether it has it
                 return chain.header(block).isEmpty() ? Part.NOTHING : Part.BLOCK;
             }
         }

@@ -103,7 +103,6 @@ public final class Links implements AutoCloseable {
             Function<Member, InetSocketAddress> lookUp) {
         this.lookUp = lookUp;
         this.identity = identity;
-
         members.forEach(member -> this.members.put(member.key(), member));
         this.greeting = greeting;
         this.listener = listener;

@@ -149,6 +149,7 @@ public final class StrangerLinks {
         return all.size();
     }
 
+    /** To whoever listens. */
     void pass(MemberKey from, Channel channel, LookupMessage message) {
         BiConsumer<Contact, LookupMessage> hears = listener;
         if (hears != null && channel.remoteAddress() instanceof InetSocketAddress address) {
@@ -179,7 +180,6 @@ public final class StrangerLinks {
         private int unanswered;
 
         private StrangerHandler(MemberKey key, Channel channel, boolean dialled) {
-
             this.key = key;
             this.channel = channel;
             this.dialled = dialled;
