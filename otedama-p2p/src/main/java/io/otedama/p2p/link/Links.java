@@ -15,7 +15,6 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.RecentMap;
-import io.otedama.internal.Threads;
 import io.otedama.p2p.wire.LinkMessage;
 import io.otedama.p2p.wire.LookupMessage;
 import io.otedama.security.RepeatLog;
@@ -30,9 +29,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -82,8 +81,14 @@ public final class Links implements AutoCloseable {
     private final Function<Member, InetSocketAddress> lookUp;
 
     /** Names are looked up here, one for each member at a time: the system may take half a minute, and all links share one loop. */
-    private final ExecutorService names =
-            Executors.newCachedThreadPool(new DefaultThreadFactory("otedama-federation-names", true));
+    private final ThreadPoolExecutor names = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            1,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            new DefaultThreadFactory("otedama-federation-names", true),
+            new ThreadPoolExecutor.DiscardPolicy()); // of what comes after the end
 
     private volatile @Nullable InetSocketAddress address;
     private volatile boolean closed;
@@ -233,7 +238,7 @@ public final class Links implements AutoCloseable {
             dial(member, LONGEST_PAUSE_MS / 10);
             return;
         }
-        Threads.offer(names, () -> {
+        names.execute(() -> {
             InetSocketAddress found = lookUp.apply(member);
             if (found.isUnresolved()) {
                 troubles.note(member.key(), "the name " + member.host() + " is not known");
