@@ -3,6 +3,7 @@ package io.otedama.job;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
+import io.otedama.internal.ByteArrays;
 import io.otedama.job.OwnerCache.OwnerVariants;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
@@ -56,7 +57,8 @@ public final class Job implements MiningJob {
         this.easiestTarget = MergedCommitment.easiest(merged, networkTarget);
         this.coinbaseValue = b.coinbaseValue;
         this.merkleBranch = List.copyOf(b.merkleBranch);
-        this.flatBranch = flatten(merkleBranch);
+        this.flatBranch =
+                ByteArrays.concat(merkleBranch.stream().map(Hash256::toBytes).toArray(byte[][]::new));
         this.variants = List.copyOf(b.variants);
         this.owners = b.owners;
         this.solutions = Objects.requireNonNull(b.solutions, "solutions");
@@ -69,14 +71,6 @@ public final class Job implements MiningJob {
 
     public static Builder builder() {
         return new Builder();
-    }
-
-    private static byte[] flatten(List<Hash256> branch) {
-        byte[] flat = new byte[branch.size() * Hash256.BYTES];
-        for (int i = 0; i < branch.size(); i++) {
-            branch.get(i).writeTo(flat, i * Hash256.BYTES);
-        }
-        return flat;
     }
 
     @Override

@@ -247,7 +247,7 @@ final class OperatorDecisions {
     private Map<Integer, Long> owedThen(WalletSend send) {
         Map<Integer, Long> owed = new HashMap<>(ledger.payable());
         int newest = sends.newestPaidBlock(send);
-        if (ledger.hasMatureBlockAbove(newest)) {
+        if (ledger.matureBlocks().stream().anyMatch(block -> block.height() > newest)) {
             earnings = earnings == null ? ledger.earnings() : earnings;
             Map<Integer, Long> later = new HashMap<>();
             earnings.stream()

@@ -360,10 +360,6 @@ record PaymentLedger(BooksGate pipeline, Network network, PoolClock clock, long 
         return mature.subList(Math.max(0, mature.size() - MATURE_WATCHED), mature.size());
     }
 
-    boolean hasMatureBlockAbove(int height) {
-        return blocks().anyMatch(block -> block.status() == BlockRecord.Status.MATURE && block.height() > height);
-    }
-
     /** Reads the journal: may take a while. */
     List<Earned> earnings() {
         return journal().earnings(ask(Accounting::lastSequence));

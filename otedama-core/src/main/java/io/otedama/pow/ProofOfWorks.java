@@ -34,7 +34,8 @@ public final class ProofOfWorks {
 
     private final SortedMap<String, ProofOfWork> byName = new TreeMap<>();
 
-    private ProofOfWorks(Iterable<ProofOfWork> offered) {
+    /** The built-in algorithms and those given. */
+    ProofOfWorks(Iterable<ProofOfWork> offered) {
         BUILT_IN.forEach(this::add);
         offered.forEach(this::add);
     }
@@ -56,11 +57,6 @@ public final class ProofOfWorks {
                 throw Providers.broken(KEY, Providers.describe(source) + " does not list its algorithms", e);
             }
         }
-        return of(offered);
-    }
-
-    /** The built-in algorithms and those given. */
-    static ProofOfWorks of(Iterable<ProofOfWork> offered) {
         return new ProofOfWorks(offered);
     }
 

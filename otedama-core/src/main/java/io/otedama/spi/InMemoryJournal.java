@@ -162,8 +162,7 @@ public final class InMemoryJournal implements ShareJournal {
                 throw new JournalException("sequence " + next + " has left memory while it was to be read");
             }
             Chunk found = chunks.getFirst();
-            for (Iterator<Chunk> it = chunks.iterator(); it.hasNext(); ) {
-                Chunk candidate = it.next();
+            for (Chunk candidate : chunks) {
                 if (candidate.first <= next) {
                     found = candidate;
                 }

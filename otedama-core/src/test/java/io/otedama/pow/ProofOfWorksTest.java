@@ -78,10 +78,10 @@ class ProofOfWorksTest {
 
     @Test
     void aClashOfNamesIsAnError() {
-        assertThatThrownBy(() -> ProofOfWorks.of(List.of(new ScryptProofOfWork())))
+        assertThatThrownBy(() -> new ProofOfWorks(List.of(new ScryptProofOfWork())))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("are called 'scrypt'");
-        assertThatThrownBy(() -> ProofOfWorks.of(List.of(new TripledProofOfWork(), new TripledProofOfWork())))
+        assertThatThrownBy(() -> new ProofOfWorks(List.of(new TripledProofOfWork(), new TripledProofOfWork())))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("are called 'tripled'");
     }
@@ -89,7 +89,7 @@ class ProofOfWorksTest {
     @Test
     void aNameThatNobodyCanWriteIsAnError() {
         for (String name : new String[] {"", "Scrypt2", "a b", "x".repeat(33), "-a"}) {
-            assertThatThrownBy(() -> ProofOfWorks.of(List.of(new TripledProofOfWork(name))))
+            assertThatThrownBy(() -> new ProofOfWorks(List.of(new TripledProofOfWork(name))))
                     .isInstanceOf(ConfigurationException.class)
                     .hasMessageContaining("calls itself '" + name + "'");
         }
