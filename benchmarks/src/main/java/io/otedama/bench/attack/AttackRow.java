@@ -1,8 +1,9 @@
 package io.otedama.bench.attack;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static io.otedama.bench.run.BenchResult.round;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.otedama.bench.load.LoadReport;
+import io.otedama.bench.run.BenchResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +84,7 @@ public record AttackRow(
     }
 
     static double mebibytes(long bytes) {
-        return bytes < 0 ? bytes : LoadReport.round(bytes / MIB);
+        return bytes < 0 ? bytes : round(bytes / MIB);
     }
 
     /** Also of an attack that was not made. */
@@ -98,19 +99,19 @@ public record AttackRow(
 
     /** For a report. */
     ObjectNode toJson() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = BenchResult.object();
         json.put("attack", attack).put("description", description).put("verdict", verdict());
         if (outcome != null) {
-            json.put("acceptedPercentOfQuiet", LoadReport.round(100 * outcome.rate()));
-            json.put("p99Ratio", LoadReport.round(outcome.latency()));
+            json.put("acceptedPercentOfQuiet", round(100 * outcome.rate()));
+            json.put("p99Ratio", round(outcome.latency()));
             json.set("quiet", outcome.quiet.toJson());
             json.set("under", outcome.under.toJson());
             json.putPOJO("attackers", outcome.count);
-            json.put("serverCoresQuiet", LoadReport.round(outcome.machine.quietCores));
-            json.put("serverCoresUnder", LoadReport.round(outcome.machine.underCores));
-            json.put("hiccupP99MillisQuiet", LoadReport.round(outcome.machine.quietHiccup));
-            json.put("hiccupP99MillisUnder", LoadReport.round(outcome.machine.underHiccup));
-            json.put("serverCpuMicrosPerMessage", LoadReport.round(outcome.cpuMicrosPerMessage()));
+            json.put("serverCoresQuiet", round(outcome.machine.quietCores));
+            json.put("serverCoresUnder", round(outcome.machine.underCores));
+            json.put("hiccupP99MillisQuiet", round(outcome.machine.quietHiccup));
+            json.put("hiccupP99MillisUnder", round(outcome.machine.underHiccup));
+            json.put("serverCpuMicrosPerMessage", round(outcome.cpuMicrosPerMessage()));
             json.putObject("heap")
                     .put("quietMiB", mebibytes(outcome.heap.quiet))
                     .put("underMiB", mebibytes(outcome.heap.under))

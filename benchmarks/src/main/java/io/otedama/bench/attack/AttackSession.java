@@ -1,5 +1,6 @@
 package io.otedama.bench.attack;
 
+import io.otedama.bench.run.LatencyHistogram;
 import io.otedama.bench.run.Programs;
 import io.otedama.bench.run.ServerProcess;
 import io.otedama.bench.run.Waits;
@@ -11,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.HdrHistogram.Histogram;
 
 /**
  * Tries attacks on one pool, one after the other. Used by one thread.
@@ -108,10 +108,8 @@ public final class AttackSession {
      */
     private static final class Hiccups implements AutoCloseable {
         private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
-        private static final long MAX_NS = TimeUnit.MINUTES.toNanos(2);
-        private static final double NS_PER_MILLI = 1e6;
 
-        private final Histogram lateness = new Histogram(1_000, MAX_NS, 2);
+        private final LatencyHistogram lateness = new LatencyHistogram();
         private final Thread thread = Threads.of("hiccups", this::run);
         private volatile boolean ended;
 
@@ -124,14 +122,14 @@ public final class AttackSession {
             while (!ended) {
                 long due = System.nanoTime() + SLEEP_NS;
                 LockSupport.parkNanos(SLEEP_NS);
-                lateness.recordValue(Math.min(MAX_NS, Math.max(0, System.nanoTime() - due)));
+                lateness.add(System.nanoTime() - due, 1);
             }
         }
 
         /** Ends the watch; returns the p99 in milliseconds. */
         double endAndTell() {
             close();
-            return lateness.getValueAtPercentile(99) / NS_PER_MILLI;
+            return lateness.micros(99) / 1e3;
         }
 
         @Override

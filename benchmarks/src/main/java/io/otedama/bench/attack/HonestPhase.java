@@ -1,9 +1,10 @@
 package io.otedama.bench.attack;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static io.otedama.bench.run.BenchResult.round;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.otedama.bench.load.LoadReport;
 import io.otedama.bench.load.Tally;
+import io.otedama.bench.run.BenchResult;
 
 /**
  * What the honest miners got in one phase. Immutable.
@@ -21,7 +22,7 @@ record HonestPhase(double seconds, Tally tally, Tally all, int unanswered) {
 
     /** From when a share was due to its answer. */
     double p99Millis() {
-        return all.latency.getValueAtPercentile(99) / 1e6;
+        return all.latency.micros(99) / 1e3;
     }
 
     /** Shares without an answer: their connection was ended, or the pool said nothing. */
@@ -41,18 +42,17 @@ record HonestPhase(double seconds, Tally tally, Tally all, int unanswered) {
 
     /** For a report. */
     ObjectNode toJson() {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("seconds", LoadReport.round(seconds))
+        return BenchResult.object()
+                .put("seconds", round(seconds))
                 .put("submitted", tally.submitted)
                 .put("accepted", tally.accepted())
-                .put("acceptedPerSecond", LoadReport.round(acceptedPerSecond()))
+                .put("acceptedPerSecond", round(acceptedPerSecond()))
                 .put("acceptedLate", all.accepted() - tally.accepted())
                 .put("unheard", unheard())
                 .put("unasked", all.unasked)
                 .put("wronglyRejected", all.unexpected)
                 .put("disconnects", all.disconnects)
                 .put("example", all.example)
-                .set("latencyMicros", LoadReport.quantiles(tally.latency));
+                .set("latencyMicros", tally.latency.toJson());
     }
 }

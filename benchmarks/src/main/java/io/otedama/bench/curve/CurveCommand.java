@@ -1,15 +1,16 @@
 package io.otedama.bench.curve;
 
+import static io.otedama.bench.run.BenchResult.round;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.otedama.bench.load.LoadPlan;
-import io.otedama.bench.load.LoadReport;
 import io.otedama.bench.load.LoadRun;
 import io.otedama.bench.load.LoadingCommand;
 import io.otedama.bench.load.Measurement;
 import io.otedama.bench.load.Pace;
 import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.LatencyHistogram;
 import io.otedama.bench.run.ResultFile;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
                 + " of each step as JSON and as a picture.")
 public final class CurveCommand extends LoadingCommand {
     private static final double MIN_SECONDS = 0.1;
-    private static final double NS_PER_MICRO = 1e3;
+
     private static final String HEAD =
             "  step   offered/s  accepted/s     p50 µs     p99 µs   p99.9 µs     max µs  µs/share  server    load";
 
@@ -97,18 +97,17 @@ public final class CurveCommand extends LoadingCommand {
                 .parameter("firstWarmupSeconds", firstWarmup)
                 .parameter("warmupSeconds", warmup)
                 .parameter("seconds", seconds);
-        into.number("connect", LoadReport.crowd(run.connect()));
-        into.number("premineSeconds", LoadReport.round(run.warmUp(Pace.MAX, firstWarmup)));
+        into.number("connect", run.connect().toJson());
+        into.number("premineSeconds", round(run.warmUp(Pace.MAX, firstWarmup)));
         Measurement saturated = run.measure(Pace.MAX, seconds);
         print(output.out(), "max", saturated);
-        into.number("saturation", LoadReport.phase(saturated));
+        into.number("saturation", saturated.toJson());
         run.requireConnections();
         if (saturated.accepted() == 0) {
             throw new IllegalStateException("the server accepted none of " + saturated.submitted() + " shares"
                     + (saturated.tally().example.isEmpty() ? "" : ": " + saturated.tally().example));
         }
-        ArrayNode reports = JsonNodeFactory.instance.arrayNode();
-        into.number("steps", reports); // first, so that a step that fails does not take the others with it
+        ArrayNode reports = into.list("steps");
         for (int percent : percents.percents()) {
             run.drain();
             Pace pace = new Pace(saturated.acceptedPerSecond() * percent / 100);
@@ -117,25 +116,25 @@ public final class CurveCommand extends LoadingCommand {
             print(output.out(), percent + " %", measured);
             reports.addObject()
                     .put("percentOfSaturation", percent)
-                    .put("offeredPerSecond", LoadReport.round(pace.perSecond()))
-                    .setAll(LoadReport.phase(measured));
+                    .put("offeredPerSecond", round(pace.perSecond()))
+                    .setAll(measured.toJson());
             run.requireConnections();
         }
         into.number("unanswered", run.drain());
     }
 
     private static void print(PrintWriter out, String step, Measurement m) {
-        Histogram latency = m.latency();
+        LatencyHistogram latency = m.latency();
         out.printf(
                 Locale.ROOT,
                 "%6s %11s %11.0f %10.1f %10.1f %10.1f %10.1f %9.2f %7.2f %7.2f%n",
                 step,
                 m.pace(),
                 m.acceptedPerSecond(),
-                latency.getValueAtPercentile(50) / NS_PER_MICRO,
-                latency.getValueAtPercentile(99) / NS_PER_MICRO,
-                latency.getValueAtPercentile(99.9) / NS_PER_MICRO,
-                latency.getMaxValue() / NS_PER_MICRO,
+                latency.micros(50),
+                latency.micros(99),
+                latency.micros(99.9),
+                latency.micros(100),
                 m.serverMicrosPerShare(),
                 m.serverCores(),
                 m.generatorCores());

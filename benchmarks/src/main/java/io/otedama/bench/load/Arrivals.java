@@ -1,12 +1,11 @@
 package io.otedama.bench.load;
 
 import io.otedama.bench.miner.Miner;
+import io.otedama.bench.run.LatencyHistogram;
 import io.otedama.bench.run.Waits;
-import org.HdrHistogram.Histogram;
 
 /** Counts the miners of one crowd that have got their first work, and how long each took. Any thread. */
 final class Arrivals {
-    private static final long MAX_NS = 600_000_000_000L;
 
     final long startNs = System.nanoTime();
 
@@ -14,7 +13,7 @@ final class Arrivals {
     volatile String trouble = "";
 
     private final int wanted;
-    private final Histogram latency = new Histogram(1_000, MAX_NS, 3);
+    private final LatencyHistogram latency = new LatencyHistogram();
     private long lastNs;
     private boolean givenUp;
 
@@ -24,7 +23,7 @@ final class Arrivals {
 
     synchronized void add(Miner miner) {
         lastNs = System.nanoTime();
-        latency.recordValue(Math.min(MAX_NS, lastNs - miner.connectNs()));
+        latency.add(lastNs - miner.connectNs(), 1);
     }
 
     /** When one ends that never had work, nobody needs to wait for the others. */
@@ -50,8 +49,10 @@ final class Arrivals {
         }
     }
 
-    /** @param residentBytes that the server has grown by */
+    /** Once all have work.
+     *
+     * @param residentBytes that the server has grown by */
     synchronized LoadRun.Crowd crowd(long residentBytes) {
-        return new LoadRun.Crowd(wanted, (lastNs - startNs) / 1e9, latency.copy(), residentBytes);
+        return new LoadRun.Crowd(wanted, (lastNs - startNs) / 1e9, latency, residentBytes);
     }
 }

@@ -1,6 +1,11 @@
 package io.otedama.bench.load;
 
+import static io.otedama.bench.run.BenchResult.round;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.otedama.bench.run.BenchResult;
 import io.otedama.internal.RecentMap;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,5 +51,17 @@ final class FanoutLog {
     /** So far, by the previous block. */
     Map<String, Wave> waves() {
         return new LinkedHashMap<>(blocks);
+    }
+
+    /** New blocks' jobs, first connection to last. */
+    static ObjectNode toJson(Collection<Wave> waves) {
+        ObjectNode node = BenchResult.object();
+        node.put("blocks", waves.size());
+        long[] sorted = waves.stream().mapToLong(Wave::spreadNs).sorted().toArray();
+        if (sorted.length > 0) {
+            node.put("firstToLastMicrosMedian", round(sorted[sorted.length / 2] / 1e3));
+            node.put("firstToLastMicrosMax", round(sorted[sorted.length - 1] / 1e3));
+        }
+        return node;
     }
 }

@@ -1,8 +1,9 @@
 package io.otedama.bench.load;
 
+import static io.otedama.bench.run.BenchResult.round;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.otedama.bench.run.BenchResult;
@@ -87,18 +88,16 @@ public final class LoadCommand extends LoadingCommand {
         report.parameter("rate", pace.toString())
                 .parameter("warmupSeconds", warmup)
                 .parameter("seconds", seconds);
-        report.number("connect", LoadReport.crowd(run.connect()));
+        report.number("connect", run.connect().toJson());
         double premineSeconds = run.warmUp(pace, warmup);
         if (plan.premine > 0) {
-            report.number("premineSeconds", LoadReport.round(premineSeconds));
+            report.number("premineSeconds", round(premineSeconds));
         }
-        report.number("load", LoadReport.phase(run.measure(pace, seconds)));
+        report.number("load", run.measure(pace, seconds).toJson());
         run.requireConnections();
-        report.number("fanout", LoadReport.fanout(run.fanouts().values()));
+        report.number("fanout", FanoutLog.toJson(run.fanouts().values()));
         if (storm > 0) {
-            ArrayNode storms = JsonNodeFactory.instance.arrayNode();
-            report.number("storms", storms); // first, so that a round that fails does not take the others with it
-            storm(pace, run, storms);
+            storm(pace, run, report.list("storms"));
         }
         report.number("unanswered", run.drain());
     }
@@ -111,8 +110,8 @@ public final class LoadCommand extends LoadingCommand {
             if (metrics != null && before != null) {
                 node.put("poolP99AtMostMillis", ShareTimes.of(metrics).p99MillisSince(before));
             }
-            node.set("newcomers", LoadReport.crowd(one.crowd()));
-            node.set("established", LoadReport.phase(one.established()));
+            node.set("newcomers", one.crowd().toJson());
+            node.set("established", one.established().toJson());
         }
     }
 

@@ -223,7 +223,7 @@ final class LoadLoop implements Miner.Listener {
                 long from = overdue * group / groups;
                 long to = overdue * (group + 1) / groups;
                 double meanDue = nextNs + gapNs * (from + to - 1) / 2;
-                into.neverSent(nowNs - (long) meanDue, to - from);
+                into.latency.add(nowNs - (long) meanDue, to - from);
             }
             nextNs = nowNs;
         }

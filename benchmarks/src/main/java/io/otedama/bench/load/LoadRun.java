@@ -1,11 +1,16 @@
 package io.otedama.bench.load;
 
+import static io.otedama.bench.run.BenchResult.round;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.OperatingSystemMXBean;
 import io.netty.util.concurrent.Future;
 import io.otedama.bench.load.FanoutLog.Wave;
 import io.otedama.bench.miner.Miner;
 import io.otedama.bench.miner.MinerLoops;
 import io.otedama.bench.miner.MinerSettings;
+import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.LatencyHistogram;
 import io.otedama.bench.run.ServerProcess;
 import io.otedama.bench.run.Waits;
 import io.otedama.internal.Threads;
@@ -20,7 +25,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +50,19 @@ public final class LoadRun implements AutoCloseable {
     private volatile Arrivals arrivals = new Arrivals(0);
 
     /** How one crowd of miners came to work. */
-    public record Crowd(int connections, double seconds, Histogram connectLatency, long residentBytes) {}
+    public record Crowd(int connections, double seconds, LatencyHistogram connectLatency, long residentBytes) {
+        public ObjectNode toJson() {
+            ObjectNode node = BenchResult.object();
+            node.put("connections", connections);
+            node.put("untilAllHaveWorkSeconds", round(seconds));
+            node.set("connectToFirstJobMicros", connectLatency.toJson());
+            if (residentBytes != 0) {
+                node.put("serverResidentBytes", residentBytes);
+                node.put("serverResidentBytesPerConnection", residentBytes / Math.max(1, connections));
+            }
+            return node;
+        }
+    }
 
     /**
      * What a storm did.

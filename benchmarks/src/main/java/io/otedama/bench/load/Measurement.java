@@ -1,6 +1,10 @@
 package io.otedama.bench.load;
 
-import org.HdrHistogram.Histogram;
+import static io.otedama.bench.run.BenchResult.round;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.LatencyHistogram;
 
 /**
  * What one phase of a run measured.
@@ -28,7 +32,7 @@ public record Measurement(
     }
 
     /** Nanoseconds from the time that a share was due to its answer; in a saturating phase every share is due when it is sent. */
-    public Histogram latency() {
+    public LatencyHistogram latency() {
         return tally.latency;
     }
 
@@ -45,5 +49,33 @@ public record Measurement(
     /** Processors that the server kept busy; NaN when unknown. */
     public double serverCores() {
         return serverCpuNs < 0 ? Double.NaN : serverCpuNs / 1e9 / seconds;
+    }
+
+    /** For a report: numbers carry their unit at the end of their name. */
+    public ObjectNode toJson() {
+        ObjectNode node = BenchResult.object();
+        node.put("pace", pace.toString());
+        node.put("seconds", round(seconds));
+        node.put("connections", connections);
+        node.put("submitted", submitted());
+        node.put("submitsPerSecond", round(submitted() / seconds));
+        node.put("accepted", accepted());
+        node.put("acceptedPerSecond", round(acceptedPerSecond()));
+        node.set("rejectedByCode", tally.rejectedByCode());
+        node.put("unexpectedVerdicts", tally.unexpected);
+        if (!tally.example.isEmpty()) {
+            node.put("unexpectedExample", tally.example);
+        }
+        node.put("disconnects", tally.disconnects);
+        node.put("lostAnswers", tally.lost);
+        node.set("latencyMicros", tally.latency.toJson());
+        node.set("sentToAnswerMicros", tally.service.toJson());
+        if (serverCpuNs >= 0) {
+            node.put("serverCpuMicrosPerShare", round(serverMicrosPerShare()));
+            node.put("serverCpuSecondsPerMillionShares", round(serverMicrosPerShare()));
+            node.put("serverCores", round(serverCores()));
+        }
+        node.put("generatorCores", round(generatorCores()));
+        return node;
     }
 }

@@ -1,22 +1,21 @@
 package io.otedama.bench.load;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.bench.miner.Miner;
 import io.otedama.bench.miner.ShareKind;
+import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.LatencyHistogram;
 import java.util.stream.LongStream;
-import org.HdrHistogram.Histogram;
 
 /** What one event loop counted during one phase. Used by one thread at a time. */
 public final class Tally {
     /** Error codes from here on are counted as this one. */
     static final int OTHER_CODES = 63;
 
-    private static final long MAX_LATENCY_NS = 120_000_000_000L;
-    private static final int DIGITS = 3;
-
     /** Nanoseconds from the time that a share was due to its answer, or to the end of the phase if it was never sent. */
-    public final Histogram latency = new Histogram(1_000, MAX_LATENCY_NS, DIGITS);
+    public final LatencyHistogram latency = new LatencyHistogram();
 
-    final Histogram service = new Histogram(1_000, MAX_LATENCY_NS, DIGITS);
+    final LatencyHistogram service = new LatencyHistogram();
     final long[] answered = new long[OTHER_CODES + 1];
     /** Submits of every kind. */
     public long submitted;
@@ -46,17 +45,8 @@ public final class Tally {
                     ? submit.kind + " was answered " + (code == 0 ? "yes" : code + " " + message)
                     : example;
         }
-        latency.recordValue(bounded(nowNs - submit.dueNs));
-        service.recordValue(bounded(nowNs - submit.sentNs));
-    }
-
-    /** Shares that were due and had to wait to the end of the phase, with their mean wait. */
-    void neverSent(long waitNs, long shares) {
-        latency.recordValueWithCount(bounded(waitNs), shares);
-    }
-
-    private static long bounded(long ns) {
-        return Math.max(0, Math.min(MAX_LATENCY_NS, ns));
+        latency.add(nowNs - submit.dueNs, 1);
+        service.add(nowNs - submit.sentNs, 1);
     }
 
     /** Adds what another counted. */
@@ -82,5 +72,16 @@ public final class Tally {
     /** Answers of every kind, one for each submit. */
     public long answers() {
         return LongStream.of(answered).sum();
+    }
+
+    ObjectNode rejectedByCode() {
+        ObjectNode node = BenchResult.object();
+        for (int code = 1; code < answered.length; code++) {
+            if (answered[code] > 0) {
+                String name = code == OTHER_CODES ? "other" : Integer.toString(code);
+                node.put(name, answered[code]);
+            }
+        }
+        return node;
     }
 }

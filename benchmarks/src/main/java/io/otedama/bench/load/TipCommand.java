@@ -2,6 +2,7 @@ package io.otedama.bench.load;
 
 import io.otedama.bench.load.FanoutLog.Wave;
 import io.otedama.bench.run.BenchResult;
+import io.otedama.bench.run.LatencyHistogram;
 import io.otedama.bench.run.Waits;
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
@@ -14,9 +15,9 @@ import io.otedama.node.rpc.RpcLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
@@ -39,7 +40,6 @@ public final class TipCommand extends LoadingCommand {
     private static final long LOOK_MILLIS = 100;
 
     private static final Duration WAIT = Duration.ofSeconds(5);
-    private static final long LONGEST_NS = TimeUnit.HOURS.toNanos(1);
 
     @Option(
             names = "--node",
@@ -120,18 +120,14 @@ public final class TipCommand extends LoadingCommand {
             throw new IllegalStateException("no new block came in " + seconds
                     + " s that both the daemon and the server's miners heard of. Does the server use this daemon?");
         }
-        Histogram first = new Histogram(LONGEST_NS, 3);
-        Histogram last = new Histogram(LONGEST_NS, 3);
+        LatencyHistogram first = new LatencyHistogram();
+        LatencyHistogram last = new LatencyHistogram();
         measured.forEach((block, wave) -> {
-            first.recordValue(between(block, wave.firstNs()));
-            last.recordValue(between(block, wave.lastNs()));
+            long namedNs = Objects.requireNonNull(toldNs.get(block)); // a server may hear of it a moment before we do
+            first.add(wave.firstNs() - namedNs, 1);
+            last.add(wave.lastNs() - namedNs, 1);
         });
-        report.number("tipToFirstMinerMicros", LoadReport.quantiles(first));
-        report.number("tipToLastMinerMicros", LoadReport.quantiles(last));
-    }
-
-    /** A server may hear of the block a moment before we do. */
-    private long between(String block, long arrivedNs) {
-        return Math.min(LONGEST_NS, Math.max(0, arrivedNs - toldNs.getOrDefault(block, arrivedNs)));
+        report.number("tipToFirstMinerMicros", first.toJson());
+        report.number("tipToLastMinerMicros", last.toJson());
     }
 }

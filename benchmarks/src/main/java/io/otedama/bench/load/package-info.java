@@ -7,7 +7,7 @@
  *                    one LoadLoop per thread: pace, tallies, histograms
  *                                |
  *                    miner.Miner: finds shares, submits them, tells of each answer
- *   Measurement, FanoutLog, ServerProcess -> LoadReport: a table for people, JSON for comparisons
+ *   Measurement, FanoutLog, ServerProcess -> BenchResult: a table for people, JSON for comparisons
  * </pre>
  */
 @NullMarked

@@ -1,6 +1,7 @@
 package io.otedama.bench.run;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +57,13 @@ public final class BenchResult {
         return this;
     }
 
+    /** A list among the numbers, to be filled: what is in it stays when the run fails later. */
+    public ArrayNode list(String key) {
+        ArrayNode list = JSON.createArrayNode();
+        numbers.put(key, list);
+        return list;
+    }
+
     /** The run has failed; what was measured before stays. */
     public void failed(Throwable why) {
         failure = why.getMessage() == null ? why.toString() : why.getMessage();
@@ -67,7 +76,7 @@ public final class BenchResult {
 
     /** Everything; the date is that of its beginning, in UTC. */
     public ObjectNode toJson() {
-        ObjectNode json = JSON.createObjectNode().put("name", name).put("date", date);
+        ObjectNode json = object().put("name", name).put("date", date);
         URL program = BenchResult.class.getProtectionDomain().getCodeSource().getLocation();
         String commit = commitOf(Path.of(URI.create(program.toString())).resolveSibling(""));
         if (!commit.isEmpty()) {
@@ -77,6 +86,11 @@ public final class BenchResult {
         json.set("parameters", JSON.valueToTree(parameters));
         json.set("numbers", JSON.valueToTree(numbers));
         return failure == null ? json : json.put("failed", failure);
+    }
+
+    /** For numbers that belong together. */
+    public static ObjectNode object() {
+        return JSON.createObjectNode();
     }
 
     /** Of the tree in which this program was built, as git says. Empty where there is no repository, or no git. */
@@ -98,5 +112,10 @@ public final class BenchResult {
         numbers.forEach(
                 (key, value) -> text.append("\n  ").append(key).append(' ').append(value));
         return text.toString();
+    }
+
+    /** Three significant decimals are more than any of these numbers is worth. */
+    public static double round(double value) {
+        return Double.isFinite(value) ? Double.parseDouble(String.format(Locale.ROOT, "%.3f", value)) : -1;
     }
 }
