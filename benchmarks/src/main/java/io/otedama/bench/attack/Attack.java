@@ -7,16 +7,11 @@ import java.util.function.Function;
  *
  * @param name for the command line and the table
  * @param description what is done, in a line
- * @param receiveBufferBytes the kernel's buffer for what comes back; 0: its own choice
+ *
  * @param attacker makes what one connection does; event loop only
  */
-record Attack(
-        String name,
-        String description,
-        Door door,
-        Origin origin,
-        int receiveBufferBytes,
-        Function<AttackWire, Attacker> attacker) {
+record Attack(String name, String description, Door door, Origin origin, Function<AttackWire, Attacker> attacker) {
+
     /** Where an attack connects. */
     enum Door {
         STRATUM,
@@ -37,18 +32,14 @@ record Attack(
 
     /** On miners' port, from addresses of its own. */
     Attack(String name, String description, Function<AttackWire, Attacker> attacker) {
-        this(name, description, Door.STRATUM, Origin.OWN_ADDRESS, 0, attacker);
+        this(name, description, Door.STRATUM, Origin.OWN_ADDRESS, attacker);
     }
 
     Attack from(Origin other) {
-        return new Attack(name, description, door, other, receiveBufferBytes, attacker);
+        return new Attack(name, description, door, other, attacker);
     }
 
     Attack overHttp() {
-        return new Attack(name, description, Door.HTTP, origin, receiveBufferBytes, attacker);
-    }
-
-    Attack withReceiveBuffer(int bytes) {
-        return new Attack(name, description, door, origin, bytes, attacker);
+        return new Attack(name, description, Door.HTTP, origin, attacker);
     }
 }

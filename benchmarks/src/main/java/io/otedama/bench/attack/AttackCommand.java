@@ -215,7 +215,7 @@ public final class AttackCommand implements Callable<Integer> {
                     decimal(2, found.quiet().p99Millis()),
                     decimal(2, found.under().p99Millis()),
                     decimal(1, found.latency()),
-                    decimal(1, found.machine().underHiccup()),
+                    decimal(1, found.under().hiccupMillis()),
                     count.attempts,
                     count.failed + count.refused,
                     count.ended,

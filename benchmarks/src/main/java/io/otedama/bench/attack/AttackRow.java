@@ -33,9 +33,9 @@ public record AttackRow(
      * @param quiet the honest miners just before
      * @param under the honest miners meanwhile
      * @param heap the pool's memory
-     * @param machine what pool and machine were busy with
+     *
      */
-    public record Outcome(HonestPhase quiet, HonestPhase under, AttackCount count, Heap heap, Machine machine) {
+    public record Outcome(HonestPhase quiet, HonestPhase under, AttackCount count, Heap heap) {
         /** Accepted shares per second, of those in quiet time. */
         public double rate() {
             return under.acceptedPerSecond() / quiet.acceptedPerSecond();
@@ -52,7 +52,7 @@ public record AttackRow(
             if (messages < LEAST_MESSAGES) {
                 return Double.NaN;
             }
-            return (machine.underCores() - machine.quietCores()) * under.seconds() * 1e6 / messages;
+            return (under.serverCores() - quiet.serverCores()) * under.seconds() * 1e6 / messages;
         }
 
         /** Whether the pool held. */
@@ -63,12 +63,6 @@ public record AttackRow(
                     && heap.growthBytes() <= MOST_HEAP_GROWTH_BYTES;
         }
     }
-
-    /**
-     * Processors that the pool kept busy, NaN where that is not known: other than times, these hardly depend on what else the
-     * machine does. And how late that lets threads run, in milliseconds, p99.
-     */
-    public record Machine(double quietCores, double underCores, double quietHiccup, double underHiccup) {}
 
     /**
      * Live bytes of the pool's heap; {@code ServerHeap.UNKNOWN} where they are not known.
@@ -107,10 +101,10 @@ public record AttackRow(
             json.set("quiet", outcome.quiet.toJson());
             json.set("under", outcome.under.toJson());
             json.putPOJO("attackers", outcome.count);
-            json.put("serverCoresQuiet", round(outcome.machine.quietCores));
-            json.put("serverCoresUnder", round(outcome.machine.underCores));
-            json.put("hiccupP99MillisQuiet", round(outcome.machine.quietHiccup));
-            json.put("hiccupP99MillisUnder", round(outcome.machine.underHiccup));
+            json.put("serverCoresQuiet", round(outcome.quiet.serverCores()));
+            json.put("serverCoresUnder", round(outcome.under.serverCores()));
+            json.put("hiccupP99MillisQuiet", round(outcome.quiet.hiccupMillis()));
+            json.put("hiccupP99MillisUnder", round(outcome.under.hiccupMillis()));
             json.put("serverCpuMicrosPerMessage", round(outcome.cpuMicrosPerMessage()));
             json.putObject("heap")
                     .put("quietMiB", mebibytes(outcome.heap.quiet))

@@ -40,7 +40,7 @@ final class AttackRun implements AutoCloseable {
     private final Set<SocketAddress> origins = new HashSet<>();
     private final ScheduledFuture<?> turns;
     private int first;
-    private int connections;
+
     private boolean ended;
 
     /**
@@ -102,10 +102,9 @@ final class AttackRun implements AutoCloseable {
     }
 
     private void connect(int seat) {
-        int number = connections++;
+        int number = (int) count.attempts++;
         SocketAddress from = origin(seat, number);
         origins.add(from);
-        count.attempts++;
 
         Bootstrap bootstrap = MinerLoops.dial(loop, channel -> {
                     AttackWire wire = new AttackWire(this, channel, seat, number);
@@ -116,9 +115,7 @@ final class AttackRun implements AutoCloseable {
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_LINGER, 0) // thousands of closed sockets must not linger on this machine
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
-        if (attack.receiveBufferBytes() > 0) {
-            bootstrap.option(ChannelOption.SO_RCVBUF, attack.receiveBufferBytes());
-        }
+
         bootstrap.connect(target, from).addListener(done -> {
             if (!done.isSuccess()) {
                 count.failed += ended ? 0 : 1;

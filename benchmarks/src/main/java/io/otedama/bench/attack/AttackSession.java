@@ -1,15 +1,11 @@
 package io.otedama.bench.attack;
 
-import io.otedama.bench.run.LatencyHistogram;
+import io.otedama.bench.run.Machine;
 import io.otedama.bench.run.Programs;
 import io.otedama.bench.run.ServerProcess;
 import io.otedama.bench.run.Waits;
-import io.otedama.internal.Threads;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,7 +24,7 @@ public final class AttackSession {
     private final HonestPlan honest;
     private final AttackLimits limits;
     private final ServerHeap heap;
-    private final ServerProcess process;
+
     private final double quietSeconds;
 
     private final long seed;
@@ -44,7 +40,7 @@ public final class AttackSession {
         this.honest = honest;
         this.limits = limits;
         this.heap = new ServerHeap(victim.pids());
-        this.process = new ServerProcess(victim.pids());
+
         this.quietSeconds = quietSeconds;
 
         this.seed = seed;
@@ -71,71 +67,19 @@ public final class AttackSession {
         try (HonestMiners miners = new HonestMiners(victim, honest, quietSeconds + attackSeconds)) {
             miners.connect();
             long heapQuiet = heap.liveBytes();
-            Phase quiet = mine(miners, quietSeconds);
+            HonestPhase quiet = miners.mine(quietSeconds);
             try (AttackRun run = new AttackRun(attack, index, victim, limits, seed + index)) {
 
-                Phase under = mine(miners, attackSeconds);
+                HonestPhase under = miners.mine(attackSeconds);
                 long heapUnder = heap.liveBytes();
                 long resident = heap.residentBytes();
                 AttackCount count = run.stop();
                 Waits.millis(REST_MILLIS);
                 afterwards.run();
                 AttackRow.Heap memory = new AttackRow.Heap(heapQuiet, heapUnder, heap.liveBytes(), resident);
-                AttackRow.Machine machine =
-                        new AttackRow.Machine(quiet.cores(), under.cores(), quiet.hiccup(), under.hiccup());
-                AttackRow.Outcome outcome =
-                        new AttackRow.Outcome(quiet.honest(), under.honest(), count, memory, machine);
+                AttackRow.Outcome outcome = new AttackRow.Outcome(quiet, under, count, memory);
                 return new AttackRow(attack.name(), attack.description(), outcome);
             }
-        }
-    }
-
-    /** What was seen while honest miners mined. */
-    private record Phase(HonestPhase honest, double cores, double hiccup) {}
-
-    private Phase mine(HonestMiners miners, double phaseSeconds) {
-        try (Hiccups hiccups = new Hiccups()) {
-            long before = process.cpuNs();
-            HonestPhase honestPhase = miners.mine(phaseSeconds);
-            double cores = process.isKnown() ? (process.cpuNs() - before) / 1e9 / honestPhase.seconds() : Double.NaN;
-            return new Phase(honestPhase, cores, hiccups.endAndTell());
-        }
-    }
-
-    /**
-     * How late this machine lets a thread run that wants to: one that sleeps for a millisecond again and again. What honest miners
-     * wait for beyond that is the pool's doing. Opened and closed by one thread.
-     */
-    private static final class Hiccups implements AutoCloseable {
-        private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
-
-        private final LatencyHistogram lateness = new LatencyHistogram();
-        private final Thread thread = Threads.of("hiccups", this::run);
-        private volatile boolean ended;
-
-        Hiccups() {
-
-            thread.start();
-        }
-
-        private void run() {
-            while (!ended) {
-                long due = System.nanoTime() + SLEEP_NS;
-                LockSupport.parkNanos(SLEEP_NS);
-                lateness.add(System.nanoTime() - due, 1);
-            }
-        }
-
-        /** Ends the watch; returns the p99 in milliseconds. */
-        double endAndTell() {
-            close();
-            return lateness.micros(99) / 1e3;
-        }
-
-        @Override
-        public void close() {
-            ended = true;
-            Threads.awaitEnd(thread);
         }
     }
 
@@ -153,7 +97,7 @@ public final class AttackSession {
         long liveBytes() {
             long sum = 0;
             for (long pid : pids) {
-                long one = pid == ProcessHandle.current().pid() ? ownBytes() : histogramBytes(pid);
+                long one = pid == ProcessHandle.current().pid() ? Machine.liveHeapBytes() : histogramBytes(pid);
                 if (one == UNKNOWN) {
                     return UNKNOWN;
                 }
@@ -167,11 +111,6 @@ public final class AttackSession {
             return pids.isEmpty() || !pids.stream().allMatch(ServerProcess::exists)
                     ? UNKNOWN
                     : new ServerProcess(pids).residentBytes();
-        }
-
-        private static long ownBytes() {
-            System.gc();
-            return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
         }
 
         private static long histogramBytes(long pid) {

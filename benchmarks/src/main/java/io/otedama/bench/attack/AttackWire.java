@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.otedama.bench.miner.Miner;
 import io.otedama.bench.miner.MinerSettings;
 import java.nio.charset.StandardCharsets;
@@ -86,8 +87,9 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
         channel.close();
     }
 
-    /** Reads no more. */
-    void stopReading() {
+    /** Reads nothing, and lets the kernel take only so much of what comes back. Before it connects. */
+    void stopReading(int bufferBytes) {
+        channel.config().setOption(ChannelOption.SO_RCVBUF, bufferBytes);
         channel.config().setAutoRead(false);
     }
 

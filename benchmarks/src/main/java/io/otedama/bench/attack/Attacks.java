@@ -85,8 +85,7 @@ final class Attacks {
                     "duplicate-storm",
                     "a good share of each worker, sent again and again",
                     wire -> flood(wire, ShareKind.DUPLICATE)),
-            new Attack("slow-readers", "workers that ask on and on and never read an answer", Attacks::deaf)
-                    .withReceiveBuffer(SMALL_BUFFER_BYTES),
+            new Attack("slow-readers", "workers that ask on and on and never read an answer", Attacks::deaf),
             new Attack(
                     "garbage-noise",
                     "random Noise keys, garbage behind them or where frames should be",
@@ -190,7 +189,7 @@ final class Attacks {
     }
 
     private static Attacker deaf(AttackWire wire) {
-        wire.stopReading();
+        wire.stopReading(SMALL_BUFFER_BYTES);
         return new Script(wire, SUBSCRIBE + authorize(2, "deaf." + wire.number), 16, 0, i -> QUESTION);
     }
 

@@ -5,11 +5,15 @@ import io.otedama.bench.load.LoadRun;
 import io.otedama.bench.load.Measurement;
 import io.otedama.bench.load.Pace;
 import io.otedama.bench.load.Tally;
+import io.otedama.bench.run.LatencyHistogram;
+import io.otedama.bench.run.ServerProcess;
 import io.otedama.internal.Threads;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Miners that keep to the rules, with V1 and V2, at a fixed rate: each share is due at a moment of its own, whether or not
@@ -20,11 +24,13 @@ final class HonestMiners implements AutoCloseable {
     private record Party(LoadRun run, Pace pace) {}
 
     private final List<Party> parties = new ArrayList<>();
+    private final ServerProcess pool;
 
     /**
      * @param seconds that they will mine: shares are found beforehand
      */
     HonestMiners(Victim victim, HonestPlan plan, double seconds) {
+        pool = new ServerProcess(victim.pids());
         int v2 = victim.sv2() == null ? 0 : plan.v2();
         double perMiner = (double) plan.sharesPerSecond() / (plan.v1() + v2);
         int premine = (int) Math.ceil(perMiner * seconds);
@@ -51,31 +57,68 @@ final class HonestMiners implements AutoCloseable {
 
     /** Mines for so long; returns when the last answer has come, or will not come. */
     HonestPhase mine(double seconds) {
-        List<CompletableFuture<Measurement>> measuring = parties.stream()
-                .map(party -> CompletableFuture.supplyAsync(
-                        () -> party.run().measure(party.pace(), seconds),
-                        task -> Threads.of("honest", task).start()))
-                .toList();
-        Tally tally = new Tally();
-        double longest = 0;
-        for (CompletableFuture<Measurement> one : measuring) {
-            Measurement measured = one.join();
-            tally.add(measured.tally());
-            longest = Math.max(longest, measured.seconds());
+        try (Hiccups hiccups = new Hiccups()) {
+            long cpuBefore = pool.cpuNs();
+            List<CompletableFuture<Measurement>> measuring = parties.stream()
+                    .map(party -> CompletableFuture.supplyAsync(
+                            () -> party.run().measure(party.pace(), seconds),
+                            task -> Threads.of("honest", task).start()))
+                    .toList();
+            Tally tally = new Tally();
+            double longest = 0;
+            for (CompletableFuture<Measurement> one : measuring) {
+                Measurement measured = one.join();
+                tally.add(measured.tally());
+                longest = Math.max(longest, measured.seconds());
+            }
+            Tally all = new Tally();
+            all.add(tally);
+            int unanswered =
+                    parties.stream().mapToInt(party -> party.run().drain(all)).sum();
+            double cores = pool.isKnown() ? (pool.cpuNs() - cpuBefore) / 1e9 / longest : Double.NaN;
+            return new HonestPhase(longest, tally, all, unanswered, cores, hiccups.endAndTell());
         }
-        Tally all = new Tally();
-        all.add(tally);
-        int unanswered = 0;
-        for (Party party : parties) {
-            LoadRun.Rest end = party.run().drainCounted();
-            all.add(end.tally());
-            unanswered += end.unanswered();
-        }
-        return new HonestPhase(longest, tally, all, unanswered);
     }
 
     @Override
     public void close() {
         parties.forEach(party -> party.run().close());
+    }
+
+    /**
+     * How late this machine lets a thread run that wants to: one that sleeps for a millisecond again and again. What honest miners
+     * wait for beyond that is the pool's doing. Opened and closed by one thread.
+     */
+    private static final class Hiccups implements AutoCloseable {
+        private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+        private final LatencyHistogram lateness = new LatencyHistogram();
+        private final Thread thread = Threads.of("hiccups", this::run);
+        private volatile boolean ended;
+
+        Hiccups() {
+
+            thread.start();
+        }
+
+        private void run() {
+            while (!ended) {
+                long due = System.nanoTime() + SLEEP_NS;
+                LockSupport.parkNanos(SLEEP_NS);
+                lateness.add(System.nanoTime() - due, 1);
+            }
+        }
+
+        /** Ends the watch; returns the p99 in milliseconds. */
+        double endAndTell() {
+            close();
+            return lateness.micros(99) / 1e3;
+        }
+
+        @Override
+        public void close() {
+            ended = true;
+            Threads.awaitEnd(thread);
+        }
     }
 }

@@ -13,8 +13,11 @@ import io.otedama.bench.run.BenchResult;
  * @param tally of the phase itself
  * @param all the same, with the time in which its last answers came
  * @param unanswered submits whose answers never came
+ * @param serverCores processors that the pool kept busy, NaN where that is not known: other than times, these hardly depend on what
+ *     else the machine does
+ * @param hiccupMillis how late the machine let threads run, p99
  */
-record HonestPhase(double seconds, Tally tally, Tally all, int unanswered) {
+record HonestPhase(double seconds, Tally tally, Tally all, int unanswered, double serverCores, double hiccupMillis) {
     /** Shares per second that were accepted while the phase lasted. */
     double acceptedPerSecond() {
         return tally.accepted() / seconds;

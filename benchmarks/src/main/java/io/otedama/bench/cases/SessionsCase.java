@@ -93,13 +93,13 @@ public final class SessionsCase extends CaseCommand {
 
     private BenchResult measure(LocalV1FrontEnd frontEnd, LocalMiners miners) throws InterruptedException {
         miners.open(0, 1); // loads the classes
-        long heapBefore = heapAfterCollection();
+        long heapBefore = Machine.liveHeapBytes();
         long residentBefore = Machine.residentBytes();
         long begin = System.nanoTime();
         miners.open(1, sessions);
         double seconds = (System.nanoTime() - begin) / 1e9;
         long residentPeak = Machine.residentBytes();
-        long heap = heapAfterCollection();
+        long heap = Machine.liveHeapBytes();
         printHistogram();
         int opened = Math.max(1, sessions - 1);
         return new BenchResult("sessions")
@@ -118,18 +118,6 @@ public final class SessionsCase extends CaseCommand {
                 .number(
                         "nettyDirectMiB",
                         Math.round(PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory() / MIB));
-    }
-
-    /** What ends elsewhere in the process lets go of its memory little by little: collected until nothing more goes. */
-    private static long heapAfterCollection() {
-        long before;
-        long now = Long.MAX_VALUE;
-        do {
-            before = now;
-            System.gc();
-            now = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-        } while (now < before - before / 1_000);
-        return now;
     }
 
     /** Classes by the memory of their instances, as the JVM counts them. */

@@ -72,14 +72,6 @@ public final class LoadRun implements AutoCloseable {
      */
     public record Storm(Crowd crowd, Measurement established) {}
 
-    /**
-     * The end of a phase, to the last answer.
-     *
-     * @param tally what has been counted since the phase was measured
-     * @param unanswered submits whose answers never came
-     */
-    public record Rest(Tally tally, int unanswered) {}
-
     public LoadRun(LoadPlan plan) {
         this(plan, SourceAddresses.inTurn(plan.sourceAddresses()));
     }
@@ -213,16 +205,16 @@ public final class LoadRun implements AutoCloseable {
 
     /** Stops submitting and waits for the answers; returns how many never came. */
     public int drain() {
-        return drainCounted().unanswered();
+        return drain(new Tally());
     }
 
-    /** As {@link #drain}, and tells what came meanwhile: with the measurement before, every submit is accounted for. */
-    public Rest drainCounted() {
-        Tally since = begin(Pace.NONE);
+    /** As {@link #drain()}, and adds what came meanwhile to a tally: with the measurement before, every submit is accounted for. */
+    public int drain(Tally since) {
+        since.add(begin(Pace.NONE));
         Waits.await(() -> sum(loop -> loop.outstanding) == 0, DRAIN_SECONDS);
         int left = sum(loop -> loop.outstanding);
         since.add(begin(Pace.NONE));
-        return new Rest(since, left);
+        return left;
     }
 
     private Tally begin(Pace pace) {

@@ -1,6 +1,7 @@
 package io.otedama.bench.run;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -56,5 +57,17 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
 
     private static long kibibytes(String text) {
         return Long.parseLong(text.replaceAll("\\D", "")) * KIB;
+    }
+
+    /** Of this process. What ends elsewhere in the process lets go of its memory little by little: collected until nothing more goes. */
+    public static long liveHeapBytes() {
+        long before;
+        long now = Long.MAX_VALUE;
+        do {
+            before = now;
+            System.gc();
+            now = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        } while (now < before - before / 1_000);
+        return now;
     }
 }

@@ -12,23 +12,22 @@ import org.junit.jupiter.api.Test;
 
 class AttackTableTest {
     private static final long MILLI = 1_000_000;
-    private static final AttackRow.Machine MACHINE = new AttackRow.Machine(0, 0, 0, 0);
 
     private static HonestPhase phase(double seconds, int unanswered, long... latenciesNs) {
         Tally tally = new Tally();
         for (long latency : latenciesNs) {
             tally.latency.recordValue(latency);
         }
-        return new HonestPhase(seconds, tally, tally, unanswered);
+        return new HonestPhase(seconds, tally, tally, unanswered, 0, 0);
     }
 
     @Test
     void aPoolThatIsTenTimesAsSlowStillHolds() {
         AttackRow.Heap heap = new AttackRow.Heap(1 << 20, 2 << 20, 1 << 20, 0);
         HonestPhase quiet = phase(1, 0, MILLI);
-        assertThat(new AttackRow.Outcome(quiet, phase(1, 0, 9 * MILLI), new AttackCount(), heap, MACHINE).latency())
+        assertThat(new AttackRow.Outcome(quiet, phase(1, 0, 9 * MILLI), new AttackCount(), heap).latency())
                 .isBetween(8.9, 9.1);
-        assertThat(new AttackRow.Outcome(quiet, phase(1, 1, MILLI), new AttackCount(), heap, MACHINE).isGood())
+        assertThat(new AttackRow.Outcome(quiet, phase(1, 1, MILLI), new AttackCount(), heap).isGood())
                 .as("a share without an answer")
                 .isFalse();
     }
