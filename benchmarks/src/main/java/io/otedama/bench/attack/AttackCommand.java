@@ -118,16 +118,9 @@ public final class AttackCommand implements Callable<Integer> {
         output.require("--seconds", seconds, LEAST_SECONDS, AttackLimits.MAX_SECONDS);
         output.require("--quiet", quiet, LEAST_SECONDS, AttackLimits.MAX_SECONDS);
         output.require("--warmup", warmup, LEAST_SECONDS, MAX_WARMUP_SECONDS);
-        List<Attack> attacks;
-        HonestPlan plan;
-        AttackLimits limits;
-        try {
-            attacks = Attacks.named(only == null ? List.of() : only);
-            plan = new HonestPlan(honest, honestSv2, rate);
-            limits = new AttackLimits(attackers, connects, messages, bytes);
-        } catch (IllegalArgumentException e) {
-            throw output.wrong(e.getMessage());
-        }
+        List<Attack> attacks = output.checked("", () -> Attacks.named(only == null ? List.of() : only));
+        HonestPlan plan = output.checked("", () -> new HonestPlan(honest, honestSv2, rate));
+        AttackLimits limits = output.checked("", () -> new AttackLimits(attackers, connects, messages, bytes));
         OpenFiles.check("--attackers", attackers, output.refusal());
         if (server != null) {
             return attack(attacks, plan, limits, new Victim(server, sv2, http, pids()), null);
@@ -153,13 +146,11 @@ public final class AttackCommand implements Callable<Integer> {
         AttackSession session = new AttackSession(victim, plan, limits, quiet, seed);
         session.warmUp(warmup);
         out.println(AttackTable.HEAD);
-        out.flush();
         List<AttackRow> rows = new ArrayList<>();
         for (Attack attack : attacks) {
             AttackRow row = session.run(attack, seconds, () -> {});
             rows.add(row);
-            out.print(AttackTable.line(row));
-            out.flush();
+            out.println(AttackTable.line(row));
         }
         List<String> troubles = started == null ? List.of() : started.errors();
         boolean dead = started != null && !started.isAlive();
@@ -167,7 +158,6 @@ public final class AttackCommand implements Callable<Integer> {
             out.println("the pool " + (dead ? "has ended; it " : "") + "logged " + troubles.size() + " errors, first: "
                     + troubles.stream().findFirst().orElse("none"));
         }
-        out.flush();
         result.number("attacks", rows.stream().map(AttackRow::toJson).toList());
         result.number("errorsLogged", troubles.size());
         output.write(result);
@@ -202,14 +192,14 @@ public final class AttackCommand implements Callable<Integer> {
         static String line(AttackRow row) {
             AttackRow.Outcome found = row.outcome();
             if (found == null) {
-                return String.format(Locale.ROOT, "%-18s %s%n", row.attack(), "skipped: the pool has no such port");
+                return String.format(Locale.ROOT, "%-18s %s", row.attack(), "skipped: the pool has no such port");
             }
             AttackCount count = found.count();
             String flaws =
                     found.under().isFlawless() ? "" : " (" + found.under().flaws() + ")";
             return String.format(
                     Locale.ROOT,
-                    "%-18s %9s %10s %10s %7s %8s %9s %9s %8s %6s %9s %8s %9s  %s%n",
+                    "%-18s %9s %10s %10s %7s %8s %9s %9s %8s %6s %9s %8s %9s  %s",
                     row.attack(),
                     decimal(1, 100 * found.rate()),
                     decimal(2, found.quiet().p99Millis()),

@@ -13,7 +13,6 @@ import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LatencyHistogram;
 import io.otedama.bench.run.ResultFile;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,11 +61,7 @@ public final class CurveCommand extends LoadingCommand {
     public Integer call() throws IOException {
         JsonNode report = draw == null ? measure() : read(draw);
         if (svg != null) {
-            try {
-                ResultFile.write(svg, CurvePicture.of(Curve.read(report)));
-            } catch (IllegalArgumentException e) {
-                throw output.wrong("--draw: " + e.getMessage());
-            }
+            ResultFile.write(svg, output.checked("--draw: ", () -> CurvePicture.of(Curve.read(report))));
         }
         return 0;
     }
@@ -75,18 +70,13 @@ public final class CurveCommand extends LoadingCommand {
         output.require("--first-warmup", firstWarmup, 0, LoadPlan.MAX_SECONDS);
         output.require("--warmup", warmup, 0, LoadPlan.MAX_SECONDS);
         output.require("--seconds", seconds, MIN_SECONDS, LoadPlan.MAX_SECONDS);
-        CurveSteps parsed;
-        try {
-            parsed = CurveSteps.parse(steps);
-        } catch (IllegalArgumentException e) {
-            throw output.wrong("--steps: " + e.getMessage());
-        }
+        CurveSteps parsed = output.checked("--steps: ", () -> CurveSteps.parse(steps));
         LoadPlan plan = plan(", or --draw FILE");
         if (!plan.mix().isOnlyGood()) {
             throw output.wrong("--mix: a curve is one of accepted shares; leave it away");
         }
         output.out().println(HEAD);
-        output.out().flush();
+
         return load(plan, (run, into) -> measure(run, parsed, into), result -> {})
                 .toJson();
     }
@@ -100,7 +90,7 @@ public final class CurveCommand extends LoadingCommand {
         into.number("connect", run.connect().toJson());
         into.number("premineSeconds", round(run.warmUp(Pace.MAX, firstWarmup)));
         Measurement saturated = run.measure(Pace.MAX, seconds);
-        print(output.out(), "max", saturated);
+        print("max", saturated);
         into.number("saturation", saturated.toJson());
         run.requireConnections();
         if (saturated.accepted() == 0) {
@@ -113,7 +103,7 @@ public final class CurveCommand extends LoadingCommand {
             Pace pace = new Pace(saturated.acceptedPerSecond() * percent / 100);
             run.warmUp(pace, warmup);
             Measurement measured = run.measure(pace, seconds);
-            print(output.out(), percent + " %", measured);
+            print(percent + " %", measured);
             reports.addObject()
                     .put("percentOfSaturation", percent)
                     .put("offeredPerSecond", round(pace.perSecond()))
@@ -123,22 +113,22 @@ public final class CurveCommand extends LoadingCommand {
         into.number("unanswered", run.drain());
     }
 
-    private static void print(PrintWriter out, String step, Measurement m) {
+    private void print(String step, Measurement m) {
         LatencyHistogram latency = m.latency();
-        out.printf(
-                Locale.ROOT,
-                "%6s %11s %11.0f %10.1f %10.1f %10.1f %10.1f %9.2f %7.2f %7.2f%n",
-                step,
-                m.pace(),
-                m.acceptedPerSecond(),
-                latency.micros(50),
-                latency.micros(99),
-                latency.micros(99.9),
-                latency.micros(100),
-                m.serverMicrosPerShare(),
-                m.serverCores(),
-                m.generatorCores());
-        out.flush();
+        output.out()
+                .printf(
+                        Locale.ROOT,
+                        "%6s %11s %11.0f %10.1f %10.1f %10.1f %10.1f %9.2f %7.2f %7.2f%n",
+                        step,
+                        m.pace(),
+                        m.acceptedPerSecond(),
+                        latency.micros(50),
+                        latency.micros(99),
+                        latency.micros(99.9),
+                        latency.micros(100),
+                        m.serverMicrosPerShare(),
+                        m.serverCores(),
+                        m.generatorCores());
     }
 
     private JsonNode read(Path measured) throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,6 @@ public final class ResultOutput {
     public void accept(BenchResult result) throws IOException {
         finish(result);
         out().println(result);
-        out().flush();
         write(result);
     }
 
@@ -71,14 +71,28 @@ public final class ResultOutput {
         return spec().name();
     }
 
-    /** For people. */
+    /** For people. Flushes at the end of each {@code println} and {@code printf}. */
     public PrintWriter out() {
         return spec().commandLine().getOut();
     }
 
     /** To be thrown: the command line is wrong, and nothing has run. */
-    public ParameterException wrong(@Nullable String message) {
-        return new ParameterException(spec().commandLine(), String.valueOf(message));
+    public ParameterException wrong(String message) {
+        return new ParameterException(spec().commandLine(), message);
+    }
+
+    /**
+     * What options come to.
+     *
+     * @param prefix of the message, such as the option's name
+     * @throws ParameterException when the reader finds an argument illegal
+     */
+    public <T> T checked(String prefix, Supplier<T> reader) {
+        try {
+            return reader.get();
+        } catch (IllegalArgumentException e) {
+            throw wrong(prefix + e.getMessage());
+        }
     }
 
     /** Throws {@link #wrong}. */

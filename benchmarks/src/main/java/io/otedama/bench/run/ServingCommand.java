@@ -29,7 +29,7 @@ public abstract class ServingCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(line, e.getMessage(), e);
         }
-        line.getOut().flush();
+
         Thread.currentThread().join();
         return 0;
     }

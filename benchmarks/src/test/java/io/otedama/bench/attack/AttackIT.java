@@ -67,7 +67,7 @@ class AttackIT {
     void printTheTable() {
         pool.close();
         System.out.println(AttackTable.HEAD);
-        rows.forEach(row -> System.out.print(AttackTable.line(row)));
+        rows.forEach(row -> System.out.println(AttackTable.line(row)));
     }
 
     @ParameterizedTest
