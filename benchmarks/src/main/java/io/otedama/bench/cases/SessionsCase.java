@@ -6,12 +6,10 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.local.LocalAddress;
 import io.netty.channel.local.LocalChannel;
 import io.netty.channel.local.LocalIoHandler;
 import io.netty.channel.local.LocalServerChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.bench.load.SourceAddresses;
 import io.otedama.bench.miner.Miner;
 import io.otedama.bench.miner.MinerLoops;
@@ -106,7 +104,7 @@ public final class SessionsCase extends CaseCommand {
                 .parameter("sessions", sessions)
                 .parameter("sharesEach", sharesEach)
                 .parameter("maxHeapMiB", Math.round(Runtime.getRuntime().maxMemory() / MIB))
-                .number("connections", frontEnd.connections())
+                .number("connections", frontEnd.gate.open())
                 .number("openedPerSecond", Math.round(opened / seconds))
                 .number("residentMiB", Math.round(Machine.residentBytes() / MIB))
                 .number("residentBeforeCollectionMiB", Math.round(residentPeak / MIB))
@@ -150,8 +148,7 @@ public final class SessionsCase extends CaseCommand {
         private final int shares;
 
         private final Semaphore places = new Semaphore(AT_ONCE);
-        private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
-                1, new DefaultThreadFactory("local-miners", true), LocalIoHandler.newFactory());
+        private final EventLoopGroup group = MinerLoops.group("local-miners", 1, LocalIoHandler.newFactory());
         private volatile @Nullable String trouble;
 
         /**
@@ -172,7 +169,7 @@ public final class SessionsCase extends CaseCommand {
                         .group(group)
                         .channel(LocalChannel.class)
                         .handler(MinerLoops.initializer(channel -> join(channel, number)))
-                        .connect(pool.address(), new LocalAddress("miner-" + number));
+                        .connect(pool.address, new LocalAddress("miner-" + number));
             }
             take(AT_ONCE);
             places.release(AT_ONCE);
@@ -242,23 +239,12 @@ public final class SessionsCase extends CaseCommand {
         LocalV1FrontEnd(StratumLimits limits, int threads) {
             this.limits = limits;
             this.gate = new ConnectionGate(limits, List.of());
-            this.group = new MultiThreadIoEventLoopGroup(
-                    threads, new DefaultThreadFactory(NAME, true), LocalIoHandler.newFactory());
+            this.group = MinerLoops.group(NAME, threads, LocalIoHandler.newFactory());
         }
 
         @Override
         public String name() {
             return NAME;
-        }
-
-        /** Where clients of the local transport connect to. */
-        LocalAddress address() {
-            return address;
-        }
-
-        /** Connections open now. */
-        int connections() {
-            return gate.open();
         }
 
         @Override

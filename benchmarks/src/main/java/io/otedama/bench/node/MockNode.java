@@ -12,7 +12,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.FixedRecvByteBufAllocator;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -25,8 +24,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.otedama.bench.miner.MinerLoops;
+import io.otedama.internal.NamedThreadFactory;
 import io.otedama.node.regtest.UncheckedChain;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcMethods;
@@ -55,9 +54,8 @@ public final class MockNode implements AutoCloseable {
     private static final int MAX_SUBMISSIONS = 1_024;
     private static final long SUBMISSION_SECONDS = 60;
 
-    private final ExecutorService threads = Executors.newCachedThreadPool(new DefaultThreadFactory("mock-node", true));
-    private final EventLoopGroup serving = new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory("mock-node-serve", true), NioIoHandler.newFactory());
+    private final ExecutorService threads = Executors.newCachedThreadPool(new NamedThreadFactory("mock-node"));
+    private final EventLoopGroup serving = MinerLoops.group("mock-node-serve", 1, NioIoHandler.newFactory());
     private final BlockingQueue<Submission> submissions = new ArrayBlockingQueue<>(MAX_SUBMISSIONS);
     private final UncheckedChain chain;
     private final MockCalls calls;
