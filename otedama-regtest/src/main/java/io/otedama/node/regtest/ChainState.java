@@ -21,11 +21,11 @@ final class ChainState {
     private final PoolClock clock;
     private final int transactionsPerBlock;
     private final long growthNs;
-    private final HashLockRing faucetLocks;
+
     final HashLockRing walletLocks;
-    final CoinSet coins;
+    final CoinSet coins = new CoinSet();
     final Mempool mempool;
-    private final SyntheticTraffic traffic;
+    final SyntheticTraffic traffic;
     final BlockTree tree;
 
     final RegtestWallet wallet;
@@ -43,12 +43,11 @@ final class ChainState {
         this.log = log;
         this.transactionsPerBlock = settings.transactionsPerBlock;
         this.growthNs = settings.transactionInterval.toNanos();
-        boolean segwit = settings.consensus().segwit();
-        this.faucetLocks = new HashLockRing("faucet", settings.seed, segwit);
-        this.walletLocks = new HashLockRing("wallet", settings.seedOfWallet(), segwit);
-        this.coins = new CoinSet(this::ownerOf);
+
+        this.walletLocks = new HashLockRing("wallet", settings.seedOfWallet(), consensus.segwit());
+
         this.mempool = new Mempool(coins, consensus, settings.replacesTransactions);
-        this.traffic = new SyntheticTraffic(settings, faucetLocks, coins, mempool);
+        this.traffic = new SyntheticTraffic(settings, coins, mempool);
 
         this.tree = new BlockTree(new BlockRules(consensus, settings.algorithm().newHasher()), coins);
         this.wallet = new RegtestWallet(this, new WalletLock(settings.walletPassphrase, clock));
@@ -105,13 +104,6 @@ final class ChainState {
         }
     }
 
-    private CoinOwner ownerOf(byte[] script) {
-        if (Scripts.isAnyoneCanSpend(script) || faucetLocks.find(script) != null) {
-            return CoinOwner.FAUCET;
-        }
-        return walletLocks.find(script) != null ? CoinOwner.WALLET : CoinOwner.STRANGER;
-    }
-
     RegtestBlock parse(byte[] rawBlock) {
         return RegtestBlock.parse(rawBlock, consensus.isMerged() ? consensus.mergedVersion() : 0, names);
     }
@@ -154,8 +146,7 @@ final class ChainState {
 
     /** Takes a transaction that somebody sent. */
     void send(RegtestTransaction transaction) throws RejectedException {
-        judge(transaction);
-        mempool.add(transaction, tip());
+        mempool.add(judge(transaction));
         Set<RegtestTransaction> unconfirmed = new LinkedHashSet<>();
         addParents(transaction, unconfirmed);
         unconfirmed.forEach(one -> store(ChainLog.Kind.TRANSACTION, one.sharedBytes()));
@@ -178,11 +169,6 @@ final class ChainState {
         HashLock key = walletLocks.next();
         store(ChainLog.Kind.KEY, new byte[0]);
         return key;
-    }
-
-    /** Adds synthetic transactions now. */
-    int addTransactions(int count) {
-        return traffic.add(count, tip());
     }
 
     /** The next block with the waiting transactions. */

@@ -1,17 +1,16 @@
 package io.otedama.node.regtest;
 
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All unspent outputs of the best chain, and which of them are the faucet's and the wallet's, in the order they came.
+ * All unspent outputs of the best chain, and which of them are of each owner.
  * Every change is written down, so that a block can be taken back. Guarded by the chain's lock.
  */
 final class CoinSet implements CoinView {
@@ -19,24 +18,17 @@ final class CoinSet implements CoinView {
     record Change(OutPoint outPoint, Coin coin, boolean added) {}
 
     private final Map<OutPoint, Coin> coins = new HashMap<>();
-    private final Map<CoinOwner, Map<OutPoint, Coin>> owned = new EnumMap<>(CoinOwner.class);
-    private final Function<byte[], CoinOwner> ownership;
-
-    /**
-     * @param ownership whose coin an output script makes
-     */
-    CoinSet(Function<byte[], CoinOwner> ownership) {
-        this.ownership = ownership;
-    }
+    /** By what tells their output scripts. */
+    private final Map<Predicate<byte[]>, Map<OutPoint, Coin>> owned = new HashMap<>();
 
     @Override
     public @Nullable Coin find(OutPoint outPoint) {
         return coins.get(outPoint);
     }
 
-    /** The coins of one owner, oldest first; a view. */
-    Map<OutPoint, Coin> ownedBy(CoinOwner owner) {
-        return Collections.unmodifiableMap(owned.getOrDefault(owner, Map.of()));
+    /** A view of the coins of one owner, oldest first. To be asked before the owner has any. */
+    Map<OutPoint, Coin> ownedBy(Predicate<byte[]> ownsScript) {
+        return Collections.unmodifiableMap(owned.computeIfAbsent(ownsScript, first -> new LinkedHashMap<>()));
     }
 
     /** Spends the inputs (but a coinbase's) and adds the outputs; writes both to {@code log}. */
@@ -76,10 +68,11 @@ final class CoinSet implements CoinView {
     /** Also out of nothing: so the faucet begins. */
     void put(OutPoint outPoint, Coin coin) {
         coins.put(outPoint, coin);
-        CoinOwner owner = ownership.apply(coin.script());
-        if (owner != CoinOwner.STRANGER) {
-            owned.computeIfAbsent(owner, o -> new LinkedHashMap<>()).put(outPoint, coin);
-        }
+        owned.forEach((owns, its) -> {
+            if (owns.test(coin.script())) {
+                its.put(outPoint, coin);
+            }
+        });
     }
 
     private @Nullable Coin drop(OutPoint outPoint) {

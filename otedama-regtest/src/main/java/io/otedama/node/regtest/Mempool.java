@@ -112,15 +112,10 @@ final class Mempool implements CoinView {
     }
 
     /**
-     * Takes a transaction for the block after {@code tip}.
+     * Judges a transaction for the block after {@code tip}, and changes nothing.
      *
      * @throws RejectedException with Bitcoin Core's word when it is not valid there
      */
-    void add(RegtestTransaction transaction, ChainEntry tip) throws RejectedException {
-        insert(check(transaction, tip));
-    }
-
-    /** Judges as {@link #add} does and changes nothing. */
     MempoolEntry check(RegtestTransaction transaction, ChainEntry tip) throws RejectedException {
         rules.check(transaction);
         invalidIf(transaction.isCoinbase(), "coinbase");
@@ -170,16 +165,17 @@ final class Mempool implements CoinView {
         waiting.forEach(transaction -> addIfValid(transaction, tip));
     }
 
-    /** As {@link #add}, but nothing happens when it is not valid. */
+    /** Nothing happens when it is not valid. */
     void addIfValid(RegtestTransaction transaction, ChainEntry tip) {
         try {
-            add(transaction, tip);
+            add(check(transaction, tip));
         } catch (RejectedException ignored) {
             // mined, or in conflict with what was mined: it no longer waits
         }
     }
 
-    private void insert(MempoolEntry entry) {
+    /** Takes what {@link #check} has just found good. */
+    void add(MempoolEntry entry) {
         RegtestTransaction transaction = entry.transaction();
         for (MempoolEntry rival : rivals(transaction)) {
             entries.remove(rival.transaction().txid());

@@ -127,7 +127,7 @@ public final class RegtestChain implements AutoCloseable {
 
     /** Lets up to {@code count} more synthetic transactions arrive; returns how many did. */
     public int addTransactions(int count) {
-        return locked(s -> s.addTransactions(count));
+        return locked(s -> s.traffic.add(count, s.tip()));
     }
 
     /** Mines a block with the waiting transactions to the chain's own wallet; returns once it is the tip. */

@@ -5,7 +5,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import io.otedama.node.regtest.rpc.RpcError;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +21,11 @@ final class RegtestWallet {
     static final int MAX_REMEMBERED = 10_000;
 
     private final ChainState state;
-    private final Set<OutPoint> locked = new LinkedHashSet<>();
+
+    /** Added to by {@link #lock}. */
+    final Set<OutPoint> locked = new LinkedHashSet<>();
+
+    private final Map<OutPoint, Coin> owned;
     private final Map<Hash256, RegtestTransaction> sent = RecentMap.byAge(MAX_REMEMBERED);
 
     /** Whether its keys may be used. */
@@ -31,6 +34,7 @@ final class RegtestWallet {
     RegtestWallet(ChainState state, WalletLock keys) {
         this.state = state;
         this.keys = keys;
+        this.owned = state.coins.ownedBy(this::owns);
     }
 
     /** A coin of the wallet that is in the best chain. */
@@ -62,7 +66,7 @@ final class RegtestWallet {
     List<Spendable> coins() {
         int next = state.tip().height + 1;
         List<Spendable> coins = new ArrayList<>();
-        state.coins.ownedBy(CoinOwner.WALLET).forEach((outPoint, coin) -> {
+        owned.forEach((outPoint, coin) -> {
             if (state.consensus.isMature(coin, next) && !state.mempool.isSpent(outPoint)) {
                 coins.add(new Spendable(outPoint, coin, next - coin.height()));
             }
@@ -70,15 +74,20 @@ final class RegtestWallet {
         return coins;
     }
 
+    /** What the coinbases are worth that cannot be spent yet. */
+    long immature() {
+        int next = state.tip().height + 1;
+        return owned.values().stream()
+                .filter(coin -> !state.consensus.isMature(coin, next))
+                .mapToLong(Coin::value)
+                .sum();
+    }
+
     /** {@link #coins()} without the locked ones. */
     List<Spendable> unlocked() {
         return coins().stream()
                 .filter(coin -> !locked.contains(coin.outPoint()))
                 .toList();
-    }
-
-    Set<OutPoint> locked() {
-        return Collections.unmodifiableSet(locked);
     }
 
     /**
@@ -89,14 +98,6 @@ final class RegtestWallet {
             throw new RpcError(RpcError.WALLET, "the wallet has locked " + MAX_REMEMBERED + " outputs already");
         }
         locked.add(outPoint);
-    }
-
-    void unlock(OutPoint outPoint) {
-        locked.remove(outPoint);
-    }
-
-    void unlockAll() {
-        locked.clear();
     }
 
     /** Keeps a transaction that was sent, so that it is known even after a reorganisation has dropped it. */

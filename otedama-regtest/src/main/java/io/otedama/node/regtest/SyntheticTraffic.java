@@ -28,38 +28,35 @@ final class SyntheticTraffic {
 
     private final Random random;
     private final HashLockRing locks;
-    private final CoinSet coins;
+    private final Map<OutPoint, Coin> faucet;
     private final Mempool mempool;
     private final int coinsWanted;
     private final Consensus consensus;
 
-    /**
-     * @param locks the faucet's, empty as yet
-     */
-    SyntheticTraffic(RegtestChainBuilder settings, HashLockRing locks, CoinSet coins, Mempool mempool) {
+    SyntheticTraffic(RegtestChainBuilder settings, CoinSet coins, Mempool mempool) {
         int transactionsPerBlock = settings.transactionsPerBlock;
         this.consensus = settings.consensus();
         this.random = new Random(settings.seed);
-        this.locks = locks;
-        this.coins = coins;
+        this.locks = new HashLockRing("faucet", settings.seed, consensus.segwit());
+        this.faucet = coins.ownedBy(this::isOurs);
         this.mempool = mempool;
         while (locks.size() < LOCKS) {
             locks.next();
         }
         this.coinsWanted =
                 transactionsPerBlock == 0 ? 0 : Math.max(MIN_COINS, COINS_PER_TRANSACTION * transactionsPerBlock);
-        mint(coinsWanted);
+        mint(coins, coinsWanted);
     }
 
-    private void mint(int count) {
+    private void mint(CoinSet coins, int count) {
         List<TxOutput> outputs = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             outputs.add(new TxOutput(COIN_VALUE, changeScript()));
         }
-        RegtestTransaction faucet = new RegtestTransaction(2, List.of(), outputs, 0);
+        RegtestTransaction minted = new RegtestTransaction(2, List.of(), outputs, 0);
         for (int i = 0; i < count; i++) {
             coins.put(
-                    new OutPoint(faucet.txid(), i),
+                    new OutPoint(minted.txid(), i),
                     new Coin(COIN_VALUE, outputs.get(i).script(), 0, false));
         }
     }
@@ -72,7 +69,7 @@ final class SyntheticTraffic {
                 return i;
             }
             try {
-                mempool.add(spend(sources), tip);
+                mempool.add(mempool.check(spend(sources), tip));
             } catch (RejectedException e) {
                 throw new IllegalStateException("a synthetic transaction was refused: " + e.reason(), e);
             }
@@ -86,7 +83,7 @@ final class SyntheticTraffic {
         if (random.nextInt(4) == 0) {
             chooseUnconfirmed(chosen);
         }
-        for (Map.Entry<OutPoint, Coin> coin : coins.ownedBy(CoinOwner.FAUCET).entrySet()) {
+        for (Map.Entry<OutPoint, Coin> coin : faucet.entrySet()) {
             if (chosen.size() >= wanted) {
                 break;
             }
@@ -149,7 +146,7 @@ final class SyntheticTraffic {
 
     /** Joining coins makes them fewer, splitting makes them more: their number stays near the one at the start. */
     private boolean hasEnoughCoins() {
-        return coins.ownedBy(CoinOwner.FAUCET).size() >= coinsWanted;
+        return faucet.size() >= coinsWanted;
     }
 
     private boolean isOurs(byte[] script) {

@@ -36,7 +36,7 @@ record WalletCalls(ChainState state) {
         methods.put("lockunspent", this::lockUnspent);
         methods.put(
                 "listlockunspent",
-                a -> state.wallet.locked().stream().map(OutPoint::toJson).toList());
+                a -> state.wallet.locked.stream().map(OutPoint::toJson).toList());
         methods.put("getwalletinfo", a -> describe());
         methods.put("getbalances", a -> balances());
         methods.put("walletpassphrase", a -> {
@@ -187,14 +187,14 @@ record WalletCalls(ChainState state) {
             throw new RpcError(RpcError.BAD_PARAMETER, "Invalid parameter, this wallet keeps no lock over a restart");
         }
         if (unlock && given.isMissingNode()) {
-            state.wallet.unlockAll();
+            state.wallet.locked.clear();
         }
         List<OutPoint> wanted = new ArrayList<>();
         given.forEach(one -> wanted.add(outPoint(one)));
         if (!state.consensus.isOlder()) {
             wanted.forEach(outPoint -> check(outPoint, unlock));
         }
-        wanted.forEach(unlock ? state.wallet::unlock : state.wallet::lock);
+        wanted.forEach(unlock ? state.wallet.locked::remove : state.wallet::lock);
         return true;
     }
 
@@ -209,7 +209,7 @@ record WalletCalls(ChainState state) {
         if (state.mempool.find(outPoint) == null) {
             throw invalid("expected unspent output");
         }
-        boolean isLocked = state.wallet.locked().contains(outPoint);
+        boolean isLocked = state.wallet.locked.contains(outPoint);
         if (unlock != isLocked) {
             throw invalid(unlock ? "expected locked output" : "output already locked");
         }
@@ -241,12 +241,8 @@ record WalletCalls(ChainState state) {
 
     private ObjectNode balances() {
 
-        long immature = 0;
         long waiting = 0;
-        int next = state.tip().height + 1;
-        for (Coin coin : state.coins.ownedBy(CoinOwner.WALLET).values()) {
-            immature += state.consensus.isMature(coin, next) ? 0 : coin.value();
-        }
+
         for (MempoolEntry entry : state.mempool.entries()) {
             for (int i = 0; i < entry.transaction().outputs().size(); i++) {
                 TxOutput output = entry.transaction().outputs().get(i);
@@ -259,7 +255,7 @@ record WalletCalls(ChainState state) {
         out.putObject("mine")
                 .put("trusted", Json.coins(balance(0)))
                 .put("untrusted_pending", Json.coins(waiting))
-                .put("immature", Json.coins(immature));
+                .put("immature", Json.coins(state.wallet.immature()));
         return out;
     }
 }
