@@ -90,7 +90,7 @@ final class AuxBlockCalls {
             throw new RpcError(RpcError.BAD_PARAMETER, "block hash unknown");
         }
         byte[] proof = proof(arguments.text(1, "auxpow"));
-        String fault = chain.locked(s -> s.tree.auxFault(proof, block));
+        String fault = chain.locked(s -> s.tree.rules.fault(proof, block));
         if (!fault.isEmpty()) {
             LOG.info("AuxPoW for {} refused: {}", hash, fault);
             return false;

@@ -2,13 +2,16 @@ package io.otedama.node.regtest;
 
 import static io.otedama.node.regtest.RejectedException.invalidIf;
 
+import io.otedama.chain.Hash256;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,7 +37,14 @@ final class BestChain {
     private final Collection<ChainEntry> all;
     private final TransactionRules rules;
     private final CoinSet coins;
-    final ChainIndex index = new ChainIndex();
+
+    /** Where the transactions of this branch are, and which of them spent an output. */
+    final Map<Hash256, FoundTransaction> transactions = new HashMap<>();
+
+    final Map<OutPoint, FoundTransaction> spenders = new HashMap<>();
+
+    /** Coinbases that were in the best chain. */
+    final Map<Hash256, RegtestTransaction> orphaned = new HashMap<>();
 
     /**
      * @param all every known entry, kept up to date by the owner
@@ -44,7 +54,7 @@ final class BestChain {
         this.rules = rules;
         this.coins = coins;
         append(genesis);
-        index.connected(genesis);
+        index(genesis);
     }
 
     ChainEntry tip() {
@@ -136,7 +146,7 @@ final class BestChain {
             try {
                 next.connected(connect(next.requireBlock(), next.height));
                 active.put(next.height, next);
-                index.connected(next);
+                index(next);
             } catch (RejectedException e) {
                 next.fail(e.reason());
                 return false;
@@ -169,7 +179,29 @@ final class BestChain {
     private void disconnectTip() {
         ChainEntry tip = tip();
         coins.undo(tip.requireUndo());
-        index.disconnected(tip);
+        unindex(tip);
         active.remove(tip.height);
+    }
+
+    private void index(ChainEntry entry) {
+        int index = 0;
+        for (RegtestTransaction transaction : entry.requireBlock().transactions()) {
+            orphaned.remove(transaction.txid());
+            FoundTransaction found = new FoundTransaction(transaction, entry, index++);
+            transactions.put(transaction.txid(), found);
+            if (!transaction.isCoinbase()) {
+                transaction.inputs().forEach(input -> spenders.put(input.previous(), found));
+            }
+        }
+    }
+
+    private void unindex(ChainEntry entry) {
+        for (RegtestTransaction transaction : entry.requireBlock().transactions()) {
+            transactions.remove(transaction.txid());
+            if (transaction.isCoinbase()) {
+                orphaned.put(transaction.txid(), transaction);
+            }
+            transaction.inputs().forEach(input -> spenders.remove(input.previous()));
+        }
     }
 }

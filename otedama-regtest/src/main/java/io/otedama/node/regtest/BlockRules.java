@@ -31,7 +31,7 @@ record BlockRules(Consensus consensus, PowHasher hasher) {
             throw RejectedException.invalid("high-hash");
         }
         if (consensus.isMerged() && header.version() == consensus.mergedVersion()) {
-            invalidIf(!fault(block.proof(), block.hash(), target).isEmpty(), "high-hash"); // whatever is wrong with it
+            invalidIf(!fault(block.proof(), block).isEmpty(), "high-hash"); // whatever is wrong with it
             return;
         }
         byte[] hash = new byte[Hash256.BYTES];
@@ -40,8 +40,9 @@ record BlockRules(Consensus consensus, PowHasher hasher) {
     }
 
     /** Why an AuxPoW does not solve this block; empty when it does. */
-    String fault(byte[] proof, Hash256 block, Target target) {
-        return AuxPowRules.fault(proof, block, consensus.chainId(), target, hasher);
+    String fault(byte[] proof, RegtestBlock block) {
+        return AuxPowRules.fault(
+                proof, block.hash(), consensus.chainId(), block.header().target(), hasher);
     }
 
     /** The header as child of {@code parent}, at {@code nowSeconds}. */

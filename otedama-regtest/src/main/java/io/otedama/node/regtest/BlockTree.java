@@ -32,7 +32,7 @@ final class BlockTree {
     private static final SubmitResult DUPLICATE = new SubmitResult(Outcome.DUPLICATE, "duplicate");
 
     private final Map<Hash256, ChainEntry> entries = new HashMap<>();
-    private final BlockRules rules;
+    final BlockRules rules;
     final BestChain best;
     private long arrivals;
 
@@ -48,11 +48,6 @@ final class BlockTree {
     @Nullable
     ChainEntry find(Hash256 hash) {
         return entries.get(hash);
-    }
-
-    /** Why an AuxPoW does not solve this block; empty when it does. */
-    String auxFault(byte[] proof, RegtestBlock block) {
-        return rules.fault(proof, block.hash(), block.header().target());
     }
 
     /** Judges and keeps a block, and changes the best chain when the block makes another branch the best. */

@@ -1,6 +1,7 @@
 package io.otedama.node.regtest;
 
 import io.otedama.chain.CompactSize;
+import io.otedama.internal.ByteArrays;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -34,14 +35,8 @@ final class ByteReader {
         }
     }
 
-    static byte[] bytes(ByteBuffer in, int length) {
-        byte[] out = new byte[length];
-        in.get(out);
-        return out;
-    }
-
     static byte[] varBytes(ByteBuffer in) {
-        return bytes(in, count(in, 1));
+        return ByteArrays.take(in, count(in, 1));
     }
 
     /** A count, then so many items of at least {@code itemBytes} each. */

@@ -1,10 +1,10 @@
 package io.otedama.node.regtest;
 
 import io.otedama.chain.CompactSize;
-import io.otedama.chain.Hash256;
+import io.otedama.internal.LittleEndian;
 import java.io.ByteArrayOutputStream;
 
-/** Writes Bitcoin's serialisation: little-endian integers, counted byte strings, hashes in internal order. */
+/** Writes Bitcoin's serialisation: little-endian integers, counted byte strings. */
 final class ByteWriter {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
@@ -14,20 +14,18 @@ final class ByteWriter {
     }
 
     ByteWriter writeInt(int value) {
-        return writeLittleEndian(value, Integer.BYTES);
+        LittleEndian.write(out, value, Integer.BYTES);
+        return this;
     }
 
     ByteWriter writeLong(long value) {
-        return writeLittleEndian(value, Long.BYTES);
+        LittleEndian.write(out, value, Long.BYTES);
+        return this;
     }
 
     ByteWriter writeCount(int value) {
         CompactSize.write(out, value);
         return this;
-    }
-
-    ByteWriter writeHash(Hash256 hash) {
-        return writeBytes(hash.toBytes());
     }
 
     ByteWriter writeBytes(byte[] bytes) {
@@ -41,12 +39,5 @@ final class ByteWriter {
 
     byte[] toBytes() {
         return out.toByteArray();
-    }
-
-    private ByteWriter writeLittleEndian(long value, int length) {
-        for (int i = 0; i < length; i++) {
-            out.write((int) (value >>> (8 * i)) & 0xff);
-        }
-        return this;
     }
 }

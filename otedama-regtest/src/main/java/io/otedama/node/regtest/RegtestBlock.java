@@ -3,6 +3,7 @@ package io.otedama.node.regtest;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
+import io.otedama.internal.ByteArrays;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.Sha256dProofOfWork;
@@ -45,9 +46,9 @@ public final class RegtestBlock {
      */
     static RegtestBlock parse(byte[] bytes, int mergedVersion, ProofOfWork names) {
         return ByteReader.whole(bytes, "block", in -> {
-            BlockHeader header = BlockHeader.parse(ByteReader.bytes(in, BlockHeader.BYTES), 0);
+            BlockHeader header = BlockHeader.parse(ByteArrays.take(in, BlockHeader.BYTES), 0);
             boolean proved = mergedVersion != 0 && header.version() == mergedVersion;
-            byte[] proof = ByteReader.bytes(in, proved ? AuxPowRules.length(bytes, BlockHeader.BYTES) : 0);
+            byte[] proof = ByteArrays.take(in, proved ? AuxPowRules.length(bytes, BlockHeader.BYTES) : 0);
             List<RegtestTransaction> transactions =
                     ByteReader.list(in, MIN_TRANSACTION_BYTES, next -> RegtestTransaction.read(next, true));
             return new RegtestBlock(header, names.hash(bytes), proof, transactions);

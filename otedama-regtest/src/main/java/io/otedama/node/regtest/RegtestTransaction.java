@@ -2,6 +2,7 @@ package io.otedama.node.regtest;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
+import io.otedama.internal.ByteArrays;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,7 @@ public final class RegtestTransaction {
     }
 
     private static TxInput readInput(ByteBuffer in) {
-        OutPoint previous = new OutPoint(Hash256.ofInternal(ByteReader.bytes(in, Hash256.BYTES)), in.getInt());
+        OutPoint previous = new OutPoint(Hash256.ofInternal(ByteArrays.take(in, Hash256.BYTES)), in.getInt());
         return new TxInput(previous, ByteReader.varBytes(in), in.getInt(), List.of());
     }
 
@@ -87,7 +88,8 @@ public final class RegtestTransaction {
         }
         out.writeCount(inputs.size());
         for (TxInput input : inputs) {
-            out.writeHash(input.previous().txid()).writeInt(input.previous().index());
+            out.writeBytes(input.previous().txid().toBytes())
+                    .writeInt(input.previous().index());
             out.writeVarBytes(input.script()).writeInt(input.sequence());
         }
         out.writeCount(outputs.size());

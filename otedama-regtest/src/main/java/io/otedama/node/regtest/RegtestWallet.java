@@ -112,14 +112,14 @@ final class RegtestWallet {
     /** A transaction in the best chain, waiting, or sent by us, or a coinbase that was orphaned; null when there is none. */
     @Nullable
     FoundTransaction find(Hash256 txid) {
-        FoundTransaction mined = state.best().index.find(txid);
+        FoundTransaction mined = state.best().transactions.get(txid);
         if (mined != null) {
             return mined;
         }
         MempoolEntry waiting = state.mempool.find(txid);
         RegtestTransaction transaction = waiting == null ? sent.get(txid) : waiting.transaction();
         if (transaction == null) {
-            transaction = state.best().index.findOrphaned(txid);
+            transaction = state.best().orphaned.get(txid);
         }
         return transaction == null ? null : new FoundTransaction(transaction, null, 0);
     }
@@ -128,7 +128,7 @@ final class RegtestWallet {
     List<FoundTransaction> conflictsOf(RegtestTransaction transaction) {
         Map<Hash256, FoundTransaction> conflicts = new LinkedHashMap<>();
         for (TxInput input : transaction.inputs()) {
-            FoundTransaction mined = state.best().index.spenderOf(input.previous());
+            FoundTransaction mined = state.best().spenders.get(input.previous());
             if (mined != null) {
                 conflicts.putIfAbsent(mined.transaction().txid(), mined);
             }

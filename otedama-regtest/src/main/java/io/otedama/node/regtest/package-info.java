@@ -11,7 +11,7 @@
  *   ChainState                   everything below is guarded by that lock
  *        |-- BlockTree           known headers; judges a block in Bitcoin Core's order
  *        |     |-- BlockRules, TransactionRules, WitnessCommitment
- *        |     `-- BestChain     most work wins; reorganises; ChainIndex: where each transaction is
+ *        |     `-- BestChain     most work wins; reorganises; knows where each transaction is
  *        |           `-- CoinSet (unspent outputs, undo)
  *        |-- Mempool             waiting transactions, parents first
  *        |     `-- SyntheticTraffic   makes them, from a seed
