@@ -1,9 +1,9 @@
 package io.otedama.bench.attack;
 
-import io.otedama.bench.load.OpenFiles;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ExamplePool;
 import io.otedama.bench.run.LoopbackAddress;
+import io.otedama.bench.run.Machine;
 import io.otedama.bench.run.PoolProcess;
 import io.otedama.bench.run.ResultOutput;
 import io.otedama.bench.run.ServerProcess;
@@ -121,7 +121,7 @@ public final class AttackCommand implements Callable<Integer> {
         List<Attack> attacks = output.checked("", () -> Attacks.named(only == null ? List.of() : only));
         HonestPlan plan = output.checked("", () -> new HonestPlan(honest, honestSv2, rate));
         AttackLimits limits = output.checked("", () -> new AttackLimits(attackers, connects, messages, bytes));
-        OpenFiles.check("--attackers", attackers, output.refusal());
+        Machine.checkOpenFiles("--attackers", attackers, output.refusal());
         if (server != null) {
             return attack(attacks, plan, limits, new Victim(server, sv2, http, pids()), null);
         }

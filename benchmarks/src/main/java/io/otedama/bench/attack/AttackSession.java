@@ -115,8 +115,7 @@ public final class AttackSession {
 
         private static long histogramBytes(long pid) {
             try {
-                return totalBytes(
-                        Programs.output(List.of(Programs.ofJdk("jcmd"), Long.toString(pid), "GC.class_histogram")));
+                return totalBytes(Programs.classHistogram(pid));
             } catch (IOException e) {
                 return UNKNOWN; // no Java process, or a runtime without the JDK's tools
             }

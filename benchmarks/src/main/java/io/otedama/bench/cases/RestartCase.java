@@ -1,8 +1,8 @@
 package io.otedama.bench.cases;
 
-import io.otedama.bench.load.OpenFiles;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.ExamplePool;
+import io.otedama.bench.run.Machine;
 import io.otedama.bench.run.Programs;
 import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.storage.journal.Durability;
@@ -63,7 +63,7 @@ public final class RestartCase extends CaseCommand {
         if (shares + miners == 0) {
             throw output.wrong("--shares: 0 without --miners leaves nothing to measure");
         }
-        OpenFiles.check("--miners", miners, output.refusal());
+        Machine.checkOpenFiles("--miners", miners, output.refusal());
         Path jar = miners > 0 ? pool.require(output) : null;
         BenchResult result = new BenchResult("restart")
                 .parameter("shares", shares)

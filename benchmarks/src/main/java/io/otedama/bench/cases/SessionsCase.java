@@ -17,6 +17,7 @@ import io.otedama.bench.miner.ShareKind;
 import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.Machine;
+import io.otedama.bench.run.Programs;
 import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.chain.Network;
 import io.otedama.security.AddressVerdict;
@@ -29,8 +30,6 @@ import io.otedama.stratum.transport.ConnectionGate;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v1.V1Service;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +37,7 @@ import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.management.ObjectName;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -89,7 +88,7 @@ public final class SessionsCase extends CaseCommand {
         }
     }
 
-    private BenchResult measure(LocalV1FrontEnd frontEnd, LocalMiners miners) throws InterruptedException {
+    private BenchResult measure(LocalV1FrontEnd frontEnd, LocalMiners miners) throws IOException, InterruptedException {
         miners.open(0, 1); // loads the classes
         long heapBefore = Machine.liveHeapBytes();
         long residentBefore = Machine.residentBytes();
@@ -98,7 +97,13 @@ public final class SessionsCase extends CaseCommand {
         double seconds = (System.nanoTime() - begin) / 1e9;
         long residentPeak = Machine.residentBytes();
         long heap = Machine.liveHeapBytes();
-        printHistogram();
+        if (histogramLines != 0) {
+            Stream<String> lines = Programs.classHistogram(
+                            ProcessHandle.current().pid())
+                    .lines()
+                    .skip(1); // the number of the process
+            lines.limit(histogramLines + 2L).forEach(output.out()::println);
+        }
         int opened = Math.max(1, sessions - 1);
         return new BenchResult("sessions")
                 .parameter("sessions", sessions)
@@ -116,25 +121,6 @@ public final class SessionsCase extends CaseCommand {
                 .number(
                         "nettyDirectMiB",
                         Math.round(PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory() / MIB));
-    }
-
-    /** Classes by the memory of their instances, as the JVM counts them. */
-    private void printHistogram() {
-        if (histogramLines == 0) {
-            return;
-        }
-        try {
-            Object text = ManagementFactory.getPlatformMBeanServer()
-                    .invoke(
-                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                            "gcClassHistogram",
-                            new Object[] {new String[0]},
-                            new String[] {String[].class.getName()});
-            PrintWriter out = output.out();
-            String.valueOf(text).lines().limit(histogramLines + 2L).forEach(out::println);
-        } catch (javax.management.JMException e) {
-            throw new IllegalStateException("this JVM makes no class histogram", e);
-        }
     }
 
     /** Machines in this process that mine at a {@link LocalV1FrontEnd}, which ends their connections and is closed before them. For one thread. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LoopbackAddress;
+import io.otedama.bench.run.Machine;
 import io.otedama.internal.Columns;
 import java.io.IOException;
 import java.io.InputStream;
@@ -129,7 +130,7 @@ public final class LoadCommand extends LoadingCommand {
             throw output.wrong((metrics == null ? "--storm-rounds" : "--metrics") + " is of no use without --storm");
         }
         LoadPlan plan = plan("");
-        OpenFiles.check("--storm", plan.connections + storm, output.refusal());
+        Machine.checkOpenFiles("--storm", plan.connections + storm, output.refusal());
         return plan;
     }
 

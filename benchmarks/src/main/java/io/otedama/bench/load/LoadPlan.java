@@ -3,6 +3,7 @@ package io.otedama.bench.load;
 import io.otedama.bench.miner.MinerSettings;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.LoopbackAddress;
+import io.otedama.bench.run.Machine;
 import io.otedama.bench.run.ResultOutput;
 import io.otedama.bench.run.ServerProcess;
 import io.otedama.chain.Difficulty;
@@ -169,7 +170,7 @@ public final class LoadPlan {
         ResultOutput.checkRange("--threads", threads, 1, 64, wrong::add);
         ResultOutput.checkRange("--slow-readers", slowReaders, 0, Math.max(0, connections - 1), wrong::add);
         ResultOutput.checkRange("--connect-seconds", connectSeconds, 1, MAX_SECONDS, wrong::add);
-        OpenFiles.check("--connections", connections, wrong::add);
+        Machine.checkOpenFiles("--connections", connections, wrong::add);
         pids().forEach(pid -> ServerProcess.check(pid, wrong::add));
         if (!roll.equals("extranonce2") && !roll.equals("nonce")) {
             wrong.add("--roll: '" + roll + "' is neither extranonce2 nor nonce");

@@ -1,9 +1,11 @@
 package io.otedama.bench.run;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
  */
 public record Machine(int cores, String cpuModel, long memoryBytes, String os, String jdk) {
     private static final long KIB = 1024;
+
+    /** That a process has open besides its connections. */
+    private static final int OTHER_FILES = 200;
 
     /** The one this process runs on. */
     public static Machine ofThisProcess() {
@@ -69,5 +74,21 @@ public record Machine(int cores, String cpuModel, long memoryBytes, String os, S
             now = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
         } while (now < before - before / 1_000);
         return now;
+    }
+
+    /**
+     * Whether so many connections fit into the system's limit of open files.
+     *
+     * @param option that asked for them
+     * @param wrong hears when they do not
+     */
+    public static void checkOpenFiles(String option, int connections, Consumer<String> wrong) {
+        long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                ? system.getMaxFileDescriptorCount()
+                : Long.MAX_VALUE;
+        if (connections > limit - OTHER_FILES) {
+            wrong.accept(option + ": " + connections + " connections do not fit into the limit of " + limit
+                    + " open files (ulimit -n); use several processes");
+        }
     }
 }
