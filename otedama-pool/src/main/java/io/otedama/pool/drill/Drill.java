@@ -5,14 +5,11 @@ import io.otedama.error.PoolException;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.demo.DemoWaiting;
-import io.otedama.pool.drill.DrillPool.Finder;
 import io.otedama.pool.drill.DrillPool.Leader;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,13 +31,9 @@ final class Drill implements AutoCloseable {
     private final Random random;
     private final CommandOutput output;
     private final StopSignal stop;
-    private final Set<Hash256> acknowledged = new HashSet<>();
+
+    /** By shift, also those that have ended. */
     private final List<LeaderMiner> miners = new ArrayList<>();
-
-    /** By hash: who has sent a block, which the chain may not have taken. */
-    private final Map<Hash256, Finder> finders = new HashMap<>();
-
-    private int shifts;
 
     Drill(DrillPool pool, Random random, CommandOutput output, StopSignal stop) {
         this.pool = pool;
@@ -70,10 +63,10 @@ final class Drill implements AutoCloseable {
         if (!findBlock() || !prepare(fault)) {
             return null;
         }
-        end(miners.size() - 1);
+        miners.subList(0, miners.size() - 1).forEach(LeaderMiner::close);
         pool.mature();
         DemoWaiting.await(Duration.ofMillis(random.nextInt(MOST_DELAY_MS)), stop::isRequested);
-        Leader struck = newest().leader();
+        Leader struck = newest().leader;
         if (!struck.equals(pool.leader())) {
             return round(fault); // it has lost the others by itself
         }
@@ -86,7 +79,7 @@ final class Drill implements AutoCloseable {
             return null;
         }
         long accepted = System.nanoTime();
-        Leader next = newest().leader();
+        Leader next = newest().leader;
         pool.mend(fault, struck.member(), next);
         return new Round(
                 fault, struck.member(), next.member(), millis(next.electedNs() - start), millis(accepted - start));
@@ -94,10 +87,10 @@ final class Drill implements AutoCloseable {
 
     /** So that each round has something to add up. False when somebody asked to stop. */
     private boolean findBlock() {
-        int shift = newest().shift();
-        CompletableFuture<Hash256> block = newest().miner().findBlock(pool::tip, () -> {});
+        int shift = newest().shift;
+        CompletableFuture<Hash256> block = newest().miner.findBlock(pool::tip, () -> {});
         return await(
-                "a block is found", () -> (block.isDone() && pool.hasSeen(block.join())) || newest().shift() != shift);
+                "a block is found", () -> (block.isDone() && pool.hasSeen(block.join())) || newest().shift != shift);
     }
 
     /** What a fault needs before the leader is struck. False when somebody asked to stop. */
@@ -108,17 +101,17 @@ final class Drill implements AutoCloseable {
         if (fault != Fault.RESTORE) {
             return true;
         }
-        OlderCopy copy = pool.copyFollower(newest().leader(), random);
+        OlderCopy copy = pool.copyFollower(newest().leader, random);
         if (!await("the leader has dropped what an older copy lacks", () -> pool.hasLeftBehind(copy))) {
             return false;
         }
-        pool.restore(copy, newest().leader());
+        pool.restore(copy, newest().leader);
         return await("the restored member has caught up", pool::isWhole);
     }
 
     /** Cuts the leader off in the moment in which it gets a block. False when it has ended before the chain had that. */
     private boolean findLastBlock(Leader struck) {
-        CompletableFuture<Hash256> block = newest().miner().findBlock(pool::tip, () -> pool.cut(struck.member(), true));
+        CompletableFuture<Hash256> block = newest().miner.findBlock(pool::tip, () -> pool.cut(struck.member(), true));
         BooleanSupplier isFound = () -> block.isDone() && pool.hasClaimed(struck.member(), block.join());
         boolean goesOn =
                 await("the leader has sent its block", () -> isFound.getAsBoolean() || !struck.equals(pool.leader()));
@@ -138,12 +131,12 @@ final class Drill implements AutoCloseable {
     }
 
     private boolean hasMined() {
-        return !miners.isEmpty() && newest().acknowledged().size() >= SHARES;
+        return !miners.isEmpty() && newest().miner.acknowledged().size() >= SHARES;
     }
 
     private boolean hasNext(long sinceNs) {
-        return newest().leader().electedNs() - sinceNs > 0
-                && !newest().acknowledged().isEmpty();
+        return newest().leader.electedNs() - sinceNs > 0
+                && !newest().miner.acknowledged().isEmpty();
     }
 
     /**
@@ -160,8 +153,8 @@ final class Drill implements AutoCloseable {
             }
             pool.startEnded();
             Leader now = pool.leader();
-            if (now != null && (miners.isEmpty() || !newest().leader().equals(now))) {
-                miners.add(new LeaderMiner(now, shifts++));
+            if (now != null && (miners.isEmpty() || !newest().leader.equals(now))) {
+                miners.add(new LeaderMiner(now, miners.size()));
             }
             return condition.getAsBoolean();
         });
@@ -176,38 +169,28 @@ final class Drill implements AutoCloseable {
         boolean isWhole = await("all members are there", pool::isWhole);
         close();
         if (isWhole) {
-            DemoWaiting.await(PATIENCE, () -> stop.isRequested() || pool.isSettled(finders));
+            DemoWaiting.await(PATIENCE, () -> stop.isRequested() || pool.isSettled(miners));
         }
         boolean isOver = isWhole && !stop.isRequested();
-        return new Outcome(pool.losses(acknowledged, isOver), isOver ? pool.money(finders) : MoneyAudit.NONE);
+        Set<Hash256> acknowledged = new HashSet<>();
+        miners.forEach(one -> acknowledged.addAll(one.miner.acknowledged()));
+        return new Outcome(
+                acknowledged.size(), pool.losses(acknowledged, isOver), isOver ? pool.money(miners) : MoneyAudit.NONE);
     }
 
-    /** What a drill has found. */
-    record Outcome(Losses losses, MoneyAudit money) {
+    /**
+     * What a drill has found.
+     *
+     * @param accepted shares that some leader has accepted
+     */
+    record Outcome(int accepted, Losses losses, MoneyAudit money) {
         boolean isClean() {
             return losses.isNothing() && money.differences().isEmpty();
         }
     }
 
-    /** Shares that some leader has accepted. */
-    int accepted() {
-        return acknowledged.size();
-    }
-
     @Override
     public void close() {
-        end(miners.size());
-    }
-
-    /** The first miners, but not what they have got. */
-    private void end(int count) {
-        List<LeaderMiner> ending = miners.subList(0, count);
-        for (LeaderMiner miner : ending) {
-            miner.close();
-            acknowledged.addAll(miner.acknowledged());
-            Finder finder = new Finder(miner.shift(), miner.leader().member());
-            miner.miner().blocks().forEach(block -> finders.put(block, finder));
-        }
-        ending.clear();
+        miners.forEach(LeaderMiner::close);
     }
 }

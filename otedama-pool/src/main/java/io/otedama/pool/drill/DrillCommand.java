@@ -1,11 +1,11 @@
 package io.otedama.pool.drill;
 
+import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.Directories;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.Json;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.TextTable;
-import io.otedama.pool.input.Problems;
 import io.otedama.pool.replica.ReplicaEngine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,14 +68,14 @@ public final class DrillCommand extends PoolCommand {
 
     @Override
     public Integer call() throws IOException {
-        Problems problems = new Problems(key -> "--" + key);
-        if (rounds < 1 || rounds > MAX_ROUNDS) {
-            problems.add("rounds", "is " + rounds, "Use 1 to " + MAX_ROUNDS);
-        }
-        if (faults.isEmpty()) {
-            problems.add("faults", "names none", "Use kill, pause, cut, restore, settings or block, or leave it out");
-        }
-        problems.throwIfAny();
+        new ConfigChecks("--")
+                .range("rounds", rounds, 1, MAX_ROUNDS)
+                .require(
+                        !faults.isEmpty(),
+                        "faults",
+                        "names none",
+                        "Use kill, pause, cut, restore, settings or block, or leave it out")
+                .throwIfAny();
         ReplicaEngine.require();
         long number = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
         output().note("seed " + number);
@@ -85,7 +85,7 @@ public final class DrillCommand extends PoolCommand {
                 Drill drill = new Drill(pool, new Random(number), output(), stop())) {
             List<Round> done = drill.rounds(rounds, List.copyOf(new TreeSet<>(faults)));
             Drill.Outcome outcome = drill.settle();
-            report(done, drill.accepted(), outcome.losses(), outcome.money());
+            report(done, outcome.accepted(), outcome.losses(), outcome.money());
             isClean = outcome.isClean();
         } finally {
             if (isClean) {

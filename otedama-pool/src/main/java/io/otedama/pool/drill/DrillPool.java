@@ -80,9 +80,6 @@ final class DrillPool implements AutoCloseable {
      */
     record Leader(String member, int port, long electedNs) {}
 
-    /** Who has sent a block, to which member. */
-    record Finder(int shift, String member) {}
-
     /**
      * @param home empty directory
      * @param faults that are to come
@@ -249,7 +246,7 @@ final class DrillPool implements AutoCloseable {
     }
 
     /** Whether every block is booked and everything is paid, and all members know it. Asked again, the chain has gone on. */
-    boolean isSettled(Map<Hash256, Finder> finders) {
+    boolean isSettled(List<LeaderMiner> finders) {
         Leader now = leader;
         if (now == null) {
             return false;
@@ -273,23 +270,25 @@ final class DrillPool implements AutoCloseable {
         return members.keySet().stream().map(this::lastRecord).distinct().count() == 1;
     }
 
-    /** Those that the chain has kept. */
-    private List<PlainSum.Block> found(Map<Hash256, Finder> finders) {
+    /** Those of their blocks that the chain has kept. */
+    private List<PlainSum.Block> found(List<LeaderMiner> finders) {
         List<PlainSum.Block> found = new ArrayList<>();
-        finders.forEach((hash, finder) -> chain.block(hash)
-                .filter(block -> chain.confirmations(hash) > 0)
-                .ifPresent(block -> found.add(new PlainSum.Block(
-                        hash,
-                        finder.shift,
-                        LeaderMiner.accountOf(finder.shift),
-                        block.coinbase().outputValue(),
-                        Work.of(Target.ofCompact(BITS)).lo(),
-                        fee(List.copyOf(members.keySet()).indexOf(finder.member))))));
+        long work = Work.of(Target.ofCompact(BITS)).lo();
+        for (LeaderMiner finder : finders) {
+            int fee = fee(List.copyOf(members.keySet()).indexOf(finder.leader.member));
+            for (Hash256 hash : finder.miner.blocks()) {
+                if (chain.confirmations(hash) > 0) {
+                    long value = chain.block(hash).orElseThrow().coinbase().outputValue();
+                    found.add(new PlainSum.Block(
+                            hash, finder.shift, LeaderMiner.accountOf(finder.shift), value, work, fee));
+                }
+            }
+        }
         return found;
     }
 
     /** Once all is settled. */
-    MoneyAudit money(Map<Hash256, Finder> finders) {
+    MoneyAudit money(List<LeaderMiner> finders) {
         try (JournalReader journal = journal(newest())) {
             return MoneyAudit.of(journal, chain, found(finders));
         }

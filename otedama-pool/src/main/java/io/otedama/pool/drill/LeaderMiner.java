@@ -1,12 +1,10 @@
 package io.otedama.pool.drill;
 
-import io.otedama.chain.Hash256;
 import io.otedama.internal.Threads;
 import io.otedama.pool.demo.DemoChain;
 import io.otedama.pool.drill.DrillPool.Leader;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Mines at one leader, on a thread of its own, until it is closed. Each has a shift, and the next one mines for another account. */
@@ -18,9 +16,9 @@ final class LeaderMiner implements AutoCloseable {
     /** Hundred shares a second leave the processor to the members. */
     private static final Duration REST = Duration.ofMillis(10);
 
-    private final Leader leader;
-    private final int shift;
-    private final AckMiner miner = new AckMiner(REST);
+    final Leader leader;
+    final int shift;
+    final AckMiner miner = new AckMiner(REST);
     private final Thread thread = Threads.of("otedama-drill-miner", this::mine);
     private volatile boolean ends;
 
@@ -46,23 +44,6 @@ final class LeaderMiner implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    Leader leader() {
-        return leader;
-    }
-
-    int shift() {
-        return shift;
-    }
-
-    AckMiner miner() {
-        return miner;
-    }
-
-    /** Headers of the shares that it has accepted. */
-    Set<Hash256> acknowledged() {
-        return miner.acknowledged();
     }
 
     @Override
