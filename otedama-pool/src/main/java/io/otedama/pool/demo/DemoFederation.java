@@ -3,7 +3,6 @@ package io.otedama.pool.demo;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.Directories;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.LiveLine;
@@ -12,9 +11,6 @@ import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.TextTable;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.spi.BlockRecord;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,19 +51,8 @@ final class DemoFederation extends DemoRun {
     /** Returns the exit code. */
     int run() {
         PoolLogName.begin();
-        if (settings.pool().data() != null) {
-            return run(settings.pool().data());
-        }
-        try {
-            Path keys = Files.createTempDirectory("otedama-demo");
-            try {
-                return run(keys);
-            } finally {
-                Directories.delete(keys);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("the system's temporary directory cannot be used", e);
-        }
+        Path data = settings.pool().data();
+        return data == null ? inTemporaryDirectory(this::run) : run(data);
     }
 
     private int run(Path home) {
@@ -110,8 +95,7 @@ final class DemoFederation extends DemoRun {
         while (!end.isDone() && !Thread.currentThread().isInterrupted() && !(isLongEnough(first) && isSettled())) {
             pace.look(pools.get(0).chain().height());
             live.show(pools.stream()
-                    .map(pool -> "pool " + (pools.indexOf(pool) + 1) + " at block "
-                            + pool.chain().height())
+                    .map(pool -> pool.name() + " at block " + pool.chain().height())
                     .collect(Collectors.joining("   ")));
             DemoWaiting.await(REDRAW, () -> end.isDone() || (isLongEnough(first) && isEqual()));
         }
@@ -153,7 +137,7 @@ final class DemoFederation extends DemoRun {
             accepted += LiveLine.accepted(pool);
             rejected += LiveLine.rejected(pool);
             table.row(
-                    "pool " + (pools.indexOf(one) + 1),
+                    one.name(),
                     pool.blocks().stream()
                             .filter(block -> block.status() != BlockRecord.Status.ORPHANED)
                             .count(),

@@ -1,8 +1,6 @@
 package io.otedama.pool.demo;
 
 import io.otedama.chain.Difficulty;
-import io.otedama.error.PoolException;
-import io.otedama.internal.Directories;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
@@ -12,7 +10,6 @@ import io.otedama.pool.settings.PoolSettings;
 import io.otedama.stratum.client.MinerCounts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,34 +51,33 @@ final class DemoMembers extends DemoRun {
 
     /** Returns the exit code. */
     int run() {
+        return inTemporaryDirectory(this::run);
+    }
+
+    private int run(Path home) throws IOException {
         ChainTerms terms = terms(null, settings.miners());
-        try {
-            Path home = Files.createTempDirectory("otedama-demo");
-            try (DemoChain chain = new DemoChain(settings, terms, gate)) {
-                PoolSettings pool = settings.on(chain, terms, Map.of());
-                members.addAll(DemoMember.group(
-                        home,
-                        count,
-                        name -> "127.0.0.1",
-                        place -> text(pool, settings.forPool(place).pool(), chain),
-                        this::onLine));
-                members.forEach(member -> announce(member, member.start()));
-                try {
-                    mine(chain);
-                } finally {
-                    live.end();
-                    gate.close();
-                    closeMiners();
-                }
-                lastLine(chain.blocks(), accepted, rejected, chain.paid());
-                return ExitCode.OK;
+
+        try (DemoChain chain = new DemoChain(settings, terms, gate)) {
+            PoolSettings pool = settings.on(chain, terms, Map.of());
+            members.addAll(DemoMember.group(
+                    home,
+                    count,
+                    name -> "127.0.0.1",
+                    place -> text(pool, settings.forPool(place).pool(), chain),
+                    this::onLine));
+            members.forEach(member -> announce(member, member.start()));
+            try {
+                mine(chain);
             } finally {
-                members.forEach(DemoMember::end);
-                members.forEach(DemoMember::awaitEnd);
-                Directories.delete(home);
+                live.end();
+                gate.close();
+                closeMiners();
             }
-        } catch (IOException e) {
-            throw new PoolException("the demo's temporary directory cannot be used: " + e, e);
+            lastLine(chain.blocks(), accepted, rejected, chain.paid());
+            return ExitCode.OK;
+        } finally {
+            members.forEach(DemoMember::end);
+            members.forEach(DemoMember::awaitEnd);
         }
     }
 

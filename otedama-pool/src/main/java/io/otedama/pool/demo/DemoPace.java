@@ -21,7 +21,6 @@ final class DemoPace {
     private final LongSupplier clock;
     private long sinceNs;
     private int height = -1;
-    private double slowness = 1;
 
     /**
      * @param clock monotonic nanoseconds
@@ -45,9 +44,9 @@ final class DemoPace {
         if (nowNs - sinceNs < lookNs && !early) {
             return;
         }
+        double slowness = gate.slowness();
         if (speed > TOO_FAST || (speed < 1 / TOO_FAST && slowness > 1)) {
-            slowness = Math.min(SLOWEST, Math.max(1, slowness * Math.max(1 / TOO_FAST, speed)));
-            gate.slow(slowness);
+            gate.slow(Math.min(SLOWEST, Math.max(1, slowness * Math.max(1 / TOO_FAST, speed))));
         }
         height = now;
         sinceNs = nowNs;

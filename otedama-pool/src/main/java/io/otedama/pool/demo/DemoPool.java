@@ -62,7 +62,7 @@ final class DemoPool implements AutoCloseable {
         return PoolLogName.as(name(), () -> startNamed(all));
     }
 
-    private String name() {
+    String name() {
         return "pool " + (settings.number() + 1);
     }
 

@@ -1,8 +1,12 @@
 package io.otedama.pool.demo;
 
+import io.otedama.error.PoolException;
+import io.otedama.internal.Directories;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.LiveLine;
 import io.otedama.pool.console.StopSignal;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,25 @@ abstract class DemoRun {
             LOG.info("this machine mines {}", LiveLine.hashrate((double) hashesPerSecond));
             return HashSpeed.bitsFor(hashesPerSecond * millisPerBlock / 1_000);
         });
+    }
+
+    /** What a demo does in a directory; it returns the exit code. */
+    interface InDirectory {
+        int run(Path home) throws IOException;
+    }
+
+    /** In a directory that is gone afterwards. */
+    static int inTemporaryDirectory(InDirectory demo) {
+        try {
+            Path home = Files.createTempDirectory("otedama-demo");
+            try {
+                return demo.run(home);
+            } finally {
+                Directories.delete(home);
+            }
+        } catch (IOException e) {
+            throw new PoolException("the demo's temporary directory cannot be used: " + e, e);
+        }
     }
 
     /** For scripts. */
