@@ -2,7 +2,6 @@ package io.otedama.node.regtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.SeededRandom;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -179,14 +179,14 @@ class ChainDirectoryIT {
     @Test
     void aChainThatIsRefusedLeavesTheLockToTheFirst() throws IOException {
         try (RegtestChain chain = builder().build()) {
-            assumeTrue(
-                    HeldFile.holder(directory.resolve(ChainLog.FILE)).isPresent(), "the system tells who has a lock");
+            Optional<ProcessHandle> holder =
+                    HeldFile.holder(directory.resolve(ChainLog.FILE)); // where the system tells
 
             assertThatThrownBy(() -> builder().build()).isInstanceOf(ConfigurationException.class);
 
             assertThat(HeldFile.holder(directory.resolve(ChainLog.FILE)))
                     .as("lock of %s", chain)
-                    .contains(ProcessHandle.current());
+                    .isEqualTo(holder);
         }
     }
 
