@@ -211,8 +211,8 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
 
     private CompletableFuture<?> onFound(TrackedBlock block, long foundMillis) {
         CompletableFuture<Long> recorded = publish(foundMillis, block, Status.FOUND, 0);
+        news.tell(foundMillis, block, Status.FOUND); // first: the tracker tells on a thread of its own
         tracker.watch(block, Status.FOUND);
-        news.tell(foundMillis, block, Status.FOUND);
         return recorded;
     }
 

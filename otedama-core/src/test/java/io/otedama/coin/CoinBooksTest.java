@@ -1,0 +1,86 @@
+package io.otedama.coin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.otedama.accounting.Accounting;
+import io.otedama.block.BlockListener.TrackedBlock;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Network;
+import io.otedama.metrics.InMemoryMetrics;
+import io.otedama.payment.PaymentPolicy;
+import io.otedama.pipeline.PipelineConfig;
+import io.otedama.pipeline.SharePipeline;
+import io.otedama.pow.Sha256dProofOfWork;
+import io.otedama.session.WorkerTable;
+import io.otedama.share.DuplicateFilter;
+import io.otedama.spi.BlockRecord.Status;
+import io.otedama.spi.ChainView.BlockPosition;
+import io.otedama.testkit.FaultyJournal;
+import io.otedama.testkit.VirtualClock;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class CoinBooksTest {
+    private final VirtualClock clock = new VirtualClock(1_700_000_000);
+    private final FaultyJournal journal = new FaultyJournal();
+    private final Accounting accounting = new Accounting(journal);
+    private final SharePipeline ring = new SharePipeline(
+            PipelineConfig.forCores(1).withRingSize(64).withDuplicates(64, 64),
+            new Sha256dProofOfWork(),
+            journal,
+            accounting,
+            new DuplicateFilter(64, 64),
+            clock,
+            new InMemoryMetrics(),
+            (where, error, fatal) -> {});
+    private final MinedCoin coin = new MinedCoin(
+            Network.BITCOIN_REGTEST,
+            MinedCoin.Label.NONE,
+            block -> BlockPosition.inChain(1),
+            100,
+            null,
+            true,
+            null,
+            PaymentPolicy.defaults());
+    private final CoinContext context = new CoinContext(
+            coin,
+            ring,
+            new PastBooks(journal, null, journal::durableSequence),
+            new BlockFinders(ring, new WorkerTable(1), clock),
+            clock);
+    private final CoinBooks books = new CoinBooks(context, accounting, this::hear, (where, error, fatal) -> {});
+    private final List<String> heard = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void close() {
+        books.close();
+        ring.close();
+    }
+
+    /** A listener that keeps a table of blocks would have no row for the status. */
+    @Test
+    void thatABlockIsFoundIsToldBeforeWhatTheChainSaysOfIt() {
+        ring.start();
+
+        find(1);
+
+        assertThat(heard).containsExactly("2 FOUND", "2 IN_CHAIN", "1 FOUND");
+    }
+
+    private void find(int height) {
+        var unused = books.onFound(new TrackedBlock(Hash256.ofDisplay("%064x".formatted(height)), height, 1, 1, 50, 0));
+    }
+
+    /** The first block's thread stands still until the chain has been asked about a second one. */
+    private void hear(long epochMillis, TrackedBlock block, Status status) {
+        if (block.height() == 1 && status == Status.FOUND) {
+            find(2);
+            books.onTip(2, false);
+            await().until(() -> heard.contains("2 IN_CHAIN"));
+        }
+        heard.add(block.height() + " " + status);
+    }
+}
