@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class RepeatLogTest {
     private final Logger logger = new LoggerContext().getLogger("test");
@@ -55,6 +56,20 @@ class RepeatLogTest {
         assertThat(told()).isEmpty();
         log.warn("full", "disk full again");
         assertThat(told()).containsExactly("disk full again");
+    }
+
+    /** A minute later another test runs, which may want no error in its log. */
+    @Test
+    void theLogOfTheTestsHasTheFirstLineAlone() {
+        Logger shared = (Logger) LoggerFactory.getLogger(RepeatLogTest.class);
+        RepeatLog repeats = new RepeatLog(shared, minute::add);
+        shared.addAppender(lines);
+        repeats.error("x", "failed", null);
+        repeats.error("x", "failed", null);
+        aMinutePasses();
+        aMinutePasses();
+        shared.detachAppender(lines);
+        assertThat(told()).containsExactly("failed");
     }
 
     @Test

@@ -1,0 +1,40 @@
+package io.otedama.testkit;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import io.otedama.security.RepeatLog;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+
+/**
+ * Keeps the counts of a {@link RepeatLog} out of the log of the tests' JVM. They come one and two minutes after the line that they count,
+ * when another test runs, which would take them for its own. That line itself stays.
+ */
+public final class LateLogLines extends TurboFilter implements BeforeAllCallback {
+    private static final Pattern COUNT = Pattern.compile("(\\d+ more within|no more for) a minute, the ");
+
+    /** For each class, since Spring resets the log. */
+    @Override
+    public void beforeAll(ExtensionContext test) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log
+                && log.getTurboFilterList().stream().noneMatch(LateLogLines.class::isInstance)) {
+            log.addTurboFilter(this);
+        }
+    }
+
+    @Override
+    public FilterReply decide(
+            Marker marker, Logger logger, Level level, String text, Object[] values, Throwable thrown) {
+        return text != null
+                        && text.contains(" a minute, ")
+                        && COUNT.matcher(text).lookingAt()
+                ? FilterReply.DENY
+                : FilterReply.NEUTRAL;
+    }
+}
