@@ -289,7 +289,7 @@ public final class Federation implements BlockRelay {
 
         Attachment(CoinNode node, Network network) {
             daemons = OwnDaemons.of(node);
-            FetchContext with = new FetchContext(daemons, work, network, settings.watch);
+            FetchContext with = new FetchContext(daemons, work, new ProofCheck(network), settings.watch);
             tips = with.tips();
             blocks = new BlockExchange(with, settings.relay);
             links = new Links(identity, members, new Greeting(network, settings.name, software()), this);

@@ -2,13 +2,15 @@ package io.otedama.p2p;
 
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
-import io.otedama.chain.Network;
+import io.otedama.internal.RecentMap;
 import io.otedama.p2p.OwnNodes.Answer;
 import io.otedama.p2p.OwnNodes.Holding;
 import java.math.BigInteger;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What all that fetches blocks has in common.
@@ -24,14 +26,14 @@ record FetchContext(
      *
      * @param watch whether anybody hears that a member's chain differs
      */
-    FetchContext(OwnNodes nodes, Executor own, Network network, boolean watch) {
+    FetchContext(OwnNodes nodes, Executor own, ProofCheck proof, boolean watch) {
         this(
                 nodes,
                 own,
                 System::nanoTime,
-                new ProofCheck(network),
+                proof,
                 new KnownHeaders(),
-                new TipWatch(System::nanoTime, watch, ProofCheck.decides(network)));
+                new TipWatch(System::nanoTime, watch, proof.decides()));
     }
 
     long nowNs() {
@@ -66,5 +68,34 @@ record FetchContext(
 
     private <T> Consumer<T> onOwnThread(Consumer<T> then) {
         return answer -> own.execute(() -> then.accept(answer));
+    }
+
+    /** What members have shown, and need not send again: headers that were worked for, and the last block that our nodes refused. One thread. */
+    static final class KnownHeaders {
+        /** Ten days of Bitcoin. */
+        static final int MAX_HEADERS = 1_440;
+
+        private final Map<Hash256, BlockHeader> headers = RecentMap.byAge(MAX_HEADERS);
+        private Hash256 refused = Hash256.ZERO;
+        private byte[] rawRefused = {};
+
+        void add(Hash256 hash, BlockHeader header) {
+            headers.putIfAbsent(hash, header);
+        }
+
+        @Nullable
+        BlockHeader header(Hash256 hash) {
+            return headers.get(hash);
+        }
+
+        void onRefused(Hash256 hash, byte[] rawBlock) {
+            refused = hash;
+            rawRefused = rawBlock;
+        }
+
+        /** The last refused block, if it is that one: somebody may have told the nodes to think again. */
+        byte @Nullable [] refused(Hash256 hash) {
+            return refused.equals(hash) && rawRefused.length > 0 ? rawRefused : null;
+        }
     }
 }

@@ -33,7 +33,7 @@ final class MergedExchange implements AutoCloseable {
 
         this.submission =
                 new OwnDaemons(node::submitters, node.chain(), () -> {}); // the pool asks for work each second
-        this.with = new FetchContext(submission, own, network, false);
+        this.with = new FetchContext(submission, own, new ProofCheck(network), false);
         this.blocks = new BlockExchange(with, true);
     }
 

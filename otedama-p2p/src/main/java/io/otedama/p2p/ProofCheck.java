@@ -37,16 +37,7 @@ final class ProofCheck {
         this.names = algorithm.blockNames().newHasher();
         this.test = network.test();
         this.chainId = network.rules().chainId();
-        this.decides = decides(network);
-    }
-
-    /**
-     * Whether a header that is not proven is a fraud. It is none on chains where the work may be in the header of another chain, or
-     * that of another algorithm: only daemons know there.
-     */
-    static boolean decides(Network network) {
-        return network.rules().chainId().isEmpty()
-                && network.rules().algorithms().size() == 1;
+        this.decides = chainId.isEmpty() && network.rules().algorithms().size() == 1;
     }
 
     /** What the pool's own node asks of the next block. */
@@ -54,7 +45,10 @@ final class ProofCheck {
         now = target;
     }
 
-    /** As {@link #decides(Network)}, of this chain. */
+    /**
+     * Whether a header that is not proven is a fraud. It is none on chains where the work may be in the header of another chain, or
+     * that of another algorithm: only daemons know there.
+     */
     boolean decides() {
         return decides;
     }
