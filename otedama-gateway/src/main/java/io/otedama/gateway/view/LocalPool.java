@@ -1,18 +1,11 @@
 package io.otedama.gateway.view;
 
-import io.otedama.CoinOutlook;
-import io.otedama.MergedCoinStatus;
 import io.otedama.OfflineCoin;
 import io.otedama.Pool;
-import io.otedama.PoolCoin;
 import io.otedama.PoolHealth;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.event.PoolListener;
-import io.otedama.security.Guard;
-import io.otedama.spi.BackupPool;
-import io.otedama.spi.PoolControl;
-import io.otedama.spi.PoolQuery;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,28 +27,8 @@ record LocalPool(Pool pool) implements PoolSource {
     }
 
     @Override
-    public Optional<PoolQuery> query() {
-        return pool.query();
-    }
-
-    @Override
-    public Optional<PoolControl> control() {
-        return pool.control();
-    }
-
-    @Override
-    public Optional<Guard> guard() {
-        return pool.guard();
-    }
-
-    @Override
-    public List<BackupPool> backupPools() {
-        return pool.backupPools();
-    }
-
-    @Override
-    public List<MergedCoinStatus> merged() {
-        return pool.merged();
+    public Optional<Pool> engine() {
+        return Optional.of(pool);
     }
 
     @Override
@@ -64,16 +37,6 @@ record LocalPool(Pool pool) implements PoolSource {
                 .skip(1)
                 .map(coin -> OfflineCoin.of(coin.chain()))
                 .toList();
-    }
-
-    @Override
-    public List<CoinOutlook> outlooks() {
-        return pool.outlooks();
-    }
-
-    @Override
-    public List<PoolCoin> coins() {
-        return pool.coins();
     }
 
     @Override

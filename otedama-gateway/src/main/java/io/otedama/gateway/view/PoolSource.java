@@ -33,9 +33,14 @@ public interface PoolSource {
      */
     PoolSnapshot snapshot();
 
+    /** The pool itself, when it runs in this JVM. It answers the questions below, unless their methods are overridden. */
+    default Optional<Pool> engine() {
+        return Optional.empty();
+    }
+
     /** Of the pool's own coin; empty without a store. */
     default Optional<PoolQuery> query() {
-        return coins().stream().findFirst().flatMap(PoolCoin::query);
+        return engine().flatMap(Pool::query);
     }
 
     /** Of a coin that is mined along, by its ticker or chain. */
@@ -45,7 +50,7 @@ public interface PoolSource {
 
     /** The payments of the pool's own coin; empty without a wallet, and of a pool on another machine. */
     default Optional<PayoutRun> payouts() {
-        return coins().stream().findFirst().flatMap(PoolCoin::payouts);
+        return engine().flatMap(Pool::payouts);
     }
 
     /** The payments of a coin that is mined along, by its ticker or chain. */
@@ -55,7 +60,7 @@ public interface PoolSource {
 
     /** Empty before the pool has started, and of a pool on another machine. */
     default Optional<PoolControl> control() {
-        return Optional.empty();
+        return engine().flatMap(Pool::control);
     }
 
     /** What moves money in the pool's books; empty before the pool has started. */
@@ -70,27 +75,27 @@ public interface PoolSource {
 
     /** The pool's guard, whose limits and bans hold here as well; empty before the pool has started. */
     default Optional<Guard> guard() {
-        return Optional.empty();
+        return engine().flatMap(Pool::guard);
     }
 
     /** Where miners can go while this pool is away. */
     default List<BackupPool> backupPools() {
-        return List.of();
+        return engine().map(Pool::backupPools).orElse(List.of());
     }
 
     /** Coins that are mined along with the pool's own. */
     default List<MergedCoinStatus> merged() {
-        return List.of();
+        return engine().map(Pool::merged).orElse(List.of());
     }
 
     /** What miners may expect of each coin, the pool's own first; empty when it does not tell. */
     default List<CoinOutlook> outlooks() {
-        return List.of();
+        return engine().map(Pool::outlooks).orElse(List.of());
     }
 
     /** The coins of a pool in this JVM, its own first; empty before it has started. */
     default List<PoolCoin> coins() {
-        return List.of();
+        return engine().map(Pool::coins).orElse(List.of());
     }
 
     private Optional<PoolCoin> coin(String name) {
