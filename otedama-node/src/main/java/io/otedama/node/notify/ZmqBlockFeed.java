@@ -22,8 +22,8 @@ import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
 
 /**
- * The subscription to one node's {@code hashblock} topic: decodes messages, notices losses, and opens its socket again after a failure. Owned by the thread of
- * {@link ZmqBlockSubscriber}.
+ * The subscription to one node's {@code hashblock} topic: decodes messages, notices losses, and opens its socket again after
+ * a failure. Owned by the thread of {@link ZmqBlockSubscriber}.
  *
  * <pre>
  *   frame 1  "hashblock"

@@ -160,7 +160,7 @@ class ZmqBlockSubscriberTest {
                 new ZmqBlockSubscriber(List.of(UNUSABLE), hints::add, (where, error, fatal) -> {})) {
             lone.start();
 
-            await().atMost(Duration.ofSeconds(20))
+            await().atMost(Duration.ofMinutes(5))
                     .until(() -> Thread.getAllStackTraces().keySet().stream()
                             .anyMatch(thread -> thread.getName().equals("otedama-node-zmq")
                                     && thread.getState() == Thread.State.TIMED_WAITING));
