@@ -52,11 +52,7 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
 
     /** Connections open now that speak this. Any thread. */
     public final int connections() {
-        int sum = 0;
-        for (L loop : loops.values()) {
-            sum += loop.openConnections();
-        }
-        return sum;
+        return loops.values().stream().mapToInt(MinerLoop::openConnections).sum();
     }
 
     /** Encodes a job for all connections; held once by the caller. */

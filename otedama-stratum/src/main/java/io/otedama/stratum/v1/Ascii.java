@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import org.agrona.AsciiEncoding;
 import org.jspecify.annotations.Nullable;
 
 /** Text and numbers as they go over the wire: pure ASCII, as firmware expects it. */
@@ -50,7 +51,7 @@ public final class Ascii {
             target[start++] = '-';
             rest = -rest;
         }
-        int digits = digits(rest);
+        int digits = AsciiEncoding.digitCount(rest);
         for (int i = start + digits - 1; i >= start; i--) {
             target[i] = (byte) ('0' + rest % 10);
             rest /= 10;
@@ -69,13 +70,5 @@ public final class Ascii {
     /** Value of a hex digit in either case, -1 when it is none. */
     static int hexDigit(byte c) {
         return HEX_DIGITS[c & 0xff];
-    }
-
-    private static int digits(long value) {
-        int digits = 1;
-        for (long rest = value / 10; rest != 0; rest /= 10) {
-            digits++;
-        }
-        return digits;
     }
 }

@@ -1,5 +1,7 @@
 package io.otedama.stratum.v1;
 
+import java.util.Arrays;
+
 /**
  * Recognises a {@code mining.submit} line in the shapes that miners send and finds its parts without allocating: keys in
  * any order, any white space, an id that is an integer or a string. It is deliberately narrower than JSON: whatever it
@@ -164,14 +166,6 @@ final class SubmitScanner {
     }
 
     private boolean is(int start, int end, byte[] word) {
-        if (end - start != word.length) {
-            return false;
-        }
-        for (int i = 0; i < word.length; i++) {
-            if (line[start + i] != word[i]) {
-                return false;
-            }
-        }
-        return true;
+        return Arrays.equals(line, start, end, word, 0, word.length);
     }
 }

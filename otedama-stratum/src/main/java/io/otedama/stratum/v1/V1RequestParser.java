@@ -49,7 +49,7 @@ final class V1RequestParser {
             return V1Request.malformed(NOT_AN_OBJECT);
         }
         try (JsonParser parser = JSON.getFactory().createParser(line, 0, length)) {
-            return request(parser, line, length, id);
+            return request(parser, line, id);
         } catch (IOException | RuntimeException e) {
             // Jackson's message quotes the line; the client gets none of it
             return V1Request.malformed("not valid JSON");
@@ -70,7 +70,7 @@ final class V1RequestParser {
         return first < length && line[first] == '{';
     }
 
-    private V1Request request(JsonParser parser, byte[] line, int length, RequestId id) throws IOException {
+    private V1Request request(JsonParser parser, byte[] line, RequestId id) throws IOException {
         parser.nextToken();
         String method = null;
         JsonNode params = MissingNode.getInstance();
@@ -80,7 +80,7 @@ final class V1RequestParser {
             String key = parser.currentName();
             JsonToken value = parser.nextToken();
             switch (key) {
-                case "id" -> problem = id(parser, value, line, length, id);
+                case "id" -> problem = id(parser, value, line, id);
                 case "method" -> method = value == JsonToken.VALUE_STRING ? parser.getText() : null;
                 case "params" -> params = JSON.readTree(parser);
                 case "result", "error" -> answer = true;
@@ -100,43 +100,22 @@ final class V1RequestParser {
         return new V1Request(method, params, null);
     }
 
-    private @Nullable String id(JsonParser parser, JsonToken value, byte[] line, int length, RequestId id)
-            throws IOException {
+    private @Nullable String id(JsonParser parser, JsonToken value, byte[] line, RequestId id) throws IOException {
         id.clear();
         if (value == JsonToken.VALUE_NULL) {
             return null;
         }
-        boolean string = value == JsonToken.VALUE_STRING;
-        if (!string && !value.isNumeric()) {
+        if (value != JsonToken.VALUE_STRING && !value.isNumeric()) {
             return "id must be a number or a string";
         }
-        parser.getText(); // checks the whole value
+        parser.getText(); // checks the whole value, and stops behind it
         int start = (int) parser.currentTokenLocation().getByteOffset();
-        int end = string ? stringEnd(line, start, length) : numberEnd(line, start, length);
+        int end = (int) parser.currentLocation().getByteOffset();
         if (end - start > maxIdBytes) {
             return "id is too long";
         }
         id.set(line, start, end);
         return null;
-    }
-
-    private static int stringEnd(byte[] line, int start, int length) {
-        for (int i = start + 1; i < length; i++) {
-            if (line[i] == '\\') {
-                i++;
-            } else if (line[i] == '"') {
-                return i + 1;
-            }
-        }
-        return length;
-    }
-
-    private static int numberEnd(byte[] line, int start, int length) {
-        int end = start;
-        while (end < length && "+-.0123456789eE".indexOf(line[end]) >= 0) {
-            end++;
-        }
-        return end;
     }
 
     /**

@@ -92,7 +92,7 @@ final class ChannelShares {
         long sequence = token & 0xffffffffL;
         if (verdict.isAccepted()) {
             channel.acknowledgement.add(sequence, channel.session().targetFor(token >>> 32), loop.nowNs());
-            if (channel.acknowledgement.isFull(loop.settings.acknowledgedShares())) {
+            if (channel.acknowledgement.isFull(loop.shared.settings().acknowledgedShares())) {
                 acknowledge(channel);
             }
         } else {
@@ -103,7 +103,7 @@ final class ChannelShares {
 
     /** Acknowledges what has waited long enough; each second. */
     void tick(long nowNs) {
-        long maxWaitNs = loop.settings.acknowledgeWaitNs();
+        long maxWaitNs = loop.shared.settings().acknowledgeWaitNs();
         for (MiningChannel channel : channels.all()) {
             if (channel.acknowledgement.isOverdue(maxWaitNs, nowNs)) {
                 acknowledge(channel);

@@ -34,8 +34,8 @@ final class CustomWorkIntake {
     private long made;
 
     CustomWorkIntake(V2Loop loop, V2Outbound out, ChannelTable channels) {
-        this.tokens = loop.tokens;
-        this.declared = loop.declarations.jobs();
+        this.tokens = loop.shared.tokens();
+        this.declared = loop.shared.declarations().jobs();
         this.jobs = loop.terms().ingress().customJobs();
         this.out = out;
         this.channels = channels;

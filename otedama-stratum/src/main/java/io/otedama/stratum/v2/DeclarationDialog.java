@@ -36,7 +36,7 @@ class DeclarationDialog implements Dialog {
 
     DeclarationDialog(V2Loop loop, V2Outbound out, CustomJobs jobs) {
         this.out = out;
-        this.tokens = loop.tokens;
+        this.tokens = loop.shared.tokens();
         this.jobs = jobs;
         this.log = loop.terms().log();
     }

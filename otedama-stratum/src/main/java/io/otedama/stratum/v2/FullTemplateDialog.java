@@ -89,7 +89,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         super(loop, out, jobs);
         this.blocks = blocks;
 
-        this.desk = loop.declarations;
+        this.desk = loop.shared.declarations();
 
         this.nowNs = loop::nowNs;
         this.turn = turn;

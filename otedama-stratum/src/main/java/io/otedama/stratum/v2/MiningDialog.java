@@ -149,7 +149,7 @@ final class MiningDialog implements Dialog {
 
     /** Gives the channel a place, a session and its worker; else answers the request and is false. */
     private boolean admit(long requestId, MiningChannel channel, String user) {
-        AddressVerdict verdict = loop.gate.enter(connection.address());
+        AddressVerdict verdict = loop.shared.gate().enter(connection.address());
         if (verdict != AddressVerdict.ADMITTED) {
             refuse(requestId, verdict == AddressVerdict.ADDRESS_FULL ? ADDRESS_FULL : POOL_FULL);
             return false;
@@ -157,7 +157,7 @@ final class MiningDialog implements Dialog {
         boolean inTime = loop.terms().guard().admitChannel(connection.address());
         MinerSession session = inTime ? loop.lane().connect(channel, connection.port) : null;
         if (session == null) {
-            loop.gate.leave(connection.address());
+            loop.shared.gate().leave(connection.address());
             refuse(requestId, inTime ? POOL_FULL : "channels-opened-too-fast");
             return false;
         }
@@ -340,6 +340,6 @@ final class MiningDialog implements Dialog {
 
     private void disconnect(MinerSession session) {
         loop.lane().disconnect(session);
-        loop.gate.leave(connection.address());
+        loop.shared.gate().leave(connection.address());
     }
 }

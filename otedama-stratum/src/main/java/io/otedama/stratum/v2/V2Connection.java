@@ -57,7 +57,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         this.loop = loop;
         this.out = out;
         this.decoder = new FrameDecoder(in, Sv2Settings.MAX_PAYLOAD_BYTES, loop.buffers, this);
-        this.channels = new ChannelTable(loop.settings.maxChannels());
+        this.channels = new ChannelTable(loop.shared.settings().maxChannels());
         this.shares = new ChannelShares(this);
         this.jobs = new ChannelJobs(loop, out, channels);
 

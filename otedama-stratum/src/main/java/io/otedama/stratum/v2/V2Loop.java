@@ -17,42 +17,33 @@ import java.util.function.Function;
 
 /** One event loop that speaks Stratum V2, with what its connections reuse from message to message. */
 final class V2Loop extends MinerLoop<LoopJob> {
-    final Sv2Settings settings;
-    final JobTokens tokens;
-    final DeclarationWorkers declarations;
-
     /**
-     * Places for channels, by address and in all. To the engine a channel is a session with an extranonce of its own, and a connection may
-     * carry many: the limits on connections would bound neither the memory that one address takes nor the extranonces that it uses up.
+     * What the loops of one server have in common.
+     *
+     * @param gate places for channels, by address and in all. To the engine a channel is a session with an extranonce of its own, and a
+     *     connection may carry many: the limits on connections would bound neither the memory that one address takes nor the
+     *     extranonces that it uses up
      */
-    final ConnectionGate gate;
+    record Shared(Sv2Settings settings, JobTokens tokens, DeclarationWorkers declarations, ConnectionGate gate) {}
 
+    final Shared shared;
     final FrameBuffers buffers = new FrameBuffers();
     final FrameWriter writer = new FrameWriter();
     final ShareSubmission submission = new ShareSubmission();
     private final Sha256d sha = new Sha256d();
     private final byte[] pair = new byte[2 * Hash256.BYTES];
 
-    private V2Loop(
-            EventLoop eventLoop,
-            ServerTerms terms,
-            Sv2Settings settings,
-            JobTokens tokens,
-            DeclarationWorkers declarations,
-            ConnectionGate gate) {
+    private V2Loop(EventLoop eventLoop, ServerTerms terms, Shared shared) {
         super(eventLoop, terms);
-        this.tokens = tokens;
-        this.declarations = declarations;
-        this.gate = gate;
-        this.settings = settings;
+        this.shared = shared;
     }
 
-    /** Makes the loops of one server, which share its tokens, declared jobs and places for channels. */
+    /** Makes the loops of one server. */
     static Function<EventLoop, V2Loop> factory(ServerTerms terms, Sv2Settings settings) {
-        JobTokens tokens = new JobTokens(terms.clock());
-        DeclarationWorkers declarations = new DeclarationWorkers();
+
         ConnectionGate gate = terms.gate().inside(settings.maxChannelsPerAddress(), settings.maxChannelsInAll());
-        return eventLoop -> new V2Loop(eventLoop, terms, settings, tokens, declarations, gate);
+        Shared shared = new Shared(settings, new JobTokens(terms.clock()), new DeclarationWorkers(), gate);
+        return eventLoop -> new V2Loop(eventLoop, terms, shared);
     }
 
     /**

@@ -57,11 +57,6 @@ public final class FrameEncoder {
     }
 
     private void seal(byte[] plain, int offset, int length, ByteBuf out) {
-        if (out.hasArray()) {
-            int at = out.arrayOffset() + out.writerIndex();
-            out.writerIndex(out.writerIndex() + cipher.seal(plain, offset, length, out.array(), at));
-        } else {
-            out.writeBytes(sealed, 0, cipher.seal(plain, offset, length, sealed, 0));
-        }
+        out.writeBytes(sealed, 0, cipher.seal(plain, offset, length, sealed, 0));
     }
 }

@@ -5,38 +5,18 @@ import java.util.Arrays;
 
 /**
  * A private key and one encoding of its public key: an ephemeral key of one handshake, or the static key of a server. The
- * private key is wiped by {@link #destroy()} and never in {@link #toString()}.
+ * private key is wiped by {@link #destroy()} and never in {@link #toString()}. The arrays are not to be changed.
+ *
+ * @param secret owned by the pair
+ * @param publicX the x of the public key, 32 bytes
+ * @param encoded the public key as it is sent, 64 bytes
  */
-final class EllSwiftKeyPair {
-    private final byte[] secret;
-    private final byte[] publicX;
-    private final byte[] encoded;
-
-    /** @param secret owned by the pair from here on */
-    EllSwiftKeyPair(byte[] secret, byte[] encoded) {
-        this(secret, Curve.publicX(secret), encoded);
-    }
-
-    private EllSwiftKeyPair(byte[] secret, byte[] publicX, byte[] encoded) {
-        this.secret = secret;
-        this.publicX = publicX;
-        this.encoded = encoded;
-    }
-
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record EllSwiftKeyPair(byte[] secret, byte[] publicX, byte[] encoded) {
     static EllSwiftKeyPair generate(SecureRandom random) {
         byte[] secret = Curve.newSecret(random);
         byte[] publicX = Curve.publicX(secret);
         return new EllSwiftKeyPair(secret, publicX, EllSwift.encode(publicX, random));
-    }
-
-    /** The x of the public key, 32 bytes; not to be changed. */
-    byte[] publicX() {
-        return publicX;
-    }
-
-    /** The public key as it is sent, 64 bytes; not to be changed. */
-    byte[] encoded() {
-        return encoded;
     }
 
     /** The secret shared with the responder; this side is the initiator. For the caller to wipe. */

@@ -30,7 +30,7 @@ public final class ServerIdentity {
     private final long validitySeconds;
     private final PoolClock clock;
     private final SecureRandom random;
-    private volatile @Nullable Current current;
+    private @Nullable Current current;
 
     /**
      * Nothing is made before it is asked for.
@@ -50,17 +50,11 @@ public final class ServerIdentity {
     }
 
     /** What a handshake that begins now uses to its end. */
-    Current current() {
-        long now = epochSeconds();
-        Current known = current;
-        return known != null && known.serves(now) ? known : renewed();
-    }
-
-    private synchronized Current renewed() {
-        long now = epochSeconds();
+    synchronized Current current() {
+        long now = Math.floorDiv(clock.epochMillis(), 1_000L);
         Current known = current;
         if (known != null && known.serves(now)) {
-            return known; // another thread was first
+            return known;
         }
         EllSwiftKeyPair keys = EllSwiftKeyPair.generate(random);
         long from = Math.max(0, now - BACKDATED_SECONDS);
@@ -68,10 +62,6 @@ public final class ServerIdentity {
         Current fresh = new Current(keys, certificate, now, now + validitySeconds / RENEWED_AFTER_PART);
         current = fresh; // the old key is not wiped: handshakes may still be using it
         return fresh;
-    }
-
-    private long epochSeconds() {
-        return Math.floorDiv(clock.epochMillis(), 1_000L);
     }
 
     /** A static key and its certificate, with the time in which handshakes begin with them (seconds since 1970). */

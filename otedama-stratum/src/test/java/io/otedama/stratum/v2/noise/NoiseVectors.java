@@ -43,7 +43,8 @@ final class NoiseVectors {
     }
 
     static EllSwiftKeyPair keyPair(String name) {
-        return new EllSwiftKeyPair(bytes(name + "_sk"), bytes(name + "_ellswift"));
+        byte[] secret = bytes(name + "_sk");
+        return new EllSwiftKeyPair(secret, Curve.publicX(secret), bytes(name + "_ellswift"));
     }
 
     static AuthorityKeyPair authority() {
