@@ -1,6 +1,5 @@
 package io.otedama.stratum.proxy;
 
-import io.netty.util.concurrent.ScheduledFuture;
 import io.otedama.chain.Target;
 import io.otedama.internal.Backoff;
 import io.otedama.security.RepeatLog;
@@ -59,7 +58,6 @@ final class Uplink {
     private Machine machine = Machine.UNKNOWN;
     private Target network = Target.of(BigInteger.ONE); // of the last job; before the first, as hard as can be
     private @Nullable Attempt current;
-    private @Nullable ScheduledFuture<?> retry;
     private @Nullable UpstreamAddress sentTo;
     private boolean closed;
     private volatile long openLine;
@@ -121,9 +119,8 @@ final class Uplink {
         if (closed || current != null) {
             return;
         }
-        UpstreamAddress elsewhere = sentTo;
+        current = sentTo == null ? attempt(place) : attempt(sentTo, place, false);
         sentTo = null;
-        current = elsewhere == null ? attempt(place) : attempt(elsewhere, place, false);
     }
 
     private Attempt attempt(int place) {
@@ -172,7 +169,6 @@ final class Uplink {
         return true;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // it looks whether the machine still mines there
     private void lookBackLater(long line) {
         if (place > 0) {
             long half = terms.lookBack().toMillis() / 2;
@@ -225,7 +221,7 @@ final class Uplink {
         if (refused && !lasted && place == 0) {
             downstream.refused(why);
         }
-        retry = later(this::connect, pause);
+        later(this::connect, pause);
     }
 
     /** The attempt is over because the pool has sent the machine elsewhere. */
@@ -233,7 +229,7 @@ final class Uplink {
         if (by == current) {
             current = null;
             sentTo = elsewhere;
-            retry = later(this::connect, ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS)); // all are sent at once
+            later(this::connect, ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS)); // all are sent at once
         }
     }
 
@@ -251,10 +247,7 @@ final class Uplink {
      */
     void submit(
             Sv2Job job, long line, byte[] extranonce, int time, int nonce, int versionBits, SubmitListener listener) {
-        Sv2Client open;
-        synchronized (this) {
-            open = isOpen(line) ? client() : null; // the client changes only with its line
-        }
+        Sv2Client open = clientOf(line);
         if (open == null) {
             listener.onReply(0, SubmitOutcome.NOT_SENT, 0, "the job's connection has ended");
         } else {
@@ -262,8 +255,9 @@ final class Uplink {
         }
     }
 
-    private @Nullable Sv2Client client() {
-        return current == null ? null : current.client;
+    /** Null unless that connection is open: the client changes only with its line. */
+    private synchronized @Nullable Sv2Client clientOf(long line) {
+        return current != null && isOpen(line) ? current.client : null;
     }
 
     /** The machine is gone: ends the channel when the pool has answered what was sent, or does not do so in time. */
@@ -271,41 +265,25 @@ final class Uplink {
         closeWhenAnswered(LINGER_CHECKS);
     }
 
-    private void closeWhenAnswered(int checks) {
-        Sv2Client open;
-        synchronized (this) {
-            open = client();
+    private synchronized void closeWhenAnswered(int checks) {
+        boolean owed = checks > 0 && current != null && current.client.outstanding() > 0;
+        if (owed && later(() -> closeWhenAnswered(checks - 1), LINGER_CHECK_MS)) {
+            return;
         }
-        boolean waits = checks > 0
-                && open != null
-                && open.outstanding() > 0
-                && later(() -> closeWhenAnswered(checks - 1), LINGER_CHECK_MS) != null;
-        if (!waits) {
-            close();
-        }
-    }
-
-    /** Null when the proxy is being closed. */
-    private @Nullable ScheduledFuture<?> later(Runnable task, long millis) {
-        try {
-            return terms.loops().next().schedule(task, millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            return null;
-        }
-    }
-
-    void close() {
-        Sv2Client last;
-        synchronized (this) {
-            closed = true;
-            last = client();
+        closed = true;
+        if (current != null) {
+            current.client.disconnect(); // close would wait, on a loop that others need; this client connects once
             current = null;
-            if (retry != null) {
-                retry.cancel(false);
-            }
         }
-        if (last != null) {
-            last.disconnect(); // close would wait, on a loop that others need; this client connects once
+    }
+
+    /** False when the proxy is being closed. The task looks whether it is still wanted. */
+    private boolean later(Runnable task, long millis) {
+        try {
+            var unused = terms.loops().next().schedule(task, millis, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
         }
     }
 
