@@ -22,11 +22,12 @@ import org.jspecify.annotations.Nullable;
  * What NewTemplate says, as far as a block of this pool takes it over. Version, sequence and lock time of the coinbase are
  * the pool's own, which are those of Bitcoin Core; SubmitSolution carries the coinbase as it was mined.
  *
- * @param aux what the coinbase script holds behind the height
+ * @param aux what the coinbase script holds behind the height: usually nothing; {@code 00} at heights below 17, where the script
+ *     would be too short
  * @param value base units for the pool's outputs
  * @param commitment script of the witness commitment
  */
-@SuppressWarnings("ArrayRecordComponent") // handed on, never compared
+@SuppressWarnings({"ArrayRecordComponent", "removal"}) // handed on, never compared
 record AnnouncedTemplate(
         long id,
         int version,
@@ -42,23 +43,26 @@ record AnnouncedTemplate(
      */
     private static final long EARLIER_SECONDS = 60;
 
+    private static final byte[] COMMITMENT = Hex.decode("6a24aa21a9ed");
+    private static final int COMMITMENT_BYTES = COMMITMENT.length + Hash256.BYTES;
+
     /** @throws RefusedTemplateException when a coinbase of this pool cannot be what the template demands */
     static AnnouncedTemplate read(NewTemplate message) throws RefusedTemplateException {
-        CoinbasePrefix prefix = CoinbasePrefix.read(message.coinbasePrefix());
-        byte[] commitment = CoinbaseOutputs.commitment(message.coinbaseTxOutputsCount(), message.coinbaseTxOutputs());
+        byte[] prefix = message.coinbasePrefix();
+        int height = CoinbaseHeight.read(prefix);
+        if (height == CoinbaseHeight.NONE) {
+            throw new RefusedTemplateException("coinbase_prefix " + Hex.encode(prefix)
+                    + ": it does not begin with a height in its shortest form (BIP 34)");
+        }
+        byte[] aux = Arrays.copyOfRange(prefix, CoinbaseHeight.write(height).length, prefix.length);
+        byte[] commitment = readCommitment(message.coinbaseTxOutputsCount(), message.coinbaseTxOutputs());
         long value = message.coinbaseTxValueRemaining();
         if (value < 0 || value > Amount.MAX_UNITS) {
             throw new RefusedTemplateException("coinbase_tx_value_remaining is " + Long.toUnsignedString(value)
                     + " base units; more than " + Amount.MAX_UNITS + " never exist");
         }
         return new AnnouncedTemplate(
-                message.templateId(),
-                (int) message.version(),
-                prefix.height(),
-                prefix.aux(),
-                value,
-                commitment,
-                message.merklePath());
+                message.templateId(), (int) message.version(), height, aux, value, commitment, message.merklePath());
     }
 
     /** @throws RefusedTemplateException when the template was not announced with exactly these transactions */
@@ -69,7 +73,7 @@ record AnnouncedTemplate(
             throw new RefusedTemplateException("merkle_path, " + merklePath.size() + " nodes, is not that of the "
                     + transactions.size() + " transactions that came for it");
         }
-        CoinbaseOutputs.check(commitment, transactions);
+        checkCommitment(commitment, transactions);
     }
 
     /**
@@ -99,86 +103,57 @@ record AnnouncedTemplate(
     }
 
     /**
-     * How a template's coinbase script begins: the height (BIP 34), and what the provider wants behind it.
+     * The script of the witness commitment (BIP 141), null when no output is demanded. Any other output is refused: a coinbase of this
+     * pool has no place for it, and without it the block would be invalid.
      *
-     * @param aux usually empty; {@code 00} at heights below 17, where the script would be too short
+     * @param outputs one behind the other, without their number
      */
-    @SuppressWarnings({"ArrayRecordComponent", "removal"}) // handed on, never compared
-    record CoinbasePrefix(int height, byte[] aux) {
-        /** @throws RefusedTemplateException when it does not begin with a height as consensus wants it written */
-        static CoinbasePrefix read(byte[] prefix) throws RefusedTemplateException {
-            int height = CoinbaseHeight.read(prefix);
-            if (height == CoinbaseHeight.NONE) {
-                throw new RefusedTemplateException("coinbase_prefix " + Hex.encode(prefix)
-                        + ": it does not begin with a height in its shortest form (BIP 34)");
+    static byte @Nullable [] readCommitment(long count, byte[] outputs) throws RefusedTemplateException {
+        if (count == 0 && outputs.length == 0) {
+            return null;
+        }
+        if (count != 1) {
+            throw new RefusedTemplateException("coinbase_tx_outputs holds " + count + " outputs in " + outputs.length
+                    + " bytes; a coinbase of this pool has room for the witness commitment alone");
+        }
+        ByteBuffer in = ByteBuffer.wrap(outputs).order(ByteOrder.LITTLE_ENDIAN);
+        try {
+            long value = in.getLong();
+            long length = CompactSize.read(in);
+            if (length != in.remaining()) {
+                throw new RefusedTemplateException("coinbase_tx_outputs: a script of " + Long.toUnsignedString(length)
+                        + " bytes is claimed, " + in.remaining() + " are there");
             }
-            return new CoinbasePrefix(
-                    height, Arrays.copyOfRange(prefix, CoinbaseHeight.write(height).length, prefix.length));
+            byte[] script = new byte[in.remaining()];
+            in.get(script);
+            if (value != 0 || !isCommitment(script)) {
+                throw new RefusedTemplateException("coinbase_tx_outputs demands an output of "
+                        + Long.toUnsignedString(value) + " base units to " + Hex.encode(script)
+                        + ", which is no witness commitment; a coinbase of this pool cannot hold it");
+            }
+            return script;
+        } catch (BufferUnderflowException e) {
+            throw new RefusedTemplateException("coinbase_tx_outputs ends in the middle of an output", e);
         }
     }
 
-    /**
-     * The outputs that a template demands in its coinbase: the witness commitment (BIP 141) or none. Any other is refused: a
-     * coinbase of this pool has no place for it, and without it the block would be invalid.
-     */
-    static final class CoinbaseOutputs {
-        private static final byte[] COMMITMENT = Hex.decode("6a24aa21a9ed");
-        private static final int COMMITMENT_BYTES = COMMITMENT.length + Hash256.BYTES;
+    private static boolean isCommitment(byte[] script) {
+        return script.length == COMMITMENT_BYTES
+                && Arrays.equals(script, 0, COMMITMENT.length, COMMITMENT, 0, COMMITMENT.length);
+    }
 
-        private CoinbaseOutputs() {}
-
-        /**
-         * The script of the commitment, null when no output is demanded.
-         *
-         * @param outputs one behind the other, without their number
-         */
-        static byte @Nullable [] commitment(long count, byte[] outputs) throws RefusedTemplateException {
-            if (count == 0 && outputs.length == 0) {
-                return null;
+    /** The commitment must be to exactly these transactions, and there when one of them has a witness. */
+    static void checkCommitment(byte @Nullable [] script, List<TemplateTransaction> transactions)
+            throws RefusedTemplateException {
+        if (script == null) {
+            if (transactions.stream().anyMatch(TemplateTransaction::hasWitness)) {
+                throw new RefusedTemplateException(
+                        "coinbase_tx_outputs has no witness commitment although a transaction has a witness");
             }
-            if (count != 1) {
-                throw new RefusedTemplateException("coinbase_tx_outputs holds " + count + " outputs in "
-                        + outputs.length + " bytes; a coinbase of this pool has room for the witness commitment alone");
-            }
-            ByteBuffer in = ByteBuffer.wrap(outputs).order(ByteOrder.LITTLE_ENDIAN);
-            try {
-                long value = in.getLong();
-                long length = CompactSize.read(in);
-                if (length != in.remaining()) {
-                    throw new RefusedTemplateException("coinbase_tx_outputs: a script of "
-                            + Long.toUnsignedString(length) + " bytes is claimed, " + in.remaining() + " are there");
-                }
-                byte[] script = new byte[in.remaining()];
-                in.get(script);
-                if (value != 0 || !isCommitment(script)) {
-                    throw new RefusedTemplateException("coinbase_tx_outputs demands an output of "
-                            + Long.toUnsignedString(value) + " base units to " + Hex.encode(script)
-                            + ", which is no witness commitment; a coinbase of this pool cannot hold it");
-                }
-                return script;
-            } catch (BufferUnderflowException e) {
-                throw new RefusedTemplateException("coinbase_tx_outputs ends in the middle of an output", e);
-            }
+            return;
         }
-
-        private static boolean isCommitment(byte[] script) {
-            return script.length == COMMITMENT_BYTES
-                    && Arrays.equals(script, 0, COMMITMENT.length, COMMITMENT, 0, COMMITMENT.length);
-        }
-
-        /** The commitment must be to exactly these transactions, and there when one of them has a witness. */
-        static void check(byte @Nullable [] script, List<TemplateTransaction> transactions)
-                throws RefusedTemplateException {
-            if (script == null) {
-                if (transactions.stream().anyMatch(TemplateTransaction::hasWitness)) {
-                    throw new RefusedTemplateException(
-                            "coinbase_tx_outputs has no witness commitment although a transaction has a witness");
-                }
-                return;
-            }
-            if (!Arrays.equals(script, WitnessCommitment.of(transactions))) {
-                throw new RefusedTemplateException("the witness commitment is not that of the template's transactions");
-            }
+        if (!Arrays.equals(script, WitnessCommitment.of(transactions))) {
+            throw new RefusedTemplateException("the witness commitment is not that of the template's transactions");
         }
     }
 }

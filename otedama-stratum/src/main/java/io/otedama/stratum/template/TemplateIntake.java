@@ -74,8 +74,8 @@ final class TemplateIntake {
 
     private @Nullable ChainTip tip;
     private int tipHeight; // that every template on the tip must have; 0: not known
-    private @Nullable ChainTip deliveredOn;
-    private int height;
+    private @Nullable BlockTemplate last; // that was delivered, on whichever tip
+
     private @Nullable Candidate delivered;
 
     TemplateIntake(AnnouncedTable announced, PoolClock clock, Sink sink) {
@@ -186,10 +186,10 @@ final class TemplateIntake {
         candidates.values().removeIf(other -> other.tip != null && Long.compareUnsigned(other.id, candidate.id) < 0);
         try {
             BlockTemplate block = template.on(on, transactions, clock.nanoTime());
-            boolean reorg = isOtherBlock(on) && template.height() <= height;
+            boolean reorg =
+                    last != null && !last.previousBlock().equals(on.prevHash()) && block.height() <= last.height();
             delivered = candidate;
-            deliveredOn = on;
-            height = template.height();
+            last = block;
             announced.add(template, on);
             sink.deliver(block, reorg);
         } catch (RefusedTemplateException e) {
@@ -207,10 +207,6 @@ final class TemplateIntake {
                 sink.refused(String.valueOf(e.getMessage()), false);
             }
         }
-    }
-
-    private boolean isOtherBlock(ChainTip next) {
-        return deliveredOn != null && !deliveredOn.prevHash().equals(next.prevHash());
     }
 
     /** True while transactions are missing without which there is no work on the present tip. */

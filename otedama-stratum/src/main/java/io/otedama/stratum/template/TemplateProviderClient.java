@@ -4,22 +4,36 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.CompactSize;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.RawTransaction;
+import io.otedama.chain.Sha256d;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.NodeException;
+import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.PoolClock;
+import io.otedama.spi.SubmitResult;
+import io.otedama.spi.SubmitResult.Outcome;
 import io.otedama.stratum.client.ClientLife;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.v2.message.TemplateMessages.SubmitSolution;
 import io.otedama.stratum.v2.message.TemplateMessages.TransactionDataRequest;
 import java.net.InetSocketAddress;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a connection to the provider: its life is {@link ClientLife}. Its fields belong to its event loop unless they are
- * volatile; {@link #start}, {@link #close}, {@link #refresh} and {@link #send} come from any thread.
+ * volatile; {@link #start}, {@link #close}, {@link #refresh} and solutions come from any thread.
  */
 final class TemplateProviderClient implements ClientLife.Owner<ProviderConnection>, TemplateIntake.Sink, AutoCloseable {
 
@@ -34,6 +48,8 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
 
     private @Nullable TemplateIntake intake;
     private String reported = "";
+
+    /** True from the first template of a connection to its end. */
     private volatile boolean connected;
 
     TemplateProviderClient(TemplateProviderConfig config, PoolClock clock, ErrorHandler errors, TemplateRelay relay) {
@@ -45,8 +61,8 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
         this.life = new ClientLife<>(null, config.reconnect(), provider, this);
     }
 
-    SolutionSubmitter submitter() {
-        return new SolutionSubmitter(config.name(), announced, this);
+    BlockSubmitter submitter() {
+        return new SolutionSubmitter();
     }
 
     void start() {
@@ -134,17 +150,12 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
         }
     }
 
-    /** True from the first template of a connection to its end. */
-    boolean isConnected() {
-        return connected;
-    }
-
     /**
      * Sends SubmitSolution and waits until it has left.
      *
      * @throws NodeException when it has not
      */
-    void send(long templateId, BlockHeader header, byte[] coinbase) {
+    private void send(long templateId, BlockHeader header, byte[] coinbase) {
         ProviderConnection present = life.link();
         SubmitSolution solution =
                 new SubmitSolution(templateId, header.version(), header.time(), header.nonce(), coinbase);
@@ -168,5 +179,66 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
     @Override
     public void close() {
         life.close();
+    }
+
+    /**
+     * Hands found blocks to the provider as SubmitSolution: the header's fields and the coinbase, taken from the raw block. The
+     * provider has the transactions of its template itself.
+     *
+     * <p>The protocol has no answer, so what was sent is {@code INCONCLUSIVE} and never {@code ACCEPTED}: neither the provider's
+     * silence nor an intact connection says that it took the block, and the block tracker goes on asking the chain. A block that
+     * was mined on another template, such as one of the node's, is {@code REJECTED}: this provider cannot send it, its node can.
+     */
+    private final class SolutionSubmitter implements BlockSubmitter {
+        private static final Logger LOG = LoggerFactory.getLogger(SolutionSubmitter.class);
+        private static final int MAX_COINBASE_BYTES = 0xffff; // B0_64K
+
+        @Override
+        public String name() {
+            return config.name();
+        }
+
+        @Override
+        public SubmitResult submit(byte[] rawBlock, Hash256 blockHash) {
+            BlockHeader header;
+            RawTransaction coinbase;
+            try {
+                header = BlockHeader.parse(rawBlock, 0);
+                coinbase = RawTransaction.parse(rawBlock, coinbaseAt(rawBlock));
+            } catch (IllegalArgumentException e) {
+                return new SubmitResult(Outcome.REJECTED, "no block: " + e.getMessage());
+            }
+            if (!connected) {
+                throw new NodeException(config.name() + " is not connected, or has given no template yet");
+            }
+            OptionalLong template = announced.find(header, coinbase.txid(new Sha256d()));
+            if (template.isEmpty() || coinbase.length() > MAX_COINBASE_BYTES) {
+                return new SubmitResult(
+                        Outcome.REJECTED,
+                        "it solves none of the last templates of this connection; other nodes can take it");
+            }
+            send(template.getAsLong(), header, coinbase.toBytes());
+            LOG.info("block {} sent to {} as solution of template {}", blockHash, name(), template.getAsLong());
+            return new SubmitResult(Outcome.INCONCLUSIVE, "sent; the protocol has no answer");
+        }
+
+        @Override
+        public Optional<String> refusalOf(byte[] rawBlock) {
+            throw new NodeException(config.name() + " judges no blocks: the protocol has no question for that");
+        }
+
+        private static int coinbaseAt(byte[] rawBlock) {
+            ByteBuffer in =
+                    ByteBuffer.wrap(rawBlock).order(ByteOrder.LITTLE_ENDIAN).position(BlockHeader.BYTES);
+            try {
+                long transactions = CompactSize.read(in);
+                if (transactions == 0) {
+                    throw new IllegalArgumentException("it has no coinbase");
+                }
+                return in.position();
+            } catch (BufferUnderflowException e) {
+                throw new IllegalArgumentException("it ends after the header", e);
+            }
+        }
     }
 }

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Hex;
-import io.otedama.stratum.template.AnnouncedTemplate.CoinbaseOutputs;
-import io.otedama.stratum.template.AnnouncedTemplate.CoinbasePrefix;
+import io.otedama.stratum.v2.message.TemplateMessages.NewTemplate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +13,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a template may demand of a coinbase. */
 class CoinbaseDemandsTest {
+    private static AnnouncedTemplate withPrefix(String hex) throws RefusedTemplateException {
+        return AnnouncedTemplate.read(
+                new NewTemplate(1, true, 4, 2, Hex.decode(hex), 0, 50, 0, new byte[0], 0, List.of()));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "5200, 2, 00",
@@ -27,7 +31,7 @@ class CoinbaseDemandsTest {
         "03c08c0d0102, 888_000, 0102"
     })
     void theHeightIsReadFromThePrefix(String prefix, String height, String aux) throws Exception {
-        CoinbasePrefix read = CoinbasePrefix.read(Hex.decode(prefix));
+        AnnouncedTemplate read = withPrefix(prefix);
         assertThat(read.height()).isEqualTo(Integer.parseInt(height.replace("_", "")));
         assertThat(Hex.encode(read.aux())).isEqualTo(aux);
     }
@@ -35,7 +39,7 @@ class CoinbaseDemandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "00", "0105", "02", "0280", "03012100", "0180", "05ffffffff00", "04ffffffff", "4c01"})
     void aPrefixWithoutAHeightInItsShortestFormIsRefused(String prefix) {
-        assertThatThrownBy(() -> CoinbasePrefix.read(Hex.decode(prefix)))
+        assertThatThrownBy(() -> withPrefix(prefix))
                 .isInstanceOf(RefusedTemplateException.class)
                 .hasMessageContaining("coinbase_prefix " + prefix);
     }
@@ -43,9 +47,9 @@ class CoinbaseDemandsTest {
     @Test
     void theCommitmentAloneIsTaken() throws Exception {
         byte[] script = SampleTemplates.commitment(List.of());
-        assertThat(CoinbaseOutputs.commitment(1, FakeTemplateProvider.output(script)))
+        assertThat(AnnouncedTemplate.readCommitment(1, FakeTemplateProvider.output(script)))
                 .isEqualTo(script);
-        assertThat(CoinbaseOutputs.commitment(0, new byte[0])).isNull();
+        assertThat(AnnouncedTemplate.readCommitment(0, new byte[0])).isNull();
     }
 
     @ParameterizedTest
@@ -58,7 +62,7 @@ class CoinbaseDemandsTest {
         "1, 0000000000000000ffffffffffffffffff, 18446744073709551615 bytes"
     })
     void anyOtherOutputIsRefused(long count, String outputs, String message) {
-        assertThatThrownBy(() -> CoinbaseOutputs.commitment(count, Hex.decode(outputs)))
+        assertThatThrownBy(() -> AnnouncedTemplate.readCommitment(count, Hex.decode(outputs)))
                 .isInstanceOf(RefusedTemplateException.class)
                 .hasMessageContaining(message);
     }
@@ -67,15 +71,15 @@ class CoinbaseDemandsTest {
     void aCommitmentWithAValueIsRefused() {
         byte[] output = FakeTemplateProvider.output(SampleTemplates.commitment(List.of()));
         output[0] = 1;
-        assertThatThrownBy(() -> CoinbaseOutputs.commitment(1, output)).hasMessageContaining("1 base units");
+        assertThatThrownBy(() -> AnnouncedTemplate.readCommitment(1, output)).hasMessageContaining("1 base units");
     }
 
     @Test
     void theCommitmentMustBeToTheTransactions() {
         byte[] other = SampleTemplates.commitment(List.of());
-        assertThatThrownBy(() -> CoinbaseOutputs.check(other, List.of(SampleTemplates.segwit(1))))
+        assertThatThrownBy(() -> AnnouncedTemplate.checkCommitment(other, List.of(SampleTemplates.segwit(1))))
                 .hasMessageContaining("not that of the template's transactions");
-        assertThatThrownBy(() -> CoinbaseOutputs.check(null, List.of(SampleTemplates.segwit(1))))
+        assertThatThrownBy(() -> AnnouncedTemplate.checkCommitment(null, List.of(SampleTemplates.segwit(1))))
                 .hasMessageContaining("no witness commitment");
     }
 }
