@@ -1,11 +1,17 @@
 package io.otedama.stratum.client;
 
+import io.otedama.chain.BlockHeader;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Target;
 import io.otedama.internal.Threads;
+import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Mines with processor threads for one client of any protocol, on any {@link ProofOfWork}. Whatever meets the share target
@@ -30,14 +36,10 @@ public final class CpuMiner implements AutoCloseable {
 
     CpuMiner(CpuMinerBuilder settings) {
         source = settings.source;
-        int threads = settings.threads;
+
         tally = new MinerTally(Math.min(settings.maxOutstanding, source.maxOutstanding()));
-        long perThread = settings.hashesPerSecond / threads;
-        for (int i = 0; i < threads; i++) {
-            long rate = perThread + (i < settings.hashesPerSecond % threads ? 1 : 0);
-            HashThrottle throttle = new HashThrottle(rate, System::nanoTime, LockSupport::parkNanos);
-            MiningWorker worker = new MiningWorker(settings, slot, tally, throttle, i);
-            workers.add(Threads.of("cpu-miner-" + (i + 1), worker));
+        for (int i = 0; i < settings.threads; i++) {
+            workers.add(Threads.of("cpu-miner-" + (i + 1), new MiningWorker(settings, i)));
         }
     }
 
@@ -77,5 +79,140 @@ public final class CpuMiner implements AutoCloseable {
         slot.close();
         workers.forEach(Thread::interrupt);
         Threads.joinAll(workers, TimeUnit.SECONDS.toMillis(CLOSE_WAIT_SECONDS));
+    }
+
+    /**
+     * One mining thread. The threads of a miner share each job by nonce: thread i of n takes i, i + n, i + 2n, …
+     *
+     * <pre>
+     *   for each job:  for each extranonce2 (goes on counting from job to job: work sent twice is not mined twice):
+     *                      for each choice of version bits (one, when rolling was not agreed):
+     *                          for each nonce of this thread below the nonce span
+     * </pre>
+     *
+     * A newer job is noticed before the next hash. When a job has nothing left to try, the thread waits for another.
+     */
+    private final class MiningWorker implements Runnable {
+        private static final Logger LOG = LoggerFactory.getLogger(MiningWorker.class);
+
+        private final PowHasher hasher;
+        private final HashThrottle throttle;
+        private final int index;
+        private final int threads;
+        private final long nonceSpan;
+        private final byte[][] headers;
+        private final byte[][] hashes;
+
+        private long nextExtranonce2;
+        private int nextVersionBits;
+        private int sincePace;
+
+        MiningWorker(CpuMinerBuilder settings, int index) {
+            this.threads = settings.threads;
+            this.nonceSpan = settings.nonceSpan;
+            this.hasher = settings.proofOfWork.newHasher();
+            this.headers = new byte[hasher.lanes()][BlockHeader.BYTES];
+            this.hashes = new byte[hasher.lanes()][Hash256.BYTES];
+            long rate = settings.hashesPerSecond / threads + (index < settings.hashesPerSecond % threads ? 1 : 0);
+            this.throttle = new HashThrottle(rate, System::nanoTime, LockSupport::parkNanos);
+            this.index = index;
+        }
+
+        @Override
+        public void run() {
+            try {
+                JobSlot.Held held = slot.awaitNext(null);
+                while (held != null) {
+                    throttle.restart();
+                    mine(held);
+                    pace();
+                    held = slot.awaitNext(held);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt(); // the miner is being closed
+            } catch (RuntimeException e) {
+                LOG.error("mining thread {} failed and has stopped", index, e);
+            } finally {
+                tally.addHashes(sincePace);
+            }
+        }
+
+        private void mine(JobSlot.Held held) throws InterruptedException {
+            WorkUnit unit = new WorkUnit(held.job());
+            long choices = unit.job().extranonceCount();
+            for (long tried = 0; tried < choices; tried++) {
+                unit.extranonce2(nextExtranonce2++);
+                if (!rollVersions(held, unit)) {
+                    return;
+                }
+            }
+        }
+
+        /**
+         * Tries every subset of the mask; false when a newer job is waiting. Where no extranonce can be chosen, it goes on where
+         * the job before was left: that may have been the same work.
+         */
+        private boolean rollVersions(JobSlot.Held held, WorkUnit unit) throws InterruptedException {
+            int mask = unit.job().versionMask();
+            int first = unit.job().extranonceSize() == 0 ? nextVersionBits & mask : 0;
+            int bits = first;
+            do {
+                unit.versionBits(bits);
+                bits = (bits - mask) & mask;
+                nextVersionBits = bits;
+                if (!rollNonces(held, unit)) {
+                    return false;
+                }
+            } while (bits != first);
+            return true;
+        }
+
+        private boolean rollNonces(JobSlot.Held held, WorkUnit unit) throws InterruptedException {
+            Target share = unit.job().target();
+            Target network = unit.job().networkTarget();
+            long nonce = index;
+            while (nonce < nonceSpan) {
+                if (!slot.isCurrent(held)) {
+                    return false;
+                }
+                int lanes = headers.length;
+                lay(unit, nonce);
+                hasher.hashAll(headers, hashes, lanes);
+                for (int i = 0; i < lanes; i++, nonce += threads) {
+                    boolean block = network.isMetBy(hashes[i], 0);
+                    if (nonce < nonceSpan && (block || share.isMetBy(hashes[i], 0))) {
+                        unit.nonce((int) nonce);
+                        submit(unit, block);
+                    }
+                }
+                sincePace += lanes;
+                if (sincePace >= throttle.batch()) {
+                    pace();
+                }
+            }
+            return true;
+        }
+
+        /** Headers with the next nonces of this thread, as many as are hashed at once. */
+        private void lay(WorkUnit unit, long first) {
+            for (int i = 0; i < headers.length; i++) {
+                unit.nonce((int) (first + (long) i * threads));
+                System.arraycopy(unit.header(), 0, headers[i], 0, BlockHeader.BYTES);
+            }
+        }
+
+        private void pace() {
+            tally.addHashes(sincePace);
+            throttle.pace(sincePace);
+            sincePace = 0;
+        }
+
+        private void submit(WorkUnit unit, boolean block) throws InterruptedException {
+            if (block) {
+                tally.addBlock();
+            }
+            tally.beforeSubmit();
+            source.submit(0, unit.job(), unit.extranonce2(), unit.time(), unit.nonce(), unit.versionBits(), tally);
+        }
     }
 }

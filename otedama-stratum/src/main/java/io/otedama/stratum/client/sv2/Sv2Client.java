@@ -14,6 +14,7 @@ import io.otedama.stratum.client.Redirect;
 import io.otedama.stratum.client.SubmitListener;
 import io.otedama.stratum.client.SubmitReply;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,7 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         }
         ChannelRequest wanted = new ChannelRequest(nominalHashRate, maxTarget);
         demand = wanted;
-        ifOpen(channel -> channel.update(wanted));
+        onChannel(channel -> channel.update(wanted), () -> {});
     }
 
     /**
@@ -93,23 +94,10 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
      */
     public CompletableFuture<Sv2Job> setCustomJob(byte[] token, CustomWork work) {
         CompletableFuture<Sv2Job> result = new CompletableFuture<>();
-        boolean alive = life().onLoop(() -> {
-            ChannelDialog channel = opened();
-            if (channel == null) {
-                notSent(result);
-            } else {
-                channel.propose(token, work, result);
-            }
-        });
-        if (!alive) {
-            notSent(result);
-        }
-        return result;
-    }
-
-    private static void notSent(CompletableFuture<Sv2Job> result) {
-        result.completeExceptionally(
+        Runnable notSent = () -> result.completeExceptionally(
                 new CustomJobException(CustomJobException.NOT_ANSWERED, "no channel is open; wait for onOpened"));
+        onChannel(channel -> channel.propose(token, work, result), notSent);
+        return result;
     }
 
     /**
@@ -123,16 +111,14 @@ public final class Sv2Client extends ReconnectingClient<Sv2Connection, Sv2Channe
         if (!Device.isSendable(reasonCode)) {
             throw new IllegalArgumentException("a reason has at most 255 bytes and no control characters");
         }
-        ifOpen(channel -> channel.leave(reasonCode));
+        onChannel(channel -> channel.leave(reasonCode), () -> {});
     }
 
-    private void ifOpen(Consumer<ChannelDialog> task) {
-        life().onLoop(() -> {
-            ChannelDialog channel = opened();
-            if (channel != null) {
-                task.accept(channel);
-            }
-        });
+    /** Runs a task on the event loop; the other one when no channel is open then, or the loop has ended. */
+    private void onChannel(Consumer<ChannelDialog> task, Runnable otherwise) {
+        if (!life().onLoop(() -> Optional.ofNullable(opened()).ifPresentOrElse(task, otherwise))) {
+            otherwise.run();
+        }
     }
 
     /**
