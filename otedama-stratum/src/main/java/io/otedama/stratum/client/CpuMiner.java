@@ -93,7 +93,7 @@ public final class CpuMiner implements AutoCloseable {
      * A newer job is noticed before the next hash. When a job has nothing left to try, the thread waits for another.
      */
     private final class MiningWorker implements Runnable {
-        private static final Logger LOG = LoggerFactory.getLogger(MiningWorker.class);
+        private static final Logger LOG = LoggerFactory.getLogger(CpuMiner.class);
 
         private final PowHasher hasher;
         private final HashThrottle throttle;

@@ -18,10 +18,15 @@ import java.util.concurrent.Executor;
  * connections live on the same loop.
  */
 final class NameLookup extends AddressResolverGroup<InetSocketAddress> {
-    static final NameLookup SHARED = new NameLookup(InetAddress::getAllByName, threads());
 
     /** Connections that wait for a lookup at once; a further one fails. */
     private static final int MAX_WAITING = 100_000;
+
+    /** Java keeps what it has found, failures too, so those that queue are quick. */
+    private static final int THREADS = 4;
+
+    static final NameLookup SHARED =
+            new NameLookup(InetAddress::getAllByName, Threads.pool("otedama-lookup", THREADS, MAX_WAITING));
 
     private final Names names;
     private final Executor threads;
@@ -34,11 +39,6 @@ final class NameLookup extends AddressResolverGroup<InetSocketAddress> {
     NameLookup(Names names, Executor threads) {
         this.names = names;
         this.threads = threads;
-    }
-
-    private static Executor threads() {
-        int most = 4; // Java keeps what it has found, failures too, so those that queue are quick
-        return Threads.pool("otedama-lookup", most, MAX_WAITING);
     }
 
     @Override

@@ -190,7 +190,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
      * was mined on another template, such as one of the node's, is {@code REJECTED}: this provider cannot send it, its node can.
      */
     private final class SolutionSubmitter implements BlockSubmitter {
-        private static final Logger LOG = LoggerFactory.getLogger(SolutionSubmitter.class);
+        private static final Logger LOG = LoggerFactory.getLogger(TemplateProviderClient.class);
         private static final int MAX_COINBASE_BYTES = 0xffff; // B0_64K
 
         @Override

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.MessageToByteEncoder;
-import io.netty.util.concurrent.FastThreadLocal;
 import io.otedama.stratum.client.ClientLink;
 import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.DisconnectReason;
@@ -38,12 +37,7 @@ public abstract class MessageLink extends ClientLink implements FrameSink, Hands
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** What all connections of an event loop share. */
-    private static final FastThreadLocal<FrameBuffers> BUFFERS = new FastThreadLocal<>() {
-        @Override
-        protected FrameBuffers initialValue() {
-            return new FrameBuffers();
-        }
-    };
+    private static final ThreadLocal<FrameBuffers> BUFFERS = ThreadLocal.withInitial(FrameBuffers::new);
 
     private final Trust trust;
 

@@ -208,16 +208,11 @@ final class ChannelDialog {
 
     private void onCustom(SetCustomMiningJobSuccess answer) {
         Request request = answer.channelId() == current.id() ? proposed.remove(answer.requestId()) : null;
-        if (request == null) {
-            return;
+        if (request != null) {
+            Sv2Job job = book.custom(answer.jobId(), request.work());
+            publish(job);
+            request.result().complete(job);
         }
-        CustomWork work = request.work();
-        int bytes = current.extranonce().extranonce1Bytes().length
-                + current.extranonce().extranonce2Size();
-        ChainTip base = new ChainTip(work.previousBlock(), (int) work.minTime(), work.bits());
-        Sv2Job job = book.custom(JobNotice.of(answer.jobId(), work, bytes), base);
-        publish(job);
-        request.result().complete(job);
     }
 
     private void onCustom(SetCustomMiningJobError answer) {

@@ -1,8 +1,10 @@
 package io.otedama.stratum.client.sv2;
 
-import io.otedama.chain.Target;
 import io.otedama.internal.RecentMap;
+import io.otedama.job.CustomWork;
+import io.otedama.stratum.client.ExtranonceSpace;
 import io.otedama.stratum.client.ProtocolException;
+import io.otedama.stratum.transport.JobParts;
 import io.otedama.stratum.v2.frame.FrameWriter;
 import io.otedama.stratum.v2.message.MiningMessages.SetNewPrevHash;
 import io.otedama.stratum.v2.message.SetupFlags;
@@ -30,7 +32,7 @@ final class JobBook {
     private final int versionMask;
     private final Map<Long, Stored> future = RecentMap.byAge(MAX_FUTURE_JOBS);
     private Sv2Channel channel;
-    private @Nullable ChainTip tip;
+    private @Nullable SetNewPrevHash tip;
 
     /**
      * @param versionMask bits that the client would roll where the job allows it
@@ -67,7 +69,7 @@ final class JobBook {
         if (tip == null) {
             throw new ProtocolException("job " + notice.jobId() + " came before any SetNewPrevHash");
         }
-        return activate(channel, notice, tip.withMinTime((int) minTime));
+        return activate(channel, notice, notice.on(tip.prevHash(), minTime, tip.nbits()));
     }
 
     /**
@@ -82,20 +84,21 @@ final class JobBook {
                     + future.size() + " stored");
         }
         future.clear();
-        tip = new ChainTip(message.prevHash(), (int) message.minNtime(), (int) message.nbits());
-
-        return activate(named.channel(), named.notice(), tip);
+        tip = message;
+        return activate(
+                named.channel(), named.notice(), named.notice().on(tip.prevHash(), tip.minNtime(), tip.nbits()));
     }
 
     /** A job of the miner's own. */
-    Sv2Job custom(JobNotice notice, ChainTip base) {
-        return activate(channel, notice, base);
+    Sv2Job custom(long jobId, CustomWork work) {
+        ExtranonceSpace space = channel.extranonce();
+        JobNotice notice = JobNotice.of(jobId, work, space.extranonce1Bytes().length + space.extranonce2Size());
+        return activate(channel, notice, notice.on(work.previousBlock(), work.minTime(), work.bits()));
     }
 
-    private Sv2Job activate(Sv2Channel arrivedOn, JobNotice notice, ChainTip base) {
-        Target target = channel.target();
+    private Sv2Job activate(Sv2Channel arrivedOn, JobNotice notice, JobParts parts) {
         try {
-            return new Sv2Job(arrivedOn, notice, base, target, notice.rollable() ? versionMask : 0);
+            return new Sv2Job(arrivedOn, notice, parts, channel.target(), notice.rollable() ? versionMask : 0);
         } catch (IllegalArgumentException e) {
             throw new ProtocolException("job " + notice.jobId() + ": " + e.getMessage(), e);
         }

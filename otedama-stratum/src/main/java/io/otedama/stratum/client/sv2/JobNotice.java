@@ -56,8 +56,9 @@ record JobNotice(
         return new JobNotice(jobId, work.version(), true, null, work.merkleBranch(), prefix, suffix, true);
     }
 
-    JobParts on(ChainTip tip) {
-        BlockHeader header = new BlockHeader(version, tip.previousBlock(), Hash256.ZERO, tip.minTime(), tip.bits(), 0);
+    /** @param minTime smallest time of a header, seconds since 1970 */
+    JobParts on(Hash256 previousBlock, long minTime, long bits) {
+        BlockHeader header = new BlockHeader(version, previousBlock, Hash256.ZERO, (int) minTime, (int) bits, 0);
         return new JobParts(header, coinbasePrefix, coinbaseSuffix, merkleBranch);
     }
 }

@@ -5,6 +5,7 @@ import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
 import io.otedama.stratum.client.ReceivedJob;
+import io.otedama.stratum.transport.JobParts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +22,13 @@ public final class Sv2Job extends ReceivedJob {
 
     /**
      * @param channel with the extranonce that held when the job arrived
+     * @param parts of the notice, on its previous block
      * @param target that holds when it becomes active
      * @param versionMask bits that may be rolled in this job
-     * @throws IllegalArgumentException when the tip's bits are no target
+     * @throws IllegalArgumentException when the bits are no target
      */
-    Sv2Job(Sv2Channel channel, JobNotice notice, ChainTip tip, Target target, int versionMask) {
-        super(channel.connection(), notice.on(tip), channel.extranonce(), target, versionMask);
+    Sv2Job(Sv2Channel channel, JobNotice notice, JobParts parts, Target target, int versionMask) {
+        super(channel.connection(), parts, channel.extranonce(), target, versionMask);
         this.channel = channel;
         this.notice = notice;
         boolean fromPrefix = channel.kind() == ChannelKind.STANDARD && notice.merkleRoot() == null;
