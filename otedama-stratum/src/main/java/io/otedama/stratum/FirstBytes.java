@@ -30,15 +30,9 @@ enum FirstBytes {
     /** Bytes that are looked at: no request of Stratum V1 is shorter. */
     private static final int TEXT_BYTES = 8;
 
-    private static final byte[] PLAIN_HEADER = {0, 0, 0};
-    private static final byte[][] PROXY_HEADERS = {
-        {'P', 'R', 'O', 'X', 'Y', ' '}, {'\r', '\n', '\r', '\n', 0, '\r', '\n', 'Q', 'U', 'I', 'T', '\n'}
-    };
-
-    private static final byte[][] HTTP_METHODS = {
-        {'G', 'E', 'T', ' '}, {'P', 'O', 'S', 'T', ' '}, {'H', 'E', 'A', 'D', ' '}
-    };
-
+    private static final String PLAIN_HEADER = "\0\0\0";
+    private static final String[] PROXY_HEADERS = {"PROXY ", "\r\n\r\n\0\r\nQUIT\n"};
+    private static final String[] HTTP_METHODS = {"GET ", "POST ", "HEAD "};
     private static final int HELLO_BYTES = 6;
     private static final int HANDSHAKE_RECORD = 0x16;
     private static final int TLS_MAJOR = 3;
@@ -56,9 +50,9 @@ enum FirstBytes {
         if (readable == 0) {
             return UNDECIDED;
         }
-        for (byte[] header : PROXY_HEADERS) {
+        for (String header : PROXY_HEADERS) {
             if (begins(bytes, start, readable, header)) {
-                return readable < header.length ? UNDECIDED : PROXY_HEADER;
+                return readable < header.length() ? UNDECIDED : PROXY_HEADER;
             }
         }
         if (tls && isHello(bytes, start, readable)) {
@@ -67,21 +61,21 @@ enum FirstBytes {
         if (!v2) {
             return V1;
         }
-        for (byte[] method : HTTP_METHODS) {
+        for (String method : HTTP_METHODS) {
             if (begins(bytes, start, readable, method)) {
-                return readable < method.length ? UNDECIDED : V1;
+                return readable < method.length() ? UNDECIDED : V1;
             }
         }
         if (begins(bytes, start, readable, PLAIN_HEADER)) {
-            return readable < PLAIN_HEADER.length ? UNDECIDED : V2_PLAIN;
+            return readable < PLAIN_HEADER.length() ? UNDECIDED : V2_PLAIN;
         }
         return bytes.getByte(start) == '{' ? json(bytes, start, readable) : V2_NOISE;
     }
 
     /** True when what has come is the header, or the beginning of it. */
-    private static boolean begins(ByteBuf bytes, int start, int readable, byte[] header) {
-        for (int i = 0; i < Math.min(readable, header.length); i++) {
-            if (bytes.getByte(start + i) != header[i]) {
+    private static boolean begins(ByteBuf bytes, int start, int readable, String header) {
+        for (int i = 0; i < Math.min(readable, header.length()); i++) {
+            if (bytes.getByte(start + i) != header.charAt(i)) {
                 return false;
             }
         }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.function.Function;
 
 /**
  * Where an authority's secret is kept: one line, base58check of its 32 bytes, as the reference implementation writes it, so
@@ -36,13 +37,9 @@ public final class AuthorityKeyFile {
      * @throws PoolException when there is none, others can read it, or it holds no key; with what to do
      */
     public AuthorityKeyPair load() {
-        try {
-            return read();
-        } catch (NoSuchFileException e) {
+        return read(e -> {
             throw new PoolException("there is no authority key file " + file + "; let one be made, or name another", e);
-        } catch (IOException e) {
-            throw new PoolException("the authority key file " + file + " cannot be read: " + e, e);
-        }
+        });
     }
 
     /**
@@ -52,13 +49,7 @@ public final class AuthorityKeyFile {
      * @throws PoolException when it can be neither read nor made; with what to do
      */
     public AuthorityKeyPair loadOrCreate(SecureRandom random) {
-        try {
-            return read();
-        } catch (NoSuchFileException e) {
-            return create(random);
-        } catch (IOException e) {
-            throw new PoolException("the authority key file " + file + " cannot be read: " + e, e);
-        }
+        return read(missing -> create(random));
     }
 
     /**
@@ -99,10 +90,14 @@ public final class AuthorityKeyFile {
         }
     }
 
-    private AuthorityKeyPair read() throws IOException {
-        byte[] bytes = SecretFile.read(file, "authority key file", MAX_FILE_BYTES);
+    private AuthorityKeyPair read(Function<NoSuchFileException, AuthorityKeyPair> whenMissing) {
         try {
+            byte[] bytes = SecretFile.read(file, "authority key file", MAX_FILE_BYTES);
             return AuthorityKeyPair.parseSecret(SavedText.decode(bytes).strip());
+        } catch (NoSuchFileException e) {
+            return whenMissing.apply(e);
+        } catch (IOException e) {
+            throw new PoolException("the authority key file " + file + " cannot be read: " + e, e);
         } catch (IllegalArgumentException e) {
             throw new PoolException("the authority key file " + file + " holds no usable key; " + e.getMessage(), e);
         }
