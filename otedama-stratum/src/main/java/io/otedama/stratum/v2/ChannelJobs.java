@@ -96,21 +96,10 @@ final class ChannelJobs {
     void send(MiningChannel channel, MiningJob job) {
         if (channel.ownWork) {
             channel.lastJob = job.number();
-            out.seal();
-            return;
-        }
-
-        boolean future = isNewBlockFor(channel, job);
-        if (channel.extended) {
-            writeExtended(channel.id, channel, job, minNtime(channel, job));
         } else {
-            Hash256 root = loop.merkleRoot(job, channel.variantOf(job), channel.extranoncePrefix());
-            new NewMiningJob(channel.id, jobId(job), minNtime(channel, job), job.version(), root).encode(out.frames());
+            write(channel.id, channel, job, minNtime(channel, job));
+            told(channel, job);
         }
-        if (future) {
-            writePrevHash(channel.id, job);
-        }
-        told(channel, job, future);
         out.seal();
     }
 
@@ -125,19 +114,32 @@ final class ChannelJobs {
         return job.number() & 0xffffffffL;
     }
 
-    /** @param id of the channel, or of its group */
-    private void writeExtended(long id, MiningChannel channel, MiningJob job, long minNtime) {
+    /**
+     * Writes a job, and behind a future one the previous block that makes it active.
+     *
+     * @param id of the channel, or of its group
+     */
+    private void write(long id, MiningChannel channel, MiningJob job, long minNtime) {
+        FrameWriter frames = out.frames();
         JobVariant variant = channel.variantOf(job);
-        new NewExtendedMiningJob(
-                        id,
-                        jobId(job),
-                        minNtime,
-                        job.version(),
-                        channel.rolls(),
-                        job.merkleBranch(),
-                        variant.coinbasePrefix(),
-                        variant.coinbaseSuffix())
-                .encode(out.frames());
+        if (channel.extended || id == ChannelTable.GROUP) {
+            new NewExtendedMiningJob(
+                            id,
+                            jobId(job),
+                            minNtime,
+                            job.version(),
+                            channel.rolls(),
+                            job.merkleBranch(),
+                            variant.coinbasePrefix(),
+                            variant.coinbaseSuffix())
+                    .encode(frames);
+        } else {
+            Hash256 root = loop.merkleRoot(job, variant, channel.extranoncePrefix());
+            new NewMiningJob(id, jobId(job), minNtime, job.version(), root).encode(frames);
+        }
+        if (minNtime == FrameWriter.ABSENT) {
+            new SetNewPrevHash(id, jobId(job), job.previousBlock(), job.curTime(), job.bits()).encode(frames);
+        }
     }
 
     /** Absent for a future job; never before what the last SetNewPrevHash said: such shares would be refused. */
@@ -147,13 +149,9 @@ final class ChannelJobs {
                 : Math.max(job.curTime(), Integer.toUnsignedLong(channel.minTime));
     }
 
-    private void writePrevHash(long id, MiningJob job) {
-        new SetNewPrevHash(id, jobId(job), job.previousBlock(), job.curTime(), job.bits()).encode(out.frames());
-    }
-
-    private static void told(MiningChannel channel, MiningJob job, boolean future) {
+    private static void told(MiningChannel channel, MiningJob job) {
         channel.lastJob = job.number();
-        if (future) {
+        if (isNewBlockFor(channel, job)) {
             boolean sameBlock = Objects.equals(job.previousBlock(), channel.previousBlock);
             // on the same block, older shares on their way are good
             channel.minTime = sameBlock ? channel.minTime : (int) job.curTime();
@@ -190,13 +188,9 @@ final class ChannelJobs {
             minNtime = Math.max(minNtime, minNtime(channel, job)); // all are absent, or none is
             assign(channel, job);
         }
-        boolean future = isNewBlockFor(first, job);
-        writeExtended(ChannelTable.GROUP, first, job, minNtime);
-        if (future) {
-            writePrevHash(ChannelTable.GROUP, job);
-        }
+        write(ChannelTable.GROUP, first, job, minNtime);
         for (MiningChannel channel : channels.all()) {
-            told(channel, job, future);
+            told(channel, job);
         }
         out.seal();
     }
