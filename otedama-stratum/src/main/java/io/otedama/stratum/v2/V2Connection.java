@@ -16,12 +16,18 @@ import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.frame.FrameSink;
 import io.otedama.stratum.v2.message.CommonMessages.Reconnect;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnection;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionError;
+import io.otedama.stratum.v2.message.CommonMessages.SetupConnectionSuccess;
+import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.ExtensionMessages;
 import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensions;
 import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensionsError;
 import io.otedama.stratum.v2.message.ExtensionMessages.RequestExtensionsSuccess;
 import io.otedama.stratum.v2.message.MessageReader;
 import io.otedama.stratum.v2.message.MessageType;
+import io.otedama.stratum.v2.message.Protocol;
+import io.otedama.stratum.v2.message.SetupFlags;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,23 +68,7 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
         this.jobs = new ChannelJobs(loop, out, channels);
 
         this.owesFirstMessage = in.overheadBytes() > 0; // a handshake was worked on
-        this.dialog = new SetupDialog(this, loop.terms().ingress());
-    }
-
-    /** SetupConnection is answered: from now on this is a miner's or a proxy's connection. */
-    void mine(String userAgent, boolean standardJobsOnly, boolean ownWork) {
-        jobs.standardJobsOnly = standardJobsOnly;
-        dialog = new MiningDialog(this, userAgent, ownWork);
-    }
-
-    /** SetupConnection is answered: from now on this peer declares jobs; without {@code blocks} coinbases alone. */
-    void declare(CustomJobs custom, @Nullable DeclaredBlocks blocks) {
-        if (blocks == null) {
-            dialog = new DeclarationDialog(loop, out, custom);
-        } else {
-            decoder.maxPayloadBytes(FullTemplateDialog.MAX_PAYLOAD_BYTES);
-            dialog = new FullTemplateDialog(loop, out, custom, blocks, this::takeTurn);
-        }
+        this.dialog = new SetupDialog();
     }
 
     /** Any thread: a turn for what was worked on elsewhere. */
@@ -262,5 +252,82 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
     protected void release() {
         dialog.closeAll();
         decoder.close();
+    }
+
+    /** Waits for SetupConnection, which must come first, answers it, and makes way for the dialog that was asked for. */
+    private final class SetupDialog implements Dialog {
+
+        private final boolean versionRolling = loop.terms().ingress().allowsVersionRolling();
+        private final @Nullable CustomJobs customJobs = loop.terms().ingress().customJobs();
+
+        @Override
+        public boolean mayBeSilent() {
+            return false;
+        }
+
+        @Override
+        public boolean onMessage(MessageReader message) throws FrameException {
+            if (message.type() != MessageType.SETUP_CONNECTION) {
+                throw new FrameException(message.type().title() + " came before SetupConnection");
+            }
+            SetupConnection setup = message.read(SetupConnection.class);
+
+            if (setup.minVersion() > Protocol.VERSION || setup.maxVersion() < Protocol.VERSION) {
+                refuse(0, ErrorCodes.PROTOCOL_VERSION_MISMATCH);
+            } else if (setup.protocol() == Protocol.MINING) {
+                mine(setup);
+            } else if (setup.protocol() == Protocol.JOB_DECLARATION && customJobs != null) {
+                declare(setup.flags(), customJobs);
+            } else {
+                refuse(0, ErrorCodes.UNSUPPORTED_PROTOCOL);
+            }
+            return true;
+        }
+
+        /** Refuses the setup unless all flags are. All that are not must be named, asked for or not, so that the client knows what to leave out. */
+        private boolean supports(long asked, long known, long possible) {
+            boolean all = (asked & ~possible) == 0;
+            if (!all) {
+                refuse((asked | known) & ~possible, ErrorCodes.UNSUPPORTED_FEATURE_FLAGS);
+            }
+            return all;
+        }
+
+        private void mine(SetupConnection setup) {
+            long flags = setup.flags();
+            long possible = SetupFlags.REQUIRES_STANDARD_JOBS
+                    | (versionRolling ? SetupFlags.REQUIRES_VERSION_ROLLING : 0)
+                    | (customJobs == null ? 0 : SetupFlags.REQUIRES_WORK_SELECTION);
+            if (!supports(flags, SetupFlags.ALL_OF_MINING, possible)) {
+                return;
+            }
+            boolean ownWork = (flags & SetupFlags.REQUIRES_WORK_SELECTION) != 0;
+            out.send(new SetupConnectionSuccess(
+                    Protocol.VERSION,
+                    (versionRolling ? 0 : SetupFlags.REQUIRES_FIXED_VERSION)
+                            | (ownWork ? SetupFlags.REQUIRES_EXTENDED_CHANNELS : 0)));
+            jobs.standardJobsOnly = (flags & SetupFlags.REQUIRES_STANDARD_JOBS) != 0;
+            dialog = new MiningDialog(V2Connection.this, setup.vendor() + "/" + setup.hardwareVersion(), ownWork);
+        }
+
+        /** Without a node to judge transactions there is the coinbase-only mode, in which no flag is possible. */
+        private void declare(long flags, CustomJobs custom) {
+            DeclaredBlocks blocks = custom.declaredBlocks();
+            if (!supports(flags, SetupFlags.DECLARE_TX_DATA, blocks == null ? 0 : SetupFlags.DECLARE_TX_DATA)) {
+                return;
+            }
+            out.send(new SetupConnectionSuccess(Protocol.VERSION, 0));
+            if (flags == 0 || blocks == null) {
+                dialog = new DeclarationDialog(loop, out, custom);
+            } else {
+                decoder.maxPayloadBytes(FullTemplateDialog.MAX_PAYLOAD_BYTES);
+                dialog = new FullTemplateDialog(loop, out, custom, blocks, V2Connection.this::takeTurn);
+            }
+        }
+
+        private void refuse(long flags, String code) {
+            out.send(new SetupConnectionError(flags, code));
+            drop();
+        }
     }
 }
