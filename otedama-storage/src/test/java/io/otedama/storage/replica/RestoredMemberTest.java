@@ -77,6 +77,8 @@ class RestoredMemberTest {
             stop(name);
             copy(group.of(name), directory.resolve(name + "-old"));
             start(name);
+            // else the leader may have no majority while the next one stops
+            await().until(() -> fact(name, "leader").equals("a"));
         }
     }
 
@@ -224,9 +226,13 @@ class RestoredMemberTest {
     }
 
     private String applied(String name) {
+        return fact(name, "applied");
+    }
+
+    private String fact(String name, String key) {
         return (name.equals("w") ? witness.health() : machines.get(name).health())
                 .facts()
-                .get("applied");
+                .get(key);
     }
 
     /** A member does that by itself after a thousand entries. */
