@@ -2,8 +2,8 @@ package io.otedama.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.pool.testkit.FreePort;
 import io.otedama.pool.testkit.PoolProcess;
+import io.otedama.testkit.FreePort;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.otedama.pool;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.otedama.pool.testkit.FreePort;
+import io.otedama.testkit.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -15,7 +15,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.pool.run.EventLog;
 import io.otedama.pool.testkit.CommandRun;
-import io.otedama.pool.testkit.FreePort;
+import io.otedama.testkit.FreePort;
 import io.otedama.testkit.SampleEvents;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

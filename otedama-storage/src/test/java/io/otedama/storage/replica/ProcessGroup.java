@@ -9,12 +9,11 @@ import io.otedama.spi.WorkerRecord;
 import io.otedama.storage.journal.JournalReader;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
 import io.otedama.storage.replica.ReplicaConfig.Member;
+import io.otedama.testkit.FreePort;
 import io.otedama.testkit.TestCertificate;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,21 +62,12 @@ final class ProcessGroup implements AutoCloseable {
         if (!witness.isEmpty()) {
             all.add(witness);
         }
-        List<ServerSocket> free = new ArrayList<>();
         for (String name : all) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            free.add(socket);
             members.add(new Member(
-                    name,
-                    hosts.apply(name),
-                    socket.getLocalPort(),
-                    name.equals(witness) ? Kind.WITNESS : Kind.MACHINE));
+                    name, hosts.apply(name), FreePort.find(), name.equals(witness) ? Kind.WITNESS : Kind.MACHINE));
             var unused =
                     authority.issue("EC", hosts.apply(name), Duration.ofDays(1)).write(Files.createDirectory(of(name)));
             outputs.put(name, new ArrayList<>());
-        }
-        for (ServerSocket socket : free) {
-            socket.close();
         }
     }
 

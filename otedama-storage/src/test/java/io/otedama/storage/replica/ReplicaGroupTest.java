@@ -21,10 +21,8 @@ import io.otedama.storage.replica.Membership.MemberState;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Kind;
 import io.otedama.storage.replica.ReplicaConfig.Member;
+import io.otedama.testkit.FreePort;
 import io.otedama.testkit.TestCertificate;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,22 +54,14 @@ class ReplicaGroupTest {
     void prepare() throws Exception {
         authority = TestCertificate.of("EC", "group", Duration.ofDays(1));
         Files.writeString(directory.resolve("authority.crt"), authority.chainPem());
-        try (ServerSocket a = free();
-                ServerSocket b = free();
-                ServerSocket c = free()) {
-            members.add(new Member("a", "127.0.0.1", a.getLocalPort()));
-            members.add(new Member("b", "127.0.0.1", b.getLocalPort(), Kind.OBSERVER));
-            members.add(new Member("c", "127.0.0.1", c.getLocalPort(), Kind.WITNESS));
-        }
+        members.add(new Member("a", "127.0.0.1", FreePort.find()));
+        members.add(new Member("b", "127.0.0.1", FreePort.find(), Kind.OBSERVER));
+        members.add(new Member("c", "127.0.0.1", FreePort.find(), Kind.WITNESS));
         for (Member member : members) {
             var unused = authority
                     .issue("EC", member.name(), Duration.ofDays(1))
                     .write(Files.createDirectory(directory.resolve(member.name())));
         }
-    }
-
-    private static ServerSocket free() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
     private ReplicaConfig config(String name, int known) {

@@ -1,4 +1,4 @@
-package io.otedama.pool.testkit;
+package io.otedama.testkit;
 
 import java.io.IOException;
 import java.net.InetAddress;
