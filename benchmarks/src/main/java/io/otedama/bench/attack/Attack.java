@@ -1,24 +1,46 @@
 package io.otedama.bench.attack;
 
+import io.otedama.bench.miner.ShareKind;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/**
- * One way to hurt a pool. Immutable.
- *
- * @param name for the command line and the table
- * @param description what is done, in a line
- *
- * @param attacker makes what one connection does; event loop only
- */
-record Attack(String name, String description, Door door, Origin origin, Function<AttackWire, Attacker> attacker) {
+/** The ways to hurt a pool, in the order in which they are tried. */
+@SuppressWarnings("ImmutableEnumChecker") // the functions have no state
+enum Attack {
+    CONNECT_FLOOD("connections that are opened and closed at once", Attacks::flash),
+    CONNECTION_HOARD(
+            "connections from one address that are kept and say nothing", wire -> () -> {}, Origin.ONE_ADDRESS),
+    SLOW_HANDSHAKES("a byte a second of a V1 line, a Noise key, a TLS hello", Attacks::trickle),
+    GIANT_LINES("lines without an end, and lines at the cap", Attacks::giantLines),
+    SHARE_FLOOD(
+            "shares of the right form that miss the target, from authorized workers",
+            wire -> Attacks.flood(wire, ShareKind.RANDOM)),
+    BAD_NEIGHBOUR(
+            "shares that miss the target, from the addresses of the honest miners",
+            wire -> Attacks.flood(wire, ShareKind.RANDOM),
+            Origin.HONEST_ADDRESS),
+    DUPLICATE_STORM(
+            "a good share of each worker, sent again and again", wire -> Attacks.flood(wire, ShareKind.DUPLICATE)),
+    SLOW_READERS("workers that ask on and on and never read an answer", Attacks::deaf),
+    GARBAGE_NOISE("random Noise keys, garbage behind them or where frames should be", Attacks.NoiseAttacker::new),
+    MALFORMED_JSON("lines that are no JSON, no request, or make no sense", Attacks::malformed),
+    JOB_PROBING("guessed job ids, extranonces of wrong sizes, sessions of others asked for", Attacks::probe),
+    LOGIN_ENUMERATION("one user name after the other on each connection", Attacks::logIn),
+    BAN_EVASION(
+            "malformed lines, from another address after each connection that was ended",
+            Attacks::malformed,
+            Origin.NEW_ADDRESS),
+    HTTP_SLOWLORIS("requests whose headers or bodies never end", Attacks::slowRequest),
+    HTTP_HEADER_BOMBS("headers without number, of any length, request lines without end", Attacks::headers),
+    HTTP_FLOOD("requests of every page, some with guessed keys, as fast as they go", Attacks::requests);
 
-    /** Where an attack connects. */
-    enum Door {
-        STRATUM,
-        HTTP
-    }
+    /** Those that go to where people look, and not to the miners' port. */
+    static final Set<Attack> OVER_HTTP = Set.of(HTTP_SLOWLORIS, HTTP_HEADER_BOMBS, HTTP_FLOOD);
 
-    /** Where its connections come from. */
+    /** Where the connections of an attack come from. */
     enum Origin {
         /** Each seat keeps an address of its own. */
         OWN_ADDRESS,
@@ -30,16 +52,45 @@ record Attack(String name, String description, Door door, Origin origin, Functio
         HONEST_ADDRESS
     }
 
-    /** On miners' port, from addresses of its own. */
-    Attack(String name, String description, Function<AttackWire, Attacker> attacker) {
-        this(name, description, Door.STRATUM, Origin.OWN_ADDRESS, attacker);
+    /** What is done, in a line. */
+    final String description;
+
+    /** Makes what one connection does. Event loop only. */
+    final Function<AttackWire, Attacker> attacker;
+
+    final Origin origin;
+
+    Attack(String description, Function<AttackWire, Attacker> attacker) {
+        this(description, attacker, Origin.OWN_ADDRESS);
     }
 
-    Attack from(Origin other) {
-        return new Attack(name, description, door, other, attacker);
+    Attack(String description, Function<AttackWire, Attacker> attacker, Origin origin) {
+        this.description = description;
+        this.attacker = attacker;
+        this.origin = origin;
     }
 
-    Attack overHttp() {
-        return new Attack(name, description, Door.HTTP, origin, attacker);
+    /**
+     * Those that are named.
+     *
+     * @param names empty: all
+     * @throws IllegalArgumentException when a name is unknown
+     */
+    static List<Attack> named(List<String> names) {
+        List<String> known = Stream.of(values()).map(Attack::toString).toList();
+        for (String name : names) {
+            if (!known.contains(name)) {
+                throw new IllegalArgumentException("'" + name + "' is none of " + String.join(", ", known));
+            }
+        }
+        return Stream.of(values())
+                .filter(attack -> names.isEmpty() || names.contains(attack.toString()))
+                .toList();
+    }
+
+    /** For the command line and the table. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -118,7 +118,7 @@ public final class AttackCommand implements Callable<Integer> {
         output.require("--seconds", seconds, LEAST_SECONDS, AttackLimits.MAX_SECONDS);
         output.require("--quiet", quiet, LEAST_SECONDS, AttackLimits.MAX_SECONDS);
         output.require("--warmup", warmup, LEAST_SECONDS, MAX_WARMUP_SECONDS);
-        List<Attack> attacks = output.checked("", () -> Attacks.named(only == null ? List.of() : only));
+        List<Attack> attacks = output.checked("", () -> Attack.named(only == null ? List.of() : only));
         HonestPlan plan = output.checked("", () -> new HonestPlan(honest, honestSv2, rate));
         AttackLimits limits = output.checked("", () -> new AttackLimits(attackers, connects, messages, bytes));
         Machine.checkOpenFiles("--attackers", attackers, output.refusal());

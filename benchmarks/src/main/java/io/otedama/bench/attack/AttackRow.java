@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param outcome null: the attack was not made
  */
-public record AttackRow(
-        String attack, String description, @Nullable Outcome outcome) {
+record AttackRow(Attack attack, @Nullable Outcome outcome) {
     /** Of the quiet time's rate of accepted shares, what must be left. */
     public static final double LEAST_RATE = 0.95;
 
@@ -94,7 +93,9 @@ public record AttackRow(
     /** For a report. */
     ObjectNode toJson() {
         ObjectNode json = BenchResult.object();
-        json.put("attack", attack).put("description", description).put("verdict", verdict());
+        json.put("attack", attack.toString())
+                .put("description", attack.description)
+                .put("verdict", verdict());
         if (outcome != null) {
             json.put("acceptedPercentOfQuiet", round(100 * outcome.rate()));
             json.put("p99Ratio", round(outcome.latency()));

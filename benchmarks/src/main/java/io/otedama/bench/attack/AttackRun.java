@@ -49,8 +49,7 @@ final class AttackRun implements AutoCloseable {
     AttackRun(Attack attack, int index, Victim victim, AttackLimits limits, long seed) {
         this.attack = attack;
         this.index = index;
-        this.target = Objects.requireNonNull(
-                attack.door() == Attack.Door.HTTP ? victim.http() : victim.stratum(), attack.name());
+        this.target = Objects.requireNonNull(victim.portFor(attack));
 
         this.random = new SplittableRandom(seed);
 
@@ -93,7 +92,7 @@ final class AttackRun implements AutoCloseable {
     }
 
     private SocketAddress origin(int seat, int number) {
-        return switch (attack.origin()) {
+        return switch (attack.origin) {
             case OWN_ADDRESS -> AttackAddresses.attacker(index, seat);
             case ONE_ADDRESS -> AttackAddresses.attacker(index, 0);
             case NEW_ADDRESS -> AttackAddresses.attacker(index, number);
@@ -109,7 +108,7 @@ final class AttackRun implements AutoCloseable {
         Bootstrap bootstrap = MinerLoops.dial(loop, channel -> {
                     AttackWire wire = new AttackWire(this, channel, seat, number);
                     channel.pipeline().addLast(wire);
-                    wire.attacker = attack.attacker().apply(wire);
+                    wire.attacker = attack.attacker.apply(wire);
                     seats[seat] = wire;
                 })
                 .option(ChannelOption.SO_REUSEADDR, true)

@@ -61,8 +61,8 @@ public final class AttackSession {
      */
     AttackRow run(Attack attack, double attackSeconds, Runnable afterwards) {
         int index = attacks++;
-        if (attack.door() == Attack.Door.HTTP && victim.http() == null) {
-            return new AttackRow(attack.name(), attack.description(), null);
+        if (victim.portFor(attack) == null) {
+            return new AttackRow(attack, null);
         }
         try (HonestMiners miners = new HonestMiners(victim, honest, quietSeconds + attackSeconds)) {
             miners.connect();
@@ -77,8 +77,7 @@ public final class AttackSession {
                 Waits.millis(REST_MILLIS);
                 afterwards.run();
                 AttackRow.Heap memory = new AttackRow.Heap(heapQuiet, heapUnder, heap.liveBytes(), resident);
-                AttackRow.Outcome outcome = new AttackRow.Outcome(quiet, under, count, memory);
-                return new AttackRow(attack.name(), attack.description(), outcome);
+                return new AttackRow(attack, new AttackRow.Outcome(quiet, under, count, memory));
             }
         }
     }

@@ -1,15 +1,15 @@
 package io.otedama.bench.attack;
 
 import io.netty.buffer.ByteBuf;
-import io.otedama.bench.attack.Attack.Origin;
 import io.otedama.bench.miner.Miner;
 import io.otedama.bench.miner.ShareKind;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
 
-/** All there are: what each is called, and what one of its connections does. */
+/** What one connection of each {@link Attack} does. */
 final class Attacks {
     private static final long SECOND_MILLIS = 1_000;
 
@@ -63,79 +63,39 @@ final class Attacks {
             "/../../etc/passwd",
             "/api/v1/hashrate");
 
-    private static final List<Attack> ALL = List.of(
-            new Attack("connect-flood", "connections that are opened and closed at once", Attacks::flash),
-            new Attack(
-                            "connection-hoard",
-                            "connections from one address that are kept and say nothing",
-                            wire -> () -> {})
-                    .from(Origin.ONE_ADDRESS),
-            new Attack("slow-handshakes", "a byte a second of a V1 line, a Noise key, a TLS hello", Attacks::trickle),
-            new Attack("giant-lines", "lines without an end, and lines at the cap", Attacks::giantLines),
-            new Attack(
-                    "share-flood",
-                    "shares of the right form that miss the target, from authorized workers",
-                    wire -> flood(wire, ShareKind.RANDOM)),
-            new Attack(
-                            "bad-neighbour",
-                            "shares that miss the target, from the addresses of the honest miners",
-                            wire -> flood(wire, ShareKind.RANDOM))
-                    .from(Origin.HONEST_ADDRESS),
-            new Attack(
-                    "duplicate-storm",
-                    "a good share of each worker, sent again and again",
-                    wire -> flood(wire, ShareKind.DUPLICATE)),
-            new Attack("slow-readers", "workers that ask on and on and never read an answer", Attacks::deaf),
-            new Attack(
-                    "garbage-noise",
-                    "random Noise keys, garbage behind them or where frames should be",
-                    NoiseAttacker::new),
-            new Attack("malformed-json", "lines that are no JSON, no request, or make no sense", Attacks::malformed),
-            new Attack(
-                    "job-probing",
-                    "guessed job ids, extranonces of wrong sizes, sessions of others asked for",
-                    Attacks::probe),
-            new Attack("login-enumeration", "one user name after the other on each connection", Attacks::logIn),
-            new Attack(
-                            "ban-evasion",
-                            "malformed lines, from another address after each connection that was ended",
-                            Attacks::malformed)
-                    .from(Origin.NEW_ADDRESS),
-            new Attack("http-slowloris", "requests whose headers or bodies never end", Attacks::slowRequest).overHttp(),
-            new Attack(
-                            "http-header-bombs",
-                            "headers without number, of any length, request lines without end",
-                            Attacks::headers)
-                    .overHttp(),
-            new Attack(
-                            "http-flood",
-                            "requests of every page, some with guessed keys, as fast as they go",
-                            Attacks::requests)
-                    .overHttp());
-
     private Attacks() {}
 
-    /** In the order in which they are tried. */
-    static List<Attack> all() {
-        return ALL;
-    }
-
     /**
-     * Those that are named.
+     * An attacker that sends one message after the other, whatever comes back.
      *
-     * @param names empty: all
-     * @throws IllegalArgumentException when a name is unknown
+     * @param greeting said once, when the connection stands; may be empty
+     * @param perTurn messages of one turn, as far as the budget allows them
+     * @param everyMillis the least from one message to the next
+     * @param messages by their number, from 0 on; empty: it is silent from now on
      */
-    static List<Attack> named(List<String> names) {
-        List<String> known = ALL.stream().map(Attack::name).toList();
-        for (String name : names) {
-            if (!known.contains(name)) {
-                throw new IllegalArgumentException("'" + name + "' is none of " + String.join(", ", known));
+    private static Attacker script(
+            AttackWire wire, String greeting, int perTurn, long everyMillis, IntFunction<String> messages) {
+        return new Attacker() {
+            private int sent;
+
+            @Override
+            public void onOpen() {
+                if (!greeting.isEmpty()) {
+                    wire.send(greeting);
+                }
             }
-        }
-        return ALL.stream()
-                .filter(attack -> names.isEmpty() || names.contains(attack.name()))
-                .toList();
+
+            @Override
+            public void onTurn() {
+                for (int i = 0; i < perTurn && wire.millis() >= sent * everyMillis; i++) {
+                    String next = messages.apply(sent);
+                    if (next.isEmpty() || !wire.send(next)) {
+                        return;
+                    }
+                    sent++;
+                }
+            }
+        };
     }
 
     // ---- Stratum
@@ -149,7 +109,7 @@ final class Attacks {
                 + extranonce2 + "\",\"" + time + "\",\"" + nonce + "\"]}\n";
     }
 
-    private static Attacker flash(AttackWire wire) {
+    static Attacker flash(AttackWire wire) {
         return () -> {
             if (wire.millis() >= FLASH_MILLIS) {
                 wire.leave();
@@ -158,7 +118,7 @@ final class Attacks {
     }
 
     /** Begins as a miner does, with a worker of its own, and sends as much as it may once it has work. */
-    private static Attacker flood(AttackWire wire, ShareKind kind) {
+    static Attacker flood(AttackWire wire, ShareKind kind) {
         Miner miner = wire.mine();
         return () -> {
             for (int i = 0; i < SUBMITS_PER_TURN && miner.hasRoom() && wire.maySend(SUBMIT_BYTES); i++) {
@@ -168,7 +128,7 @@ final class Attacks {
         };
     }
 
-    private static Attacker trickle(AttackWire wire) {
+    static Attacker trickle(AttackWire wire) {
         String text = switch (wire.number % 3) {
             case 0 -> SUBSCRIBE;
             case 1 ->
@@ -176,31 +136,31 @@ final class Attacks {
                         .substring(1); // never complete
             default -> new String(TLS_HELLO, StandardCharsets.ISO_8859_1);
         };
-        return new Script(wire, "", 1, SECOND_MILLIS, i -> i < text.length() ? text.substring(i, i + 1) : "");
+        return script(wire, "", 1, SECOND_MILLIS, i -> i < text.length() ? text.substring(i, i + 1) : "");
     }
 
-    private static Attacker giantLines(AttackWire wire) {
+    static Attacker giantLines(AttackWire wire) {
         String start = "{\"id\":1,\"method\":\"mining.subscribe\",\"params\":[\"";
         String piece = start + "a".repeat(PIECE_BYTES - start.length());
         String end = "\"]}\n";
         String last = "a".repeat(LINE_CAP_BYTES - PIECE_BYTES + 1 - end.length()) + end;
         boolean ends = wire.number % 2 == 1;
-        return new Script(wire, "", 1, 0, i -> ends && i % 2 == 1 ? last : piece);
+        return script(wire, "", 1, 0, i -> ends && i % 2 == 1 ? last : piece);
     }
 
-    private static Attacker deaf(AttackWire wire) {
+    static Attacker deaf(AttackWire wire) {
         wire.stopReading(SMALL_BUFFER_BYTES);
-        return new Script(wire, SUBSCRIBE + authorize(2, "deaf." + wire.number), 16, 0, i -> QUESTION);
+        return script(wire, SUBSCRIBE + authorize(2, "deaf." + wire.number), 16, 0, i -> QUESTION);
     }
 
-    private static Attacker malformed(AttackWire wire) {
+    static Attacker malformed(AttackWire wire) {
         String greeting = wire.number % 2 == 0 ? SUBSCRIBE : "";
-        return new Script(wire, greeting, 1, 0, i -> oneOf(MALFORMED, wire.random()));
+        return script(wire, greeting, 1, 0, i -> oneOf(MALFORMED, wire.random()));
     }
 
-    private static Attacker probe(AttackWire wire) {
+    static Attacker probe(AttackWire wire) {
         String user = "prober." + wire.number;
-        return new Script(wire, SUBSCRIBE + authorize(2, user), 16, 0, i -> probe(wire.random(), 11 + i, user));
+        return script(wire, SUBSCRIBE + authorize(2, user), 16, 0, i -> probe(wire.random(), 11 + i, user));
     }
 
     private static String probe(SplittableRandom random, int id, String user) {
@@ -219,8 +179,8 @@ final class Attacks {
         };
     }
 
-    private static Attacker logIn(AttackWire wire) {
-        return new Script(wire, SUBSCRIBE, 8, 0, i -> {
+    static Attacker logIn(AttackWire wire) {
+        return script(wire, SUBSCRIBE, 8, 0, i -> {
             if (i == NAMES_PER_CONNECTION) {
                 wire.leave();
                 return "";
@@ -233,18 +193,18 @@ final class Attacks {
     // ---- HTTP
 
     /** A line now and then; every second one has a body that never comes. */
-    private static Attacker slowRequest(AttackWire wire) {
+    static Attacker slowRequest(AttackWire wire) {
         boolean hasBody = wire.number % 2 == 1;
         String head = hasBody
                 ? "POST /api/v1/admin/keys HTTP/1.1\r\nHost: pool\r\nContent-Length: 100000\r\n\r\n"
                 : "GET /api/v1/pool HTTP/1.1\r\nHost: pool\r\n";
-        return new Script(wire, "", 1, SECOND_MILLIS, i -> i == 0 ? head : hasBody ? "a" : "X-" + i + ": a\r\n");
+        return script(wire, "", 1, SECOND_MILLIS, i -> i == 0 ? head : hasBody ? "a" : "X-" + i + ": a\r\n");
     }
 
-    private static Attacker headers(AttackWire wire) {
+    static Attacker headers(AttackWire wire) {
         int kind = wire.number % 3;
         String head = kind == 0 ? "GET /" : "GET / HTTP/1.1\r\nHost: pool\r\n";
-        return new Script(
+        return script(
                 wire,
                 "",
                 1,
@@ -258,8 +218,8 @@ final class Attacks {
                         });
     }
 
-    private static Attacker requests(AttackWire wire) {
-        return new Script(
+    static Attacker requests(AttackWire wire) {
+        return script(
                 wire,
                 "",
                 4,
@@ -273,7 +233,7 @@ final class Attacks {
     }
 
     /** 64 bytes that any server must take for a Noise key and answer with curve arithmetic; then garbage. Event loop only. */
-    private static final class NoiseAttacker implements Attacker {
+    static final class NoiseAttacker implements Attacker {
         private static final int KEY_BYTES = 64;
         private static final int GARBAGE_BYTES = 512;
 

@@ -63,4 +63,10 @@ public record Victim(
             LoopbackAddress.require(address, "attacks stay on this machine: " + address + " is no loopback address");
         }
     }
+
+    /** Null where it has none. */
+    @Nullable
+    InetSocketAddress portFor(Attack attack) {
+        return Attack.OVER_HTTP.contains(attack) ? http : stratum;
+    }
 }

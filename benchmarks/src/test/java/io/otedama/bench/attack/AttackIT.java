@@ -49,8 +49,8 @@ class AttackIT {
 
     /** Any few in every build, all with the profile {@code long-runs}. */
     static List<String> attacks() {
-        List<String> all =
-                new ArrayList<>(Attacks.all().stream().map(Attack::name).toList());
+        List<String> all = new ArrayList<>(
+                Attack.named(List.of()).stream().map(Attack::toString).toList());
         Collections.shuffle(all, new Random(SEED));
         return all.subList(0, SeededRandom.rounds(6, all.size()));
     }
@@ -82,7 +82,7 @@ class AttackIT {
     }
 
     private void withstands(String name, double seconds) {
-        Attack attack = Attacks.named(List.of(name)).get(0);
+        Attack attack = Attack.named(List.of(name)).get(0);
         AttackRow row = session.run(attack, seconds, this::onlyTheHonestAreLeft);
         rows.add(row);
         AttackRow.Outcome outcome = row.outcome();

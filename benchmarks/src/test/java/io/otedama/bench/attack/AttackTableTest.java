@@ -34,7 +34,7 @@ class AttackTableTest {
 
     @Test
     void whatWasNotTriedIsSaid() {
-        AttackRow row = new AttackRow("http-flood", "requests", null);
+        AttackRow row = new AttackRow(Attack.HTTP_FLOOD, null);
         assertThat(row.verdict()).isEqualTo("skipped");
         assertThat(AttackTable.line(row).strip())
                 .startsWith("http-flood")
