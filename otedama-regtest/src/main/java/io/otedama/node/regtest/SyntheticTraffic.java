@@ -80,8 +80,11 @@ final class SyntheticTraffic {
     private List<OutPoint> chooseCoins(int height) {
         List<OutPoint> chosen = new ArrayList<>();
         int wanted = hasEnoughCoins() && random.nextInt(4) == 0 ? 2 : 1;
-        if (random.nextInt(4) == 0) {
-            chooseUnconfirmed(chosen);
+        if (random.nextInt(4) == 0 && mempool.size() > 0) { // the change of a transaction that still waits
+            MempoolEntry waiting = List.copyOf(mempool.entries()).get(random.nextInt(mempool.size()));
+            if (hasFreeChange(waiting)) {
+                chosen.add(change(waiting));
+            }
         }
         for (Map.Entry<OutPoint, Coin> coin : faucet.entrySet()) {
             if (chosen.size() >= wanted) {
@@ -96,18 +99,6 @@ final class SyntheticTraffic {
             mempool.entries().stream().filter(this::hasFreeChange).findFirst().ifPresent(e -> chosen.add(change(e)));
         }
         return chosen;
-    }
-
-    /** The change of a transaction that still waits, if the one that was hit on is still unspent. */
-    private void chooseUnconfirmed(List<OutPoint> chosen) {
-        if (mempool.size() > 0) {
-            int at = random.nextInt(mempool.size());
-            mempool.entries().stream()
-                    .skip(at)
-                    .limit(1)
-                    .filter(this::hasFreeChange)
-                    .forEach(entry -> chosen.add(change(entry)));
-        }
     }
 
     private boolean hasFreeChange(MempoolEntry entry) {
