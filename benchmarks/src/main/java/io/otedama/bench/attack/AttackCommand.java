@@ -148,7 +148,7 @@ public final class AttackCommand implements Callable<Integer> {
         out.println(AttackTable.HEAD);
         List<AttackRow> rows = new ArrayList<>();
         for (Attack attack : attacks) {
-            AttackRow row = session.run(attack, seconds, () -> {});
+            AttackRow row = session.run(attack, rows.size(), seconds, () -> {});
             rows.add(row);
             out.println(AttackTable.line(row));
         }

@@ -15,39 +15,16 @@ import java.util.regex.Pattern;
  * <pre>
  *   honest miners connect -> quiet -> look at the heap -> attack begins, honest miners mine -> look -> attack ends -> look
  * </pre>
+ *
+ * @param quietSeconds that honest miners mine alone before each attack
+ * @param seed of all that is random
  */
-public final class AttackSession {
+record AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, double quietSeconds, long seed) {
     /** What a pool gets to notice that attackers have gone. */
     private static final long REST_MILLIS = 300;
 
-    private final Victim victim;
-    private final HonestPlan honest;
-    private final AttackLimits limits;
-    private final ServerHeap heap;
-
-    private final double quietSeconds;
-
-    private final long seed;
-    private int attacks;
-
-    /**
-     * @param quietSeconds that honest miners mine alone before each attack
-     *
-     * @param seed of all that is random
-     */
-    public AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, double quietSeconds, long seed) {
-        this.victim = victim;
-        this.honest = honest;
-        this.limits = limits;
-        this.heap = new ServerHeap(victim.pids());
-
-        this.quietSeconds = quietSeconds;
-
-        this.seed = seed;
-    }
-
     /** Mines a while without anybody looking: compilers and caches of both sides are cold. */
-    public void warmUp(double warmUpSeconds) {
+    void warmUp(double warmUpSeconds) {
         try (HonestMiners miners = new HonestMiners(victim, honest, warmUpSeconds)) {
             miners.connect();
             miners.mine(warmUpSeconds);
@@ -57,10 +34,11 @@ public final class AttackSession {
     /**
      * Makes one attack.
      *
+     * @param index counts the attacks of this session: each has addresses of its own
      * @param afterwards runs when the attackers have gone and the honest miners are still there
      */
-    AttackRow run(Attack attack, double attackSeconds, Runnable afterwards) {
-        int index = attacks++;
+    AttackRow run(Attack attack, int index, double attackSeconds, Runnable afterwards) {
+        ServerHeap heap = new ServerHeap(victim.pids());
         if (victim.portFor(attack) == null) {
             return new AttackRow(attack, null);
         }

@@ -153,13 +153,11 @@ public final class LoadPlan {
      */
     public static LoadPlan parse(String options) {
         return CommandLine.populateCommand(new LoadPlan(), options.strip().split(" +", -1))
-                .check(mistakes -> {
-                    throw new IllegalArgumentException(mistakes);
-                });
+                .check();
     }
 
-    /** @param refuse is told every mistake, one per line, and throws */
-    LoadPlan check(Consumer<String> refuse) {
+    /** @throws IllegalArgumentException with every mistake, one per line */
+    LoadPlan check() {
         List<String> wrong = new ArrayList<>();
         InetSocketAddress address = target(server, owned, wrong);
         ResultOutput.checkRange("--connections", connections, 1, MAX_CONNECTIONS, wrong::add);
@@ -181,7 +179,7 @@ public final class LoadPlan {
         checkText("--authority", authority, AuthorityKey::parse, wrong);
         checkProtocol(address, wrong);
         if (!wrong.isEmpty()) {
-            refuse.accept(String.join("\n", wrong));
+            throw new IllegalArgumentException(String.join("\n", wrong));
         }
         return this;
     }

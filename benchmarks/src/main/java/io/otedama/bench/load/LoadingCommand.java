@@ -36,7 +36,7 @@ public abstract class LoadingCommand implements Callable<Integer> {
         if (options == null) {
             throw output.wrong("Missing required option: --server HOST:PORT" + otherwise);
         }
-        return options.check(output.refusal());
+        return output.checked("", options::check);
     }
 
     /**

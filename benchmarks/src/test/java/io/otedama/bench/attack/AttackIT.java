@@ -83,7 +83,7 @@ class AttackIT {
 
     private void withstands(String name, double seconds) {
         Attack attack = Attack.named(List.of(name)).get(0);
-        AttackRow row = session.run(attack, seconds, this::onlyTheHonestAreLeft);
+        AttackRow row = session.run(attack, rows.size(), seconds, this::onlyTheHonestAreLeft);
         rows.add(row);
         AttackRow.Outcome outcome = row.outcome();
         assertThat(outcome).isNotNull();
