@@ -50,9 +50,7 @@ final class AttackRun implements AutoCloseable {
         this.attack = attack;
         this.index = index;
         this.target = Objects.requireNonNull(victim.portFor(attack));
-
         this.random = new SplittableRandom(seed);
-
         this.budget = new AttackBudget(limits, System.nanoTime());
         this.seats = new AttackWire[limits.connections()];
         this.turns = loop.scheduleWithFixedDelay(this::turn, 0, TURN_MILLIS, TimeUnit.MILLISECONDS);
@@ -104,7 +102,6 @@ final class AttackRun implements AutoCloseable {
         int number = (int) count.attempts++;
         SocketAddress from = origin(seat, number);
         origins.add(from);
-
         Bootstrap bootstrap = MinerLoops.dial(loop, channel -> {
                     AttackWire wire = new AttackWire(this, channel, seat, number);
                     channel.pipeline().addLast(wire);
@@ -114,7 +111,6 @@ final class AttackRun implements AutoCloseable {
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_LINGER, 0) // thousands of closed sockets must not linger on this machine
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
-
         bootstrap.connect(target, from).addListener(done -> {
             if (!done.isSuccess()) {
                 count.failed += ended ? 0 : 1;

@@ -47,7 +47,6 @@ record AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, doub
             long heapQuiet = heap.liveBytes();
             HonestPhase quiet = miners.mine(quietSeconds);
             try (AttackRun run = new AttackRun(attack, index, victim, limits, seed + index)) {
-
                 HonestPhase under = miners.mine(attackSeconds);
                 long heapUnder = heap.liveBytes();
                 long resident = heap.residentBytes();

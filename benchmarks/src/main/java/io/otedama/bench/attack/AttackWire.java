@@ -43,7 +43,6 @@ final class AttackWire extends ChannelInboundHandlerAdapter {
         this.seat = seat;
         this.run = run;
         this.channel = channel;
-
         this.number = number;
     }
 

@@ -97,7 +97,6 @@ final class HonestMiners implements AutoCloseable {
         private volatile boolean ended;
 
         Hiccups() {
-
             thread.start();
         }
 

@@ -76,7 +76,6 @@ public final class CurveCommand extends LoadingCommand {
             throw output.wrong("--mix: a curve is one of accepted shares; leave it away");
         }
         output.out().println(HEAD);
-
         return load(plan, (run, into) -> measure(run, parsed, into), result -> {})
                 .toJson();
     }

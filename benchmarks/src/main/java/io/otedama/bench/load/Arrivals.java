@@ -6,7 +6,6 @@ import io.otedama.bench.run.Waits;
 
 /** Counts the miners of one crowd that have got their first work, and how long each took. Any thread. */
 final class Arrivals {
-
     final long startNs = System.nanoTime();
 
     /** Why the last connection ended. */

@@ -36,7 +36,6 @@ import picocli.CommandLine.Option;
         name = "load",
         description = "Loads any Stratum server with miners, measures what comes back; or compares two reports.")
 public final class LoadCommand extends LoadingCommand {
-
     @Option(
             names = "--rate",
             paramLabel = "R",
@@ -121,7 +120,6 @@ public final class LoadCommand extends LoadingCommand {
     }
 
     private LoadPlan plan() {
-
         output.require("--warmup", warmup, 0, LoadPlan.MAX_SECONDS);
         output.require("--seconds", seconds, 1, LoadPlan.MAX_SECONDS);
         output.require("--storm", storm, 0, LoadPlan.MAX_CONNECTIONS);

@@ -18,7 +18,6 @@ import java.util.function.IntConsumer;
 
 /** What the mock node answers: the calls of its chain, and what other pools than ours ask beyond them. Any thread; some calls wait for a block. */
 final class MockCalls {
-
     private static final long NETWORK_HASHES = 1_000_000_000;
 
     /** Where parameters have names, that of the first: this node looks at no other. */

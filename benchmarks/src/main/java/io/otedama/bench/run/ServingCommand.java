@@ -29,7 +29,6 @@ public abstract class ServingCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(line, e.getMessage(), e);
         }
-
         Thread.currentThread().join();
         return 0;
     }

@@ -89,7 +89,6 @@ final class DemoFederation extends DemoRun {
         pools.forEach(
                 pool -> miners.add(new DemoMiners(gate, settings, "", pool.run().server())));
         miners.forEach(DemoMiners::start);
-
         CompletableFuture<?> end = CompletableFuture.anyOf(
                 pools.stream().map(pool -> pool.run().ending()).toArray(CompletableFuture[]::new));
         while (!end.isDone() && !Thread.currentThread().isInterrupted() && !(isLongEnough(first) && isSettled())) {

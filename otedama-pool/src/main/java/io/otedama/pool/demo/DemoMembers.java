@@ -56,7 +56,6 @@ final class DemoMembers extends DemoRun {
 
     private int run(Path home) throws IOException {
         ChainTerms terms = terms(null, settings.miners());
-
         try (DemoChain chain = new DemoChain(settings, terms, gate)) {
             PoolSettings pool = settings.on(chain, terms, Map.of());
             members.addAll(DemoMember.group(
@@ -115,7 +114,6 @@ final class DemoMembers extends DemoRun {
     }
 
     private void mine(DemoChain chain) throws IOException {
-
         InetSocketAddress known = null;
         while (!stop.isRequested() && !chain.reached.isDone()) {
             InetSocketAddress now = leader;

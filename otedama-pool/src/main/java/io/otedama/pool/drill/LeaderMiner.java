@@ -25,7 +25,6 @@ final class LeaderMiner implements AutoCloseable {
     LeaderMiner(Leader leader, int shift) {
         this.shift = shift;
         this.leader = leader;
-
         thread.start();
     }
 

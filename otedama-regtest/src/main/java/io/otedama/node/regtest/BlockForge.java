@@ -72,7 +72,6 @@ final class BlockForge {
         PowHasher hasher = proofOfWork.newHasher();
         Target target = header.target();
         byte[] bytes = header.toBytes();
-
         byte[] hash = new byte[Hash256.BYTES];
         int nonce = 0;
         do {

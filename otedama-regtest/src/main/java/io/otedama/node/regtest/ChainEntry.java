@@ -83,7 +83,6 @@ final class ChainEntry {
     }
 
     void connected(List<CoinSet.Change> spent) {
-
         undo = spent;
     }
 

@@ -96,7 +96,6 @@ final class ChainLog {
             WholeFile.makeDirectory(directory);
             ChainLog log = new ChainLog(directory.resolve(FILE));
             try {
-
                 log.requireIdentity(identity);
                 return log;
             } catch (IOException | RuntimeException e) {
@@ -190,7 +189,6 @@ final class ChainLog {
      * @throws UncheckedIOException when it could not be written; the chain does nothing more then
      */
     void append(Kind kind, byte[] payload) {
-
         byte[] head = LittleEndian.bytes(HEAD_BYTES)
                 .putInt(payload.length)
                 .putInt(crc(kind.letter, payload))

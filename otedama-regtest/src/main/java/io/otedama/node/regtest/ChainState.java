@@ -43,12 +43,9 @@ final class ChainState {
         this.log = log;
         this.transactionsPerBlock = settings.transactionsPerBlock;
         this.growthNs = settings.transactionInterval.toNanos();
-
         this.walletLocks = new HashLockRing("wallet", settings.seedOfWallet(), consensus.segwit());
-
         this.mempool = new Mempool(coins, consensus, settings.replacesTransactions);
         this.traffic = new SyntheticTraffic(settings, coins, mempool);
-
         this.tree = new BlockTree(new BlockRules(consensus, settings.algorithm().newHasher()), coins);
         this.wallet = new RegtestWallet(this, new WalletLock(settings.walletPassphrase, clock));
     }

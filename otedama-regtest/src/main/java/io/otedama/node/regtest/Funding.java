@@ -53,7 +53,6 @@ final class Funding {
 
     Funding(ChainState state, JsonNode options) {
         this.state = state;
-
         this.options = options;
     }
 

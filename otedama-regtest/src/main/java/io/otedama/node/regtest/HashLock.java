@@ -19,7 +19,6 @@ import java.util.List;
  * </pre>
  */
 final class HashLock {
-
     private static final int LOCK_BYTES = 35;
 
     private static final String NOT_OPENED =

@@ -18,7 +18,6 @@ import java.util.Set;
 
 /** The calls that make, sign, send and show single transactions. Guarded by the chain's lock. */
 record RawTransactionCalls(ChainState state) {
-
     void register(Map<String, RpcMethod> methods) {
         methods.put("createrawtransaction", this::create);
         methods.put("fundrawtransaction", this::fund);
@@ -68,7 +67,6 @@ record RawTransactionCalls(ChainState state) {
 
     private JsonNode fund(RpcArguments arguments) {
         RegtestTransaction raw = transaction(arguments);
-
         Funding.Funded funded = new Funding(state, arguments.at(1)).fund(raw);
         ObjectNode out = Json.object();
         out.put("hex", Hex.encode(funded.transaction().sharedBytes()));

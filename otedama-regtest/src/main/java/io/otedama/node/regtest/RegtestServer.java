@@ -260,7 +260,6 @@ public final class RegtestServer implements AutoCloseable {
     /** Stops serving, drops every connection, ends every thread. Repeatable. */
     @Override
     public void close() {
-
         threads.shutdownNow();
         http.stop(0);
         if (!Threads.finish(threads, 10_000) && !Thread.currentThread().isInterrupted()) {

@@ -103,7 +103,6 @@ final class RegtestWallet {
     /** Keeps a transaction that was sent, so that it is known even after a reorganisation has dropped it. */
     void remember(RegtestTransaction transaction) {
         sent.put(transaction.txid(), transaction);
-
         if (!state.consensus.isOlder()) {
             transaction.inputs().forEach(input -> locked.remove(input.previous()));
         }

@@ -38,6 +38,17 @@ public final class UncheckedChain {
     /** Not in the first moment of a block, when pools want the processor. */
     private static final long PREPARE_AFTER_MILLIS = 500;
 
+    private static final List<String> AS_THEY_ARE = List.of(
+            "getbestblockhash",
+            "getblockcount",
+            "getblockhash",
+            "getnetworkinfo",
+            "validateaddress",
+            "waitfornewblock");
+
+    /** Calls that describe a block. */
+    private static final List<String> OF_BLOCKS = List.of("getblockheader", "getblock", "getblockchaininfo");
+
     /** Of a block. A pool would draw conclusions from what the empty one says of these. */
     private static final List<String> UNKNOWN = List.of(
             "version",
@@ -89,9 +100,8 @@ public final class UncheckedChain {
      */
     public Map<String, RpcMethod> methods(boolean acceptBlocks) {
         Map<String, RpcMethod> methods = RegtestServer.methods(chain, MiningCalls.FOR_EVER);
-        methods.keySet()
-                .removeIf(name -> !name.matches("get(best)?block.*|getnetworkinfo|validateaddress|waitfornewblock"));
-        for (String call : List.of("getblockheader", "getblock", "getblockchaininfo")) {
+        methods.keySet().removeIf(name -> !AS_THEY_ARE.contains(name) && !OF_BLOCKS.contains(name));
+        for (String call : OF_BLOCKS) {
             RpcMethods.change(methods, call, answer -> answer.remove(UNKNOWN));
         }
         methods.put("getblocktemplate", a -> template(a.at(0)));

@@ -240,9 +240,7 @@ record WalletCalls(ChainState state) {
     }
 
     private ObjectNode balances() {
-
         long waiting = 0;
-
         for (MempoolEntry entry : state.mempool.entries()) {
             for (int i = 0; i < entry.transaction().outputs().size(); i++) {
                 TxOutput output = entry.transaction().outputs().get(i);
