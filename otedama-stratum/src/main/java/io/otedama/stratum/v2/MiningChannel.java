@@ -3,6 +3,7 @@ package io.otedama.stratum.v2;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.internal.ByteArrays;
 import io.otedama.job.Job;
 import io.otedama.job.WideCoinbase;
 import io.otedama.security.GuardedWorker;
@@ -134,9 +135,7 @@ final class MiningChannel implements MinerConnection {
         MinerSession s = session();
         int size = s.extranonce1Size();
         byte[] prefix = new byte[extended ? size : size + s.extranonce2Size()];
-        for (int i = 0; i < size; i++) {
-            prefix[i] = (byte) (s.extranonce1() >>> (8 * (size - 1 - i)));
-        }
+        ByteArrays.putBigEndian(prefix, 0, size, s.extranonce1());
         return prefix;
     }
 

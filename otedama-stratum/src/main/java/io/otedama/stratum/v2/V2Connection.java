@@ -45,7 +45,10 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
 
     final V2Loop loop;
     final V2Outbound out;
+
+    /** What the port of this connection says about difficulty. */
     final PortDifficulty port;
+
     final ChannelTable channels;
     final ChannelShares shares;
     final ChannelJobs jobs;
@@ -284,7 +287,10 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
             return true;
         }
 
-        /** Refuses the setup unless all flags are. All that are not must be named, asked for or not, so that the client knows what to leave out. */
+        /**
+         * Refuses the setup when a flag is not supported. All that are not must be named, asked for or not, so that the client knows what
+         * to leave out.
+         */
         private boolean supports(long asked, long known, long possible) {
             boolean all = (asked & ~possible) == 0;
             if (!all) {

@@ -32,7 +32,7 @@ import java.net.SocketAddress;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
-/** One connection of a Stratum V2 client: handshake, then messages in and out. Event loop only. */
+/** One connection of a Stratum V2 client: handshake, then messages in and out. Event loop only, except {@link #write}. */
 public abstract class MessageLink extends ClientLink implements FrameSink, Handshake.Result {
     private static final SecureRandom RANDOM = new SecureRandom();
 
