@@ -68,7 +68,7 @@ class PluginFolderIT {
     }
 
     private static boolean isFollowed(Path data) {
-        try (SqliteStore store = SqliteStore.openSnapshot(DataDirectory.store(data))) {
+        try (SqliteStore store = SqliteStore.openSnapshot(DataDirectory.STORE.in(data))) {
             return store.position().sequence() > 0;
         } catch (StoreException e) {
             return false; // not made yet

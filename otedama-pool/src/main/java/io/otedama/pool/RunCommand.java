@@ -77,7 +77,7 @@ final class RunCommand extends PoolCommand {
         if (settings.data() == null) {
             throw new ConfigurationException("--replace", "needs the directory that both pools share", "Name data");
         }
-        Path journal = DataDirectory.journal(settings.data());
+        Path journal = DataDirectory.JOURNAL.in(settings.data());
         if (!FileJournal.isInUse(journal)) {
             return true;
         }

@@ -74,7 +74,7 @@ class FirstDataIT extends ReleasedDirectories {
     void everyKindOfRecordOfThenIsThere() throws IOException {
         Set<RecordType> found = EnumSet.noneOf(RecordType.class);
         for (String name : List.of(WALLET, COINBASE, MERGED, ARCHIVE)) {
-            try (JournalReader journal = JournalReader.open(DataDirectory.journal(unpack(name)));
+            try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(unpack(name)));
                     JournalCursor cursor = journal.readFrom(1)) {
                 while (cursor.next()) {
                     found.add(cursor.record().type());
@@ -114,7 +114,7 @@ class FirstDataIT extends ReleasedDirectories {
 
     /** What was closed becomes an archive that has every byte, since an earlier version began the journal. */
     private static void archive(Path data) throws IOException {
-        Path directory = DataDirectory.journal(data);
+        Path directory = DataDirectory.JOURNAL.in(data);
         List<String> before = records(directory);
         try (FileJournal journal = FileJournal.open(
                 directory, JournalConfig.defaults().withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES))) {
@@ -262,7 +262,7 @@ class FirstDataIT extends ReleasedDirectories {
         StopSignal stop = new StopSignal();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (RegtestChain chain = RegtestChain.builder()
-                        .directory(DataDirectory.chain(data))
+                        .directory(DataDirectory.CHAIN.in(data))
                         .build();
                 RegtestServer node = RegtestServer.start(chain)) {
             CompletableFuture<Integer> run = CompletableFuture.supplyAsync(() -> run(data, node.url(), out, stop));

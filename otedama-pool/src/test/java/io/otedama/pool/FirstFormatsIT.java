@@ -61,7 +61,7 @@ class FirstFormatsIT extends ReleasedDirectories {
     @ParameterizedTest
     @ValueSource(strings = {WALLET, MERGED, ARCHIVE})
     void theFirstNewRecordIsInASegmentThatOlderVersionsRefuse(String name) throws IOException {
-        Path journal = DataDirectory.journal(unpack(name));
+        Path journal = DataDirectory.JOURNAL.in(unpack(name));
         try (FileJournal writer = FileJournal.open(journal, JournalConfig.defaults())) {
             ByteBuffer bytes = ByteBuffer.allocate(TargetRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
             long first = writer.append(new TargetRecord().encode(bytes, 1_790_000_000_000L, 0x207fffff));
@@ -108,7 +108,7 @@ class FirstFormatsIT extends ReleasedDirectories {
     void aBlockThatWasSharedByTheWrongMomentIsNamed() throws IOException {
         Path data = unpack(GROUP).resolve("b");
         Hash256 late = Hash256.ofDisplay("000054e772b530de8ab7e45fa8d881c30b9aab3eda72978203643e9e72a49290");
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
             journal.append(new BootRecord()
                     .encode(bytes, 1, Long.MAX_VALUE, Network.BITCOIN_REGTEST.id(), "Otedama")
@@ -135,7 +135,7 @@ class FirstFormatsIT extends ReleasedDirectories {
         assertThat(ledger("verify", data).out()).containsExactly(expected(GROUP).get(0));
         assertThat(balances(group.resolve("b")))
                 .isEqualTo(balances(expected(GROUP).get(1)));
-        Directories.delete(DataDirectory.replica(data));
+        Directories.delete(DataDirectory.REPLICA.in(data));
         try (RegtestChain chain = RegtestChain.builder()
                         .bits(0x1e7fffff)
                         .seed(7)
@@ -143,7 +143,7 @@ class FirstFormatsIT extends ReleasedDirectories {
                         .build();
                 RegtestServer node = RegtestServer.start(chain);
                 HttpReceiver hook = new HttpReceiver()) {
-            readdress(DataDirectory.news(data), hook.url());
+            readdress(DataDirectory.NEWS.in(data), hook.url());
             Path settings =
                     Files.writeString(group.resolve("pool.yaml"), """
                     nodes: %s

@@ -73,8 +73,8 @@ class GrowthMeasurement {
     }
 
     private void measure(int days) throws Exception {
-        report("journal, MiB", size(DataDirectory.journal(data)) / MIB);
-        report("store, MiB", size(DataDirectory.store(data)) / MIB);
+        report("journal, MiB", size(DataDirectory.JOURNAL.in(data)) / MIB);
+        report("store, MiB", size(DataDirectory.STORE.in(data)) / MIB);
         start();
         command("ledger", "show");
         if (days > 0) {
@@ -102,7 +102,7 @@ class GrowthMeasurement {
                     """.formatted(node.url(), SteadyPool.TERMS, data));
             Run run = new Run("run", "--config", config.toString());
             run.await("start until listening", () -> run.output().contains("stratum: listening on"));
-            try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
+            try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
                 long last = journal.lastSequence();
                 run.await("start until the store is current", () -> position() >= last);
             }
@@ -112,7 +112,7 @@ class GrowthMeasurement {
     }
 
     private long position() {
-        try (SqliteStore store = SqliteStore.openSnapshot(DataDirectory.store(data))) {
+        try (SqliteStore store = SqliteStore.openSnapshot(DataDirectory.STORE.in(data))) {
             return store.position().sequence();
         }
     }

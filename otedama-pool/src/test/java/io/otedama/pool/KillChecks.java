@@ -32,7 +32,7 @@ final class KillChecks {
 
     /** Every acknowledged header is credited, none twice, and the books add up. */
     static OfflineLedger journal(Path data, Set<Hash256> acknowledged) {
-        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             ShareAudit shares = ShareAudit.of(journal, acknowledged);
             assertThat(shares.again()).as("records that credit a header again").isEmpty();
             assertThat(shares.lost()).as("acknowledged and not credited").isEmpty();
@@ -42,7 +42,7 @@ final class KillChecks {
 
     /** The last record of a pool that does not run. */
     static long lastRecord(Path data) {
-        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             return journal.lastSequence();
         }
     }
@@ -50,7 +50,7 @@ final class KillChecks {
     /** Transactions that the wallet has sent to others, and that the journal does not have. */
     static Set<Hash256> forgotten(RegtestServer node, Path data) {
         try (CoreWallet wallet = KillPoolProcess.wallet(node);
-                JournalReader journal = JournalReader.open(DataDirectory.journal(data));
+                JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
                 JournalCursor cursor = journal.readFrom(1)) {
             Set<Hash256> sent =
                     wallet.sentSince(0).stream().map(WalletSend::txid).collect(Collectors.toSet());
@@ -79,7 +79,7 @@ final class KillChecks {
      * @param sequence last record of that directory
      */
     static void bookedFirst(Path data, long sequence, Set<Hash256> forgotten) {
-        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data));
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
                 JournalCursor cursor = journal.readFrom(1)) {
             Set<Hash256> missing = new HashSet<>(forgotten);
             Set<Long> known = new HashSet<>();
@@ -101,7 +101,7 @@ final class KillChecks {
 
     /** What confirmed payments have cost the pool, base units: it left the books for the chain. */
     static long paymentFees(Path data) {
-        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data));
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
                 JournalCursor cursor = journal.readFrom(1)) {
             Map<Hash256, Long> fees = new HashMap<>();
             Set<Long> over = new HashSet<>();

@@ -53,7 +53,7 @@ final class KillCopy {
     }
 
     private boolean isLeftOut(Path file) {
-        return !withChain && file.startsWith(DataDirectory.chain(data));
+        return !withChain && file.startsWith(DataDirectory.CHAIN.in(data));
     }
 
     private void clear(Path directory) throws IOException {

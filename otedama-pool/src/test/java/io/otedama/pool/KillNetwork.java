@@ -43,7 +43,7 @@ final class KillNetwork {
      */
     static Set<Hash256> goOn(Path data, KillCopy machine, Set<Hash256> acknowledged) throws IOException {
         Files.createDirectories(directory(data));
-        PayingDirectory.copy(DataDirectory.chain(data), DataDirectory.chain(directory(data)));
+        PayingDirectory.copy(DataDirectory.CHAIN.in(data), DataDirectory.CHAIN.in(directory(data)));
         try (RegtestChain chain = KillPoolProcess.chain(directory(data));
                 RegtestServer node = RegtestServer.start(chain)) {
             chain.mineBlock();

@@ -91,11 +91,12 @@ final class KillPoolProcess {
     private static Pool pool(Path data, RegtestServer node, StratumServer stratum, KillTrap trap, String[] args)
             throws Exception {
         LitecoinRpc rpc = rpc(node);
-        FileJournal journal = WatchedDisk.openJournal(DataDirectory.journal(data), JournalConfig.defaults(), trap::at);
+        FileJournal journal =
+                WatchedDisk.openJournal(DataDirectory.JOURNAL.in(data), JournalConfig.defaults(), trap::at);
         Wallet wallet =
                 args[2].equals("all") ? wallet(node) : new PartWallet(wallet(node), rpc, Integer.parseInt(args[2]));
         return PlainPool.builder(
-                        PatientNode.of(CoreNode.builder().endpoint(node.url()).build(), DataDirectory.blocks(data)),
+                        PatientNode.of(CoreNode.builder().endpoint(node.url()).build(), DataDirectory.BLOCKS.in(data)),
                         stratum)
                 .payoutAddress(rpc.call("getnewaddress").textValue())
                 .clock(ahead(Duration.ofHours(Integer.parseInt(args[3]))))
@@ -128,7 +129,7 @@ final class KillPoolProcess {
                 .bits(BITS)
                 .coinbaseMaturity(MATURITY)
                 .replacesTransactions(true)
-                .directory(DataDirectory.chain(data))
+                .directory(DataDirectory.CHAIN.in(data))
                 .build();
     }
 

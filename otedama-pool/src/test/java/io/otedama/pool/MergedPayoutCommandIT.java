@@ -76,7 +76,7 @@ class MergedPayoutCommandIT {
                                 RegtestPool.builder(node.url(), MINER, stratum)
                                         .payout(PayoutTerms.of("prop"))
                                         .journal(FileJournal.open(
-                                                DataDirectory.journal(data), JournalConfig.defaults())),
+                                                DataDirectory.JOURNAL.in(data), JournalConfig.defaults())),
                                 false)
                         .build()) {
             pool.start();

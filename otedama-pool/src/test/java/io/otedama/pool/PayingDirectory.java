@@ -43,7 +43,7 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
      */
     void owe(long now, String... miners) {
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             if (journal.durableSequence() == 0) {
                 journal.append(new BootRecord()
                         .encode(bytes, now, 1, NETWORK.genesis(), "test")
@@ -59,7 +59,7 @@ record PayingDirectory(Path data, LitecoinWallet wallet) {
     /** The pool has found this block, and has seen it mature. */
     void mature(Hash256 block, int height) {
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             journal.append(new BlockRecord()
                     .encode(bytes, System.currentTimeMillis(), Status.MATURE, height, block, 1, 1, 0, OWED, 0));
             journal.flush();

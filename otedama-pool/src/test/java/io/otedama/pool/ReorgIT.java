@@ -80,7 +80,7 @@ class ReorgIT {
                 .build());
         return RegtestPool.builder(node.url(), POOL, stratum)
                 .maturity(MATURITY + 1)
-                .journal(FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults()));
+                .journal(FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults()));
     }
 
     @Test
@@ -167,7 +167,7 @@ class ReorgIT {
     }
 
     private OfflineLedger books() {
-        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             return OfflineLedger.replay(journal, sequence -> {});
         }
     }

@@ -57,7 +57,7 @@ class ReplicaPoolIT {
         Path b = directory.resolve("b");
         Hash256 hash = Hash256.ofDisplay("ab".repeat(32));
         BlockClaim claim = new BlockClaim(new TrackedBlock(hash, 1, 1, 1, 1, 0), ADDRESS, ADDRESS);
-        Path blocks = Files.createDirectories(DataDirectory.blocks(b));
+        Path blocks = Files.createDirectories(DataDirectory.BLOCKS.in(b));
         Files.writeString(blocks.resolve("1-" + hash + ".block.claim"), claim.toText());
         try (RegtestServer node =
                 RegtestServer.start(RegtestChain.builder().bits(0x1f00ffff).build())) {
@@ -88,7 +88,7 @@ class ReplicaPoolIT {
     }
 
     private static boolean hasBlock(Path data, Hash256 hash) {
-        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             return OfflineLedger.replay(journal, sequence -> {}).blocks().stream()
                     .anyMatch(block -> block.hash().equals(hash));
         }

@@ -107,7 +107,7 @@ class ReplicaTroubleIT {
                 ("\ufeff" + key + "\r\n").getBytes(StandardCharsets.UTF_16LE));
         for (int i = 0; i < inputs.size(); i++) {
             assertThat(join("m" + i, inputs.get(i)).exitCode()).isZero();
-            assertThat(DataDirectory.groupKey(Path.of(data("m" + i)))).hasContent(key);
+            assertThat(DataDirectory.GROUP_KEY.in(Path.of(data("m" + i)))).hasContent(key);
         }
         assertThat(join("x", ("0" + key).getBytes(StandardCharsets.UTF_8)).err())
                 .contains("is no key of a group");

@@ -66,7 +66,7 @@ class RunIT {
             assertThat(run.out()).last().asString().startsWith("http: listening on 127.0.0.1:");
             assertThat(run.err()).doesNotContain(node.password(), "Exception");
             assertThat(directory.resolve("blocks")).isDirectoryContaining("glob:**");
-            try (FileSessionStore workers = FileSessionStore.open(DataDirectory.sessions(directory))) {
+            try (FileSessionStore workers = FileSessionStore.open(DataDirectory.SESSIONS.in(directory))) {
                 assertThat(workers.size())
                         .as("workers whose difficulty a restart knows")
                         .isOne();

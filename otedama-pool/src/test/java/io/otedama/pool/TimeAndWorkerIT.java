@@ -62,8 +62,8 @@ class TimeAndWorkerIT extends ReleasedDirectories {
     @ValueSource(strings = {WALLET, COINBASE, MERGED, ARCHIVE})
     void fromTheFirstRecordFromEverySnapshotAndFromArchives(String name) throws IOException {
         Path data = unpack(name);
-        Path files = DataDirectory.journal(data);
-        LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(data));
+        Path files = DataDirectory.JOURNAL.in(data);
+        LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
         LedgerSnapshot old = snapshots.load(snapshots.sequences().get(0));
         assertThat(drain(ShareFeed.open(JournalReader.open(files), snapshots, Position.behind(0))))
                 .hasSize((int) OfflineLedger.replay(JournalReader.open(files), sequence -> {})
@@ -178,7 +178,7 @@ class TimeAndWorkerIT extends ReleasedDirectories {
     @Test
     void aRunningPoolAgreesWithItsReplayAndWithAFeedBesideIt() throws Exception {
         Path data = directory.resolve("demo");
-        LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(data));
+        LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
         List<Share> fed = new ArrayList<>();
         Position position = Position.behind(0);
         for (String terms : List.of(":shares=7", ":shares=3")) {
@@ -186,9 +186,9 @@ class TimeAndWorkerIT extends ReleasedDirectories {
                     QuickDemo.start(data, "--merged", "--http", "off", "--payout", TimeAndWorkerScheme.NAME + terms)) {
                 assertThat(demo.awaitPort()).isPositive();
                 try (ShareFeed feed =
-                        ShareFeed.open(JournalReader.open(DataDirectory.journal(data)), snapshots, position)) {
+                        ShareFeed.open(JournalReader.open(DataDirectory.JOURNAL.in(data)), snapshots, position)) {
                     long started =
-                            JournalReader.open(DataDirectory.journal(data)).lastSequence();
+                            JournalReader.open(DataDirectory.JOURNAL.in(data)).lastSequence();
                     await().atMost(WAIT).pollInSameThread().until(() -> {
                         Stream.generate(feed::poll)
                                 .takeWhile(Optional::isPresent)
@@ -209,7 +209,7 @@ class TimeAndWorkerIT extends ReleasedDirectories {
         for (CommandRun verify : List.of(ledger("verify", data), ledger("verify", data, "--coin", "NMC"))) {
             assertThat(verify.exitCode()).as(verify.err()).isZero();
         }
-        JournalReader journal = JournalReader.open(DataDirectory.journal(data));
+        JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
         fed.addAll(drain(ShareFeed.open(journal, snapshots, position)));
         assertThat(fed).isEqualTo(drain(ShareFeed.open(journal, null, Position.behind(0))));
         Accounting live =

@@ -83,7 +83,7 @@ public final class EarlierDataCheck {
 
     /** A start that found no node leaves a journal without records. */
     private static boolean areIn(Path data) {
-        Path journal = DataDirectory.journal(data);
+        Path journal = DataDirectory.JOURNAL.in(data);
         try {
             return Files.isDirectory(journal) && JournalReader.hasRecords(journal);
         } catch (JournalException | IllegalArgumentException e) {

@@ -71,7 +71,7 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
     /** Whether a pool runs on that directory. */
     static boolean isInUse(Path data) {
         try {
-            return FileJournal.isInUse(DataDirectory.journal(data));
+            return FileJournal.isInUse(DataDirectory.JOURNAL.in(data));
         } catch (JournalException e) {
             return false; // said of the directory
         }
@@ -88,10 +88,10 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
     /** After one start by another user they may be that one's. */
     private void checkParts(Path data) {
         Stream.of(
-                        DataDirectory.journal(data),
-                        DataDirectory.snapshots(data),
-                        DataDirectory.guard(data),
-                        DataDirectory.blocks(data))
+                        DataDirectory.JOURNAL.in(data),
+                        DataDirectory.SNAPSHOTS.in(data),
+                        DataDirectory.GUARD.in(data),
+                        DataDirectory.BLOCKS.in(data))
                 .filter(Files::exists)
                 .forEach(part -> checkDirectory("data", part));
     }

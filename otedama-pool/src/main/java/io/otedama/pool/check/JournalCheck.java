@@ -48,13 +48,13 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
             return Optional.empty();
         }
         hintAtOthers(data);
-        if (!hasSegments(DataDirectory.journal(data))) {
+        if (!hasSegments(DataDirectory.JOURNAL.in(data))) {
             return Optional.empty();
         }
         Problems found = problems;
-        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data))) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             found = journal.isLive() ? hints : problems;
-            LedgerStore snapshots = FileLedgerStore.open(DataDirectory.snapshots(data));
+            LedgerStore snapshots = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
             Optional<Network> own = OfflineCoin.OWN.network(journal, snapshots);
             if (network != null && own.isPresent() && !own.get().id().equals(network.id())) {
                 String both =
@@ -102,7 +102,7 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
             return;
         }
         try (PostgresStore store = settings.store().open()) {
-            tryToWrite(store, DataDirectory.journal(settings.data()));
+            tryToWrite(store, DataDirectory.JOURNAL.in(settings.data()));
         } catch (StoreException e) {
             problems.add(
                     "store",

@@ -44,7 +44,7 @@ record ListenCheck(PoolSettings settings) {
         if (data == null || !FilesCheck.isInUse(data)) {
             places.forEach((key, address) -> tryPort(key, address, Set.of(), problems, taken));
         } else if (settings.replica() == null) { // a member gets its ports, and perhaps its address, when it leads
-            FileJournal.user(DataDirectory.journal(data))
+            FileJournal.user(DataDirectory.JOURNAL.in(data))
                     .flatMap(ListenCheck::portsOf)
                     .ifPresent(own -> places.forEach((key, address) -> tryPort(key, address, own, problems, taken)));
         }

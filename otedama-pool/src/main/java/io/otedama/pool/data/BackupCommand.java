@@ -138,15 +138,15 @@ public final class BackupCommand extends DataCommand implements ReadingCommand {
 
     private static boolean isBesideJournal(Path name) {
         Path none = Path.of("");
-        return !name.startsWith(DataDirectory.journal(none))
-                && !name.startsWith(DataDirectory.replica(none)) // an old vote, given again, could cost shares
+        return !name.startsWith(DataDirectory.JOURNAL.in(none))
+                && !name.startsWith(DataDirectory.REPLICA.in(none)) // an old vote, given again, could cost shares
                 && !LEFT_OUT.matcher(name.getFileName().toString()).matches();
     }
 
     /** It may be ahead of the books, as any chain; not behind them. */
     private static boolean isDemoChain(Path name) {
         Path none = Path.of("");
-        return name.startsWith(DataDirectory.chain(none)) || name.startsWith(DataDirectory.mergedChain(none));
+        return name.startsWith(DataDirectory.CHAIN.in(none)) || name.startsWith(DataDirectory.MERGED_CHAIN.in(none));
     }
 
     /**

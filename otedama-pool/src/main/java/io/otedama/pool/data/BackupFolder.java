@@ -70,7 +70,7 @@ record BackupFolder(NioDisk disk) {
     }
 
     static NioDisk journal(NioDisk data) {
-        return data.below(DataDirectory.journal(Path.of("")).toString());
+        return data.below(DataDirectory.JOURNAL.in(Path.of("")).toString());
     }
 
     private static boolean isReadable(NioDisk disk, String file) throws IOException {
@@ -116,7 +116,7 @@ record BackupFolder(NioDisk disk) {
      * @throws ConfigurationException when there is none, or the key is not its
      */
     static NioDisk named(NioDisk typed) throws IOException {
-        NioDisk found = Files.isDirectory(DataDirectory.journal(typed.path()))
+        NioDisk found = Files.isDirectory(DataDirectory.JOURNAL.in(typed.path()))
                 ? opened(typed)
                 : new BackupFolder(typed)
                         .newest()

@@ -47,7 +47,7 @@ public abstract class DirectoryCommand extends PoolCommand {
 
     /** True while a pool runs in this data directory. */
     protected final boolean isInUse() {
-        return FileJournal.isInUse(DataDirectory.journal(data));
+        return FileJournal.isInUse(DataDirectory.JOURNAL.in(data));
     }
 
     /**
@@ -58,13 +58,13 @@ public abstract class DirectoryCommand extends PoolCommand {
      */
     protected final void requireStopped(String instead) {
         if (isInUse()) {
-            throw new JournalException("journal " + DataDirectory.journal(data) + " is in use: " + instead);
+            throw new JournalException("journal " + DataDirectory.JOURNAL.in(data) + " is in use: " + instead);
         }
     }
 
     /** The snapshots beside the journal; there may be none. */
     protected final LedgerStore snapshots() {
-        return FileLedgerStore.open(DataDirectory.snapshots(data));
+        return FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
     }
 
     /** Shows how far a reading of this journal is. */

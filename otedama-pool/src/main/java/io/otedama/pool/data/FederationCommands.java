@@ -35,7 +35,7 @@ public final class FederationCommands extends CommandGroup {
 
         @Override
         public Integer call() {
-            Path file = DataDirectory.federationKey(data);
+            Path file = DataDirectory.FEDERATION_KEY.in(data);
             if (Files.isRegularFile(data)) {
                 throw new ConfigurationException(
                         "--data", data + " is no directory", "Name the directory that run is given");
@@ -62,7 +62,7 @@ public final class FederationCommands extends CommandGroup {
     static final class Show extends DataCommand {
         @Override
         protected int read(JournalReader journal) {
-            Path file = DataDirectory.federationNotes(data());
+            Path file = DataDirectory.FEDERATION_NOTES.in(data());
             JsonNode notes;
             try {
                 notes = new ObjectMapper().readTree(Files.readString(file));

@@ -41,7 +41,7 @@ public final class GuardCommands extends CommandGroup {
         protected final int read(JournalReader journal) {
 
             try {
-                return read(journal, FileGuardStore.read(DataDirectory.guard(data())));
+                return read(journal, FileGuardStore.read(DataDirectory.GUARD.in(data())));
             } catch (GuardStoreException e) {
                 return fail(ExitCode.UNREADABLE, e.getMessage());
             }
@@ -197,7 +197,7 @@ public final class GuardCommands extends CommandGroup {
                 return fail(ExitCode.FAILURE, network + " is not banned; 'guard list' shows who is");
             }
             String subject = guard.canonical(banned.get());
-            try (FileGuardStore store = FileGuardStore.open(DataDirectory.guard(data()))) {
+            try (FileGuardStore store = FileGuardStore.open(DataDirectory.GUARD.in(data()))) {
                 store.replace(records.stream()
                         .filter(record -> !record.subject().equals(subject))
                         .toList());

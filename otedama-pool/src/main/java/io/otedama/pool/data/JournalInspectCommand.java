@@ -84,7 +84,7 @@ public final class JournalInspectCommand extends DataCommand implements ReadingC
     }
 
     private Path journal() {
-        return DataDirectory.journal(data());
+        return DataDirectory.JOURNAL.in(data());
     }
 
     /** Reads every record once. */

@@ -29,7 +29,7 @@ public abstract class LedgerDataCommand extends DataCommand implements ReadingCo
         } catch (IllegalArgumentException e) {
             return fail(
                     ExitCode.UNREADABLE,
-                    "journal " + DataDirectory.journal(data())
+                    "journal " + DataDirectory.JOURNAL.in(data())
                             + " holds what this version does not know: " + e.getMessage()
                             + ". Use the version that wrote it, or a newer one");
         }

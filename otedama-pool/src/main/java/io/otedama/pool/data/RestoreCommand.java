@@ -76,8 +76,8 @@ public final class RestoreCommand extends PoolCommand implements ReadingCommand 
         try (JournalReader journal = JournalReader.open(BackupFolder.journal(from))) {
             records.copyAll(new ReplayProgress(output(), journal.lastSequence()));
         }
-        files.copy(name -> !name.startsWith(DataDirectory.journal(Path.of(""))));
-        Files.move(data.resolve(UNFINISHED), DataDirectory.journal(data), StandardCopyOption.ATOMIC_MOVE);
+        files.copy(name -> !name.startsWith(DataDirectory.JOURNAL.in(Path.of(""))));
+        Files.move(data.resolve(UNFINISHED), DataDirectory.JOURNAL.in(data), StandardCopyOption.ATOMIC_MOVE);
         output().contract("restore: " + Json.pairs(BackupCommand.Copied.of(records, files)));
         output().tell("make sure that the pool of then no longer runs, then start it on " + data
                 + ". Before it pays, it compares the wallet with its books, and says when payments are missing there");

@@ -37,7 +37,7 @@ public record ChainTerms(int bits, int maturity) {
         if (data == null) {
             return new ChainTerms(newBits.getAsInt(), wanted);
         }
-        Path file = DataDirectory.chainTerms(data);
+        Path file = DataDirectory.CHAIN_TERMS.in(data);
         try {
             WholeFile.makeDirectory(data);
             if (Files.exists(file)) {

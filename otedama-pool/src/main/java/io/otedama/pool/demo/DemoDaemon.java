@@ -40,7 +40,8 @@ public record DemoDaemon(RegtestServer server) implements AutoCloseable {
                 .walletSeed(1L + number)
                 .bits(terms.bits());
         if (data != null) {
-            builder.directory(mergedId.isPresent() ? DataDirectory.mergedChain(data) : DataDirectory.chain(data));
+            builder.directory(
+                    mergedId.isPresent() ? DataDirectory.MERGED_CHAIN.in(data) : DataDirectory.CHAIN.in(data));
         }
         try {
             return new DemoDaemon(RegtestServer.start(builder.build()));
@@ -51,7 +52,7 @@ public record DemoDaemon(RegtestServer server) implements AutoCloseable {
 
     /** True when the directory is a demo's. */
     public static boolean isIn(Path data) {
-        return Files.exists(DataDirectory.chainTerms(data)) && Files.isDirectory(DataDirectory.chain(data));
+        return Files.exists(DataDirectory.CHAIN_TERMS.in(data)) && Files.isDirectory(DataDirectory.CHAIN.in(data));
     }
 
     /**

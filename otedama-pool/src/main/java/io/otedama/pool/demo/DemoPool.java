@@ -47,7 +47,7 @@ final class DemoPool implements AutoCloseable {
             StopSignal stop) {
         this.settings = settings;
         this.terms = terms;
-        this.keyFile = DataDirectory.federationKey(home);
+        this.keyFile = DataDirectory.FEDERATION_KEY.in(home);
         this.output = output;
         this.stop = stop;
         this.chain = PoolLogName.as(name(), () -> new DemoChain(settings, terms, gate));

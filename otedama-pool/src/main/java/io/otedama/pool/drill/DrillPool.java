@@ -316,7 +316,7 @@ final class DrillPool implements AutoCloseable {
     }
 
     private JournalReader journal(String name) {
-        return JournalReader.open(DataDirectory.journal(member(name).data()));
+        return JournalReader.open(DataDirectory.JOURNAL.in(member(name).data()));
     }
 
     /**

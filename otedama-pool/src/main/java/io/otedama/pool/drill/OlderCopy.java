@@ -60,7 +60,7 @@ final class OlderCopy {
     }
 
     private static LongStream segments(Path data) {
-        try (Stream<Path> files = Files.walk(DataDirectory.replicaMembers(data))) {
+        try (Stream<Path> files = Files.walk(DataDirectory.REPLICA_MEMBERS.in(data))) {
             return LongStream.of(
                     files.map(file -> SEGMENT.matcher(file.getFileName().toString()))
                             .filter(Matcher::matches)

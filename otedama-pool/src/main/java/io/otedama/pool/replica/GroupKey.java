@@ -62,7 +62,7 @@ public final class GroupKey {
      * @throws ConfigurationException when there is none, or others can read it
      */
     public static GroupKey of(Path data) {
-        Path file = DataDirectory.groupKey(data);
+        Path file = DataDirectory.GROUP_KEY.in(data);
         try {
             byte[] content = SecretFile.read(file, "group key", MAX_FILE_BYTES);
             return parse(new String(content, StandardCharsets.US_ASCII));
@@ -82,7 +82,7 @@ public final class GroupKey {
      * @throws ConfigurationException also when the machine was removed from the group
      */
     public static GroupKey ofMember(Path data) {
-        if (Files.exists(DataDirectory.leftGroup(data))) {
+        if (Files.exists(DataDirectory.LEFT_GROUP.in(data))) {
             throw removed(data);
         }
         return of(data);
@@ -92,7 +92,7 @@ public final class GroupKey {
     public static ConfigurationException retire(Path data) {
         ConfigurationException removed = removed(data);
         try {
-            Files.writeString(DataDirectory.leftGroup(data), "");
+            Files.writeString(DataDirectory.LEFT_GROUP.in(data), "");
         } catch (IOException e) {
             removed.addSuppressed(e);
         }
@@ -103,7 +103,7 @@ public final class GroupKey {
         return new ConfigurationException(
                 "replica",
                 "this machine was removed from its group",
-                "To let it join again, run `replica join --data " + data + " - < " + DataDirectory.groupKey(data)
+                "To let it join again, run `replica join --data " + data + " - < " + DataDirectory.GROUP_KEY.in(data)
                         + "`");
     }
 
@@ -114,14 +114,14 @@ public final class GroupKey {
      * @throws ConfigurationException when the machine is in a group already, or nothing can be written
      */
     public void keep(Path data, boolean isFirst) {
-        Path file = DataDirectory.groupKey(data);
+        Path file = DataDirectory.GROUP_KEY.in(data);
         try {
-            Files.createDirectories(DataDirectory.replica(data));
+            Files.createDirectories(DataDirectory.REPLICA.in(data));
             if (!isFirst) {
-                Files.deleteIfExists(DataDirectory.leftGroup(data));
+                Files.deleteIfExists(DataDirectory.LEFT_GROUP.in(data));
             }
             if (isFirst && !Files.exists(file)) {
-                Files.writeString(DataDirectory.foundsGroup(data), "");
+                Files.writeString(DataDirectory.FOUNDS_GROUP.in(data), "");
             }
             SecretFile.create(file, (text + "\n").getBytes(StandardCharsets.US_ASCII));
         } catch (FileAlreadyExistsException e) {
@@ -131,7 +131,7 @@ public final class GroupKey {
             throw new ConfigurationException(
                     "--data",
                     data + " belongs to a group already",
-                    "Name another directory, or delete " + DataDirectory.replica(data) + " if that group is gone");
+                    "Name another directory, or delete " + DataDirectory.REPLICA.in(data) + " if that group is gone");
         } catch (IOException e) {
             throw new ConfigurationException("--data", file + " cannot be written: " + e, "Name another directory");
         }
@@ -156,7 +156,7 @@ public final class GroupKey {
 
     /** As {@link #config(String, List, Path, Path)}, with the places that these have in a data directory. */
     public ReplicaConfig config(String name, List<Member> members, Path data) {
-        return config(name, members, DataDirectory.replicaMembers(data), DataDirectory.replica(data));
+        return config(name, members, DataDirectory.REPLICA_MEMBERS.in(data), DataDirectory.REPLICA.in(data));
     }
 
     /** Members of different groups do not talk to each other. */

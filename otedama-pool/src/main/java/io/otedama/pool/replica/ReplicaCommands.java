@@ -61,7 +61,7 @@ public final class ReplicaCommands extends CommandGroup {
 
         @Override
         public Integer call() {
-            GroupKey key = Files.exists(DataDirectory.groupKey(data)) ? GroupKey.of(data) : GroupKey.create();
+            GroupKey key = Files.exists(DataDirectory.GROUP_KEY.in(data)) ? GroupKey.of(data) : GroupKey.create();
             key.keep(data, true);
             output().contract("otedama-pool replica join --data " + data + " " + key.text());
             return ExitCode.OK;

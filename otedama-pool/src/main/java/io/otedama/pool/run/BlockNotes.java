@@ -42,10 +42,10 @@ public final class BlockNotes {
     /** Of blocks that nodes or journal did not get. */
     public static List<String> left(Path data) {
         List<String> notes = new ArrayList<>();
-        for (Path file : list(DataDirectory.blocks(data), CLAIMS)) {
+        for (Path file : list(DataDirectory.BLOCKS.in(data), CLAIMS)) {
             add(notes, file, claim -> new String(claim, StandardCharsets.UTF_8));
         }
-        for (Path file : list(DataDirectory.merged(data), "[0-9]*")) {
+        for (Path file : list(DataDirectory.MERGED.in(data), "[0-9]*")) {
             String chainId = file.getFileName().toString().split("-", 2)[0];
             list(file, CLAIMS).forEach(each -> add(notes, each, claim -> merged(chainId, claim)));
             if (file.toString().endsWith(".auxpow")) { // older versions kept the claim behind its proof

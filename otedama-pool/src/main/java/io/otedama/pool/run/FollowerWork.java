@@ -66,7 +66,8 @@ final class FollowerWork implements AutoCloseable {
         page = new FollowerPage(member, new TroubleTimes());
         news = settings.news().isEmpty()
                 ? null
-                : new FollowerNotifier(page::health, page::follows, journal, settings.news(), DataDirectory.news(data));
+                : new FollowerNotifier(
+                        page::health, page::follows, journal, settings.news(), DataDirectory.NEWS.in(data));
     }
 
     /**
@@ -87,7 +88,7 @@ final class FollowerWork implements AutoCloseable {
     /** Never interrupted: that would close the files of a journal that is in use. */
     private void getReady() {
         FollowedSnapshots snapshots =
-                new FollowedSnapshots(journal, FileLedgerStore.open(DataDirectory.snapshots(data)));
+                new FollowedSnapshots(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)));
         long wait = LOOK_S;
         while (!Threads.awaitStop(end, wait, TimeUnit.SECONDS)) {
             wait = LOOK_S;

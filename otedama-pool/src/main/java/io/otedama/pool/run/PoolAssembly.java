@@ -123,7 +123,7 @@ public record PoolAssembly(
 
     static FileJournal openJournal(PoolSettings settings, Path data) {
         return FileJournal.open(
-                DataDirectory.journal(data), settings.journal().config().withDurability(settings.durability()));
+                DataDirectory.JOURNAL.in(data), settings.journal().config().withDurability(settings.durability()));
     }
 
     private static CoinNode source(PoolSettings settings, WorkFetchErrors errors) {
@@ -138,13 +138,13 @@ public record PoolAssembly(
         FederationSettings federation = settings.federation();
         if (federation == null) {
             if (settings.data() != null) {
-                FederationNotes.forget(DataDirectory.federationNotes(settings.data()));
+                FederationNotes.forget(DataDirectory.FEDERATION_NOTES.in(settings.data()));
             }
             return null;
         }
         return new FederationNotes(
                 federation.open(settings, server),
-                DataDirectory.federationNotes(federation.keyFile().resolveSibling("")));
+                DataDirectory.FEDERATION_NOTES.in(federation.keyFile().resolveSibling("")));
     }
 
     /** One that tells people what happens; null when nobody asked for it. */
@@ -152,7 +152,7 @@ public record PoolAssembly(
     Notifier newNotifier() {
         return journal == null || settings.data() == null || settings.news().isEmpty()
                 ? null
-                : new Notifier(pool, journal, settings.news(), DataDirectory.news(settings.data()));
+                : new Notifier(pool, journal, settings.news(), DataDirectory.NEWS.in(settings.data()));
     }
 
     private static StratumServer server(PoolSettings settings) {
@@ -200,9 +200,9 @@ public record PoolAssembly(
         }
         if (settings.data() != null) {
             builder.dataDirectory(settings.data())
-                    .guardStore(FileGuardStore.open(DataDirectory.guard(settings.data())))
-                    .sessionStore(FileSessionStore.open(DataDirectory.sessions(settings.data())))
-                    .ledgerStore(FileLedgerStore.open(DataDirectory.snapshots(settings.data())))
+                    .guardStore(FileGuardStore.open(DataDirectory.GUARD.in(settings.data())))
+                    .sessionStore(FileSessionStore.open(DataDirectory.SESSIONS.in(settings.data())))
+                    .ledgerStore(FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(settings.data())))
                     .store(CoinStore.ofPool(settings.data(), settings.store()).open());
         }
     }

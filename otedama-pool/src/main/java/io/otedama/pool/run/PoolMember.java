@@ -50,7 +50,7 @@ public final class PoolMember implements AutoCloseable {
         this.stop = stop;
         this.journal = PoolAssembly.openJournal(settings, data);
         try {
-            Path founds = DataDirectory.foundsGroup(data);
+            Path founds = DataDirectory.FOUNDS_GROUP.in(data);
             this.replica = Replica.isMember(config)
                     ? Replica.start(config, journal)
                     : Files.exists(founds) ? Replica.found(config, journal) : Replica.join(config, journal);
@@ -75,7 +75,7 @@ public final class PoolMember implements AutoCloseable {
             PoolSettings settings, ReplicaSettings group, Path data, CommandOutput output, StopSignal stop)
             throws InterruptedException {
         ReplicaEngine.require();
-        boolean isFirst = Files.exists(DataDirectory.foundsGroup(data));
+        boolean isFirst = Files.exists(DataDirectory.FOUNDS_GROUP.in(data));
         ReplicaConfig config =
                 GroupKey.ofMember(data).config(group.name(), (isFirst ? group.alone() : group).roster(), data);
         if (isFirst || Replica.isMember(config)) {
@@ -85,7 +85,7 @@ public final class PoolMember implements AutoCloseable {
         while (true) {
             try (ThreadBreak breakOff = new ThreadBreak()) {
                 var unused = stop.requested().thenRun(breakOff);
-                Replica.copyJournal(config, DataDirectory.journal(data), sequence -> {});
+                Replica.copyJournal(config, DataDirectory.JOURNAL.in(data), sequence -> {});
                 return new PoolMember(settings, data, config, output, stop);
             } catch (PoolException e) {
                 boolean hasBegun = Files.exists(config.directory()); // then only the others can be the reason

@@ -9,36 +9,44 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * What is where under {@code --data}.
- *
- * <pre>
- *   DIR/journal/          share journal: run, demo, journal, ledger
- *   DIR/snapshots/        books that a start begins with
- *   DIR/guard/            who is banned, and why: run, demo, guard
- *   DIR/sessions.dat      difficulty and counts of each worker: run, demo
- *   DIR/wallet-CHAIN.locks   coins of a payment in the making: run, payout
- *   DIR/notify.json       news that have not been delivered: run
- *   DIR/store.db          copy of the journal for queries: run, demo, store rebuild, ledger verify
- *   DIR/store-CHAIN.db    the same of a coin that is mined along
- *   DIR/blocks/           found blocks as they were submitted
- *   DIR/merged/           the same of merged chains, until daemon and journal have them
- *   DIR/federation.key    by which other pools know this one: run, federation key
- *   DIR/federation.json   how the other pools are: run, federation show
- *   DIR/federation.addresses   where they were last: run
- *   DIR/replica/          of a machine that runs the pool with others: run, replica
- *   DIR/replica/members/  what they compare; the journal itself is where it always is
- *   DIR/chain/            the chain of the demo
- *   DIR/merged-chain/     the chain that it mines along
- *   DIR/demo.properties   its terms
- *   DIR/pool-1/, …        all this for each pool of a demo with several
- * </pre>
- */
-public final class DataDirectory {
-    /** The chain that a demo mines along. */
-    public static Path mergedChain(Path data) {
-        return data.resolve("merged-chain");
-    }
+/** What is where under {@code --data}. */
+public enum DataDirectory {
+    /** The share journal: run, demo, journal, ledger. */
+    JOURNAL("journal"),
+    /** Books that a start begins with. */
+    SNAPSHOTS("snapshots"),
+    /** Who is banned, and why: run, demo, guard. */
+    GUARD("guard"),
+    /** Difficulty and counts of each worker: run, demo. */
+    SESSIONS("sessions.dat"),
+    /** News that have not been delivered: run. */
+    NEWS("notify.json"),
+    /** Copy of the journal for queries; {@code store-CHAIN.db} is that of a coin that is mined along. */
+    STORE("store.db"),
+    /** Found blocks as they were submitted. */
+    BLOCKS("blocks"),
+    /** The same of merged chains, until daemon and journal have them. */
+    MERGED("merged"),
+    /** By which other pools know this one; {@code federation.addresses} beside it has where they were last. */
+    FEDERATION_KEY("federation.key"),
+    /** How the other pools are: run, federation show. */
+    FEDERATION_NOTES("federation.json"),
+    /** Of a machine that runs the pool with others: run, replica. */
+    REPLICA("replica"),
+    /** What they compare; the journal itself is where it always is. */
+    REPLICA_MEMBERS("replica/members"),
+    /** The secret that they have in common. */
+    GROUP_KEY("replica/group.key"),
+    /** There until the machine that begins a group has begun it. */
+    FOUNDS_GROUP("replica/founds"),
+    /** There from the removal of a member until its operator lets it join again. */
+    LEFT_GROUP("replica/removed"),
+    /** The chain of the demo. */
+    CHAIN("chain"),
+    /** The chain that it mines along. */
+    MERGED_CHAIN("merged-chain"),
+    /** Its terms. */
+    CHAIN_TERMS("demo.properties");
 
     /** Of a pool that has payouts and no {@code --data}: below the directory that it was started in. */
     public static final Path UNNAMED = Path.of("otedama-data");
@@ -46,34 +54,19 @@ public final class DataDirectory {
     /** Where a pool in an application hands over its first admin key. */
     public static final String FIRST_ADMIN_KEY = "first-admin-key.txt";
 
-    private DataDirectory() {}
+    private final String place;
 
-    public static Path journal(Path data) {
-        return data.resolve("journal");
+    DataDirectory(String place) {
+        this.place = place;
     }
 
-    public static Path snapshots(Path data) {
-        return data.resolve("snapshots");
+    public Path in(Path data) {
+        return data.resolve(place);
     }
 
-    public static Path guard(Path data) {
-        return data.resolve("guard");
-    }
-
+    /** Coins of a payment in the making: run, payout. */
     static Path lockNotes(Path data, Network network) {
         return data.resolve("wallet-" + network.name() + ".locks");
-    }
-
-    public static Path sessions(Path data) {
-        return data.resolve("sessions.dat");
-    }
-
-    public static Path news(Path data) {
-        return data.resolve("notify.json");
-    }
-
-    public static Path store(Path data) {
-        return data.resolve("store.db");
     }
 
     /**
@@ -82,7 +75,7 @@ public final class DataDirectory {
      * @throws ConfigurationException when there is none
      */
     public static Path existingJournal(Path data) {
-        Path journal = journal(data);
+        Path journal = JOURNAL.in(data);
         if (!Files.isDirectory(data)) {
             throw new ConfigurationException(
                     "--data",
@@ -95,7 +88,7 @@ public final class DataDirectory {
                     data + " may not be entered by " + System.getProperty("user.name"),
                     "Run this as the pool's user, with sudo -u");
         }
-        if (!Files.isDirectory(journal) && Files.isDirectory(journal(demoPool(data, 0)))) {
+        if (!Files.isDirectory(journal) && Files.isDirectory(JOURNAL.in(demoPool(data, 0)))) {
             throw new ConfigurationException(
                     "--data", data + " has several pools of a demo", "Name one of them, such as " + demoPool(data, 0));
         }
@@ -109,51 +102,13 @@ public final class DataDirectory {
         return journal;
     }
 
-    public static Path blocks(Path data) {
-        return data.resolve("blocks");
-    }
-
     /** Whether there are blocks that nodes or journal did not get before the pool ended. */
     public static boolean hasOpenBlocks(Path data) {
         try {
-            return !Directories.list(blocks(data), "*.{block,claim}").isEmpty();
+            return !Directories.list(BLOCKS.in(data), "*.{block,claim}").isEmpty();
         } catch (IOException e) {
-            throw new UncheckedIOException(blocks(data) + " cannot be read", e);
+            throw new UncheckedIOException(BLOCKS.in(data) + " cannot be read", e);
         }
-    }
-
-    public static Path merged(Path data) {
-        return data.resolve("merged");
-    }
-
-    public static Path federationKey(Path data) {
-        return data.resolve("federation.key");
-    }
-
-    public static Path federationNotes(Path data) {
-        return data.resolve("federation.json");
-    }
-
-    public static Path replica(Path data) {
-        return data.resolve("replica");
-    }
-
-    public static Path groupKey(Path data) {
-        return replica(data).resolve("group.key");
-    }
-
-    /** There until the machine that begins a group has begun it. */
-    public static Path foundsGroup(Path data) {
-        return replica(data).resolve("founds");
-    }
-
-    /** There from the removal of a member until its operator lets it join again. */
-    public static Path leftGroup(Path data) {
-        return replica(data).resolve("removed");
-    }
-
-    public static Path replicaMembers(Path data) {
-        return replica(data).resolve("members");
     }
 
     /**
@@ -162,22 +117,14 @@ public final class DataDirectory {
      * @throws JournalException when this one is shared, and the caller would write to it alone
      */
     public static void requireAlone(Path data) {
-        if (Files.exists(replicaMembers(data))) {
+        if (Files.exists(REPLICA_MEMBERS.in(data))) {
             throw new JournalException("the journal in " + data + " is shared with other machines: ask the pool that"
-                    + " leads. To leave them for good, delete " + replica(data));
+                    + " leads. To leave them for good, delete " + REPLICA.in(data));
         }
     }
 
-    public static Path chain(Path data) {
-        return data.resolve("chain");
-    }
-
-    /** Of one of several pools, from 0. */
+    /** Has all this for one of several pools of a demo, from 0. */
     public static Path demoPool(Path data, int place) {
         return data.resolve("pool-" + (place + 1));
-    }
-
-    public static Path chainTerms(Path data) {
-        return data.resolve("demo.properties");
     }
 }

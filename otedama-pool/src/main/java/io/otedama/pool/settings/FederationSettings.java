@@ -108,7 +108,7 @@ public record FederationSettings(
         if (!root.isSection(NAME)) {
             return null;
         }
-        Path keyFile = data == null ? Path.of("") : DataDirectory.federationKey(data);
+        Path keyFile = data == null ? Path.of("") : DataDirectory.FEDERATION_KEY.in(data);
         FederationSettings read =
                 section.record(new FederationSettings(keyFile, null, "", List.of()), Map.of("keyFile", ""));
         if (data == null) {

@@ -21,7 +21,7 @@ public interface CoinStore {
      * @param server null: it is a file in the data directory
      */
     static CoinStore ofPool(Path data, @Nullable StoreServer server) {
-        Path file = DataDirectory.store(data);
+        Path file = DataDirectory.STORE.in(data);
         return server == null
                 ? new Sqlite(file, () -> SqliteStore.at(file))
                 : new Postgres(server::open, server::openToRead);

@@ -76,11 +76,11 @@ class CheckStartTest {
     /** Returns its only segment. */
     private Path journal(Network network) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(directory), JournalConfig.defaults())) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults())) {
             journal.append(new BootRecord().encode(bytes, 1, 1, network.genesis(), "pool"));
             journal.flush();
         }
-        try (DirectoryStream<Path> segments = Files.newDirectoryStream(DataDirectory.journal(directory), "*.seg")) {
+        try (DirectoryStream<Path> segments = Files.newDirectoryStream(DataDirectory.JOURNAL.in(directory), "*.seg")) {
             return segments.iterator().next();
         }
     }
@@ -163,7 +163,7 @@ class CheckStartTest {
 
     @Test
     void aMembersDirectoryWithoutItsGroup() throws IOException {
-        Files.createDirectories(DataDirectory.replicaMembers(directory));
+        Files.createDirectories(DataDirectory.REPLICA_MEMBERS.in(directory));
         assertThat(refusal("--data", directory.toString())).contains("--data: ", "is shared with other machines");
     }
 

@@ -40,7 +40,7 @@ class CheckTermsTest {
         try (RegtestServer node = RegtestServer.start(RegtestChain.builder().build())) {
             assertThat(check(node, "--payout", "prop")).containsExactly("check: ok");
             ByteBuffer bytes = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
-            try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+            try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
                 journal.append(new BootRecord().encode(bytes, 1, 1, Network.BITCOIN_REGTEST.genesis(), "pool"));
                 journal.append(new ConfigRecord().encodeKeeping(bytes, 2, "pplns", "", 100, 0, ""));
                 journal.flush();

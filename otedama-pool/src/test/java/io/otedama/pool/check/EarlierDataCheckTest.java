@@ -42,7 +42,7 @@ class EarlierDataCheckTest {
     }
 
     private static void journal(Path standing, boolean hasRecord) throws IOException {
-        Path directory = Files.createDirectories(DataDirectory.journal(standing.resolve(DATA)));
+        Path directory = Files.createDirectories(DataDirectory.JOURNAL.in(standing.resolve(DATA)));
         try (FileJournal journal = FileJournal.open(directory, JournalConfig.defaults())) {
             if (hasRecord) {
                 ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);

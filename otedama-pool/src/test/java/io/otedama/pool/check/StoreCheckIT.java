@@ -33,7 +33,7 @@ class StoreCheckIT {
 
     /** Fills the schema, then deletes the first half of the journal. */
     private static void live(Path data, long beganMillis, String url) {
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), SMALL);
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), SMALL);
                 PostgresStore store = PostgresStore.at(url)) {
             for (int i = 1; i <= RECORDS; i++) {
                 journal.append(

@@ -71,7 +71,7 @@ class BackupCommandTest {
 
     private Path pool(String name, int records) {
         Path data = directory.resolve(name);
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), SMALL)) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), SMALL)) {
             append(journal, records);
         }
         return data;
@@ -93,18 +93,18 @@ class BackupCommandTest {
         String[] key = key(encrypted);
         Path data = pool("pool", 10);
         assertThat(backup(data, key).out()).containsExactly("backup: records=10 files=1 bytes=464");
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), SMALL)) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), SMALL)) {
             append(journal, RECORDS);
             assertThat(backup(data, key).out().get(0)).startsWith("backup: records=" + (RECORDS + 10) + " files=2 ");
             journal.archiveBefore(journal.durableSequence());
             await().atMost(Duration.ofMinutes(5))
-                    .until(() -> Files.notExists(DataDirectory.journal(data).resolve(FIRST + ".seg")));
+                    .until(() -> Files.notExists(DataDirectory.JOURNAL.in(data).resolve(FIRST + ".seg")));
             assertThat(backup(data, key).out().get(0)).startsWith("backup: records=" + (RECORDS + 10) + " files=2 ");
             assertThat(backup(data, key).out().get(0)).startsWith("backup: records=" + (RECORDS + 10) + " files=1 ");
         }
         Path restored = directory.resolve("restored");
         assertThat(restore(restored, key).exitCode()).isZero();
-        assertThat(names(DataDirectory.journal(restored))).hasSize(2).first().isEqualTo(FIRST + ".archive");
+        assertThat(names(DataDirectory.JOURNAL.in(restored))).hasSize(2).first().isEqualTo(FIRST + ".archive");
         assertThat(records(restored)).hasSize(RECORDS + 10).isEqualTo(records(data));
     }
 
@@ -114,8 +114,8 @@ class BackupCommandTest {
         String[] key = key(encrypted);
         Path data = pool("pool", 10);
         byte[] state = {1, 2, 3};
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), SMALL);
-                SqliteStore store = SqliteStore.open(DataDirectory.store(data))) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), SMALL);
+                SqliteStore store = SqliteStore.open(DataDirectory.STORE.in(data))) {
             append(journal, RECORDS);
             assertThat(store.keep(state)).isTrue();
             journal.retain(journal.durableSequence());
@@ -125,7 +125,7 @@ class BackupCommandTest {
         }
         Path restored = directory.resolve("restored");
         assertThat(restore(restored, key).exitCode()).isZero();
-        try (SqliteStore store = SqliteStore.open(DataDirectory.store(restored))) {
+        try (SqliteStore store = SqliteStore.open(DataDirectory.STORE.in(restored))) {
             assertThat(store.kept()).hasValueSatisfying(kept -> assertThat(kept).isEqualTo(state));
         }
         assertThat(names(data)).noneMatch(name -> name.endsWith(".part"));
@@ -136,7 +136,7 @@ class BackupCommandTest {
         Path data = pool("pool", 10);
         backup(data);
         pool("pool", RECORDS);
-        Path damaged = DataDirectory.journal(data).resolve(FIRST + ".seg");
+        Path damaged = DataDirectory.JOURNAL.in(data).resolve(FIRST + ".seg");
         Path aside = Files.copy(damaged, directory.resolve("aside"));
         byte[] bytes = Files.readAllBytes(damaged);
         bytes[bytes.length / 2] ^= 1;
@@ -218,14 +218,14 @@ class BackupCommandTest {
         CommandRun broken = restore(restored, key(true));
         assertThat(broken.exitCode()).isEqualTo(ExitCode.FAILURE);
         assertThat(broken.err()).contains("federation.key is damaged, or somebody has changed it");
-        assertThat(DataDirectory.journal(restored)).doesNotExist();
+        assertThat(DataDirectory.JOURNAL.in(restored)).doesNotExist();
 
         assertThat(backup(data, key(true)).exitCode()).isZero(); // has it from the pool again
         assertThat(restore(restored, key(true)).exitCode()).isZero();
         assertThat(restored.resolve("federation.key")).hasContent("secret");
 
         Path second = directory.resolve("backups").resolve("backup-2");
-        damage(DataDirectory.journal(second).resolve(FIRST + ".seg"));
+        damage(DataDirectory.JOURNAL.in(second).resolve(FIRST + ".seg"));
         assertThat(backup(data, key(true)).err())
                 .contains("TARGET", "the backup there is damaged", "or delete " + second);
     }

@@ -93,6 +93,6 @@ class BackupIT {
                 .isEqualTo(ledger("show", data).out());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(restored.resolve("sv2-authority.key"))))
                 .isEqualTo("rw-------");
-        assertThat(DataDirectory.store(restored)).doesNotExist();
+        assertThat(DataDirectory.STORE.in(restored)).doesNotExist();
     }
 }

@@ -31,8 +31,8 @@ class FederationShowCommandTest {
 
     @BeforeEach
     void start() throws IOException {
-        running = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults());
-        Files.writeString(DataDirectory.federationNotes(data), OLD);
+        running = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults());
+        Files.writeString(DataDirectory.FEDERATION_NOTES.in(data), OLD);
     }
 
     @AfterEach
@@ -46,9 +46,10 @@ class FederationShowCommandTest {
 
     @Test
     void whatHeldBeforeTheLastEndIsNotTakenForThePresent() {
-        Federation federation =
-                Federation.builder().keyFile(DataDirectory.federationKey(data)).build();
-        FederationNotes notes = new FederationNotes(federation, DataDirectory.federationNotes(data));
+        Federation federation = Federation.builder()
+                .keyFile(DataDirectory.FEDERATION_KEY.in(data))
+                .build();
+        FederationNotes notes = new FederationNotes(federation, DataDirectory.FEDERATION_NOTES.in(data));
 
         CommandRun table = show("--log-level=info");
         assertThat(table.out()).containsExactly("key: " + notes.federation().key());
@@ -61,7 +62,7 @@ class FederationShowCommandTest {
     @Test
     void aPoolWithoutAFederationDoesNotShowAnEarlierOne() {
         assertThat(show("--json").out()).containsExactly(OLD);
-        FederationNotes.forget(DataDirectory.federationNotes(data));
+        FederationNotes.forget(DataDirectory.FEDERATION_NOTES.in(data));
         CommandRun run = show("--json");
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(run.err()).contains("the pool that runs here has no federation");

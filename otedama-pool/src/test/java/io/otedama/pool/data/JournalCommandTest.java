@@ -50,7 +50,7 @@ class JournalCommandTest {
 
     @Test
     void aDirectoryThatIsClosedToTheUserIsNotCalledEmpty() throws IOException {
-        Files.createDirectory(DataDirectory.journal(data));
+        Files.createDirectory(DataDirectory.JOURNAL.in(data));
         Files.setPosixFilePermissions(data, Set.of());
         try {
             boolean isRoot = Files.isExecutable(data);
@@ -64,9 +64,9 @@ class JournalCommandTest {
     @Test
     void ofSeveralPoolsOneHasToBeNamed() throws IOException {
         Path first = DataDirectory.demoPool(data, 0);
-        Files.createDirectories(DataDirectory.journal(first));
+        Files.createDirectories(DataDirectory.JOURNAL.in(first));
         assertThat(journal("inspect", data).err()).contains("has several pools of a demo", "such as " + first);
-        Path own = Files.createDirectories(DataDirectory.journal(data));
+        Path own = Files.createDirectories(DataDirectory.JOURNAL.in(data));
         assertThat(DataDirectory.existingJournal(data))
                 .as("of a demo before them")
                 .isEqualTo(own);

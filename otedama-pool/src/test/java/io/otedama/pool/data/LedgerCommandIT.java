@@ -69,7 +69,7 @@ class LedgerCommandIT {
         try (RegtestServer node = RegtestServer.start(chain);
                 Pool pool = RegtestPool.builder(node.url(), POOL, stratum)
                         .maturity(MATURITY + 1)
-                        .journal(FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults()))
+                        .journal(FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults()))
                         .ledgerStore(snapshots())
                         .payout(PayoutTerms.parse("prop:fee=100"))
                         .build()) {
@@ -92,7 +92,7 @@ class LedgerCommandIT {
     }
 
     private LedgerStore snapshots() {
-        return FileLedgerStore.open(DataDirectory.snapshots(data));
+        return FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
     }
 
     @Test
@@ -124,7 +124,8 @@ class LedgerCommandIT {
 
     @Test
     void aDamagedSnapshotIsUnreadableAndTheBooksAreEqualAllTheSame() throws Exception {
-        JournalCommandIT.damage(DataDirectory.snapshots(data)
+        JournalCommandIT.damage(DataDirectory.SNAPSHOTS
+                .in(data)
                 .resolve(String.format("%020d.snap", snapshots().sequences().get(0))));
         CommandRun verify = ledger("verify");
 
@@ -167,7 +168,7 @@ class LedgerCommandIT {
 
     @Test
     void aSnapshotOfOtherBooksIsTheDifference() throws Exception {
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             ByteBuffer bytes = ByteBuffer.allocate(SnapshotRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN);
             journal.append(new SnapshotRecord().encode(bytes, 0, journal.durableSequence(), Hash256.ZERO));
             journal.flush();

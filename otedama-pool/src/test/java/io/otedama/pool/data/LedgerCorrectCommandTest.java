@@ -40,7 +40,7 @@ class LedgerCorrectCommandTest {
     }
 
     private FileJournal journal() {
-        return FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults());
+        return FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults());
     }
 
     private CommandRun correct(String from, String... more) {

@@ -130,8 +130,8 @@ class PoolMonthIT {
                 .fixedDifficulty(EASY)
                 .maturity(MATURITY)
                 .dataDirectory(data)
-                .journal(FullDisk.openJournal(DataDirectory.journal(data), small, clock, () -> diskIsFull))
-                .ledgerStore(FileLedgerStore.open(DataDirectory.snapshots(data)))
+                .journal(FullDisk.openJournal(DataDirectory.JOURNAL.in(data), small, clock, () -> diskIsFull))
+                .ledgerStore(FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)))
                 .payout(PayoutTerms.parse("pplns:window=2,fee=" + FEE))
                 .payments(wallet, ON_REQUEST)
                 .build();

@@ -63,7 +63,7 @@ class ShortJournalCommandIT {
     private void live(@Nullable QueryStore copy, int rounds) throws InterruptedException {
         FakeNode node = new FakeNode(FakeNode.HARD_BITS);
         FakeFrontEnd frontEnd = new FakeFrontEnd();
-        LedgerStore store = FileLedgerStore.open(DataDirectory.snapshots(data));
+        LedgerStore store = FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data));
         JournalConfig config = JournalConfig.defaults()
                 .withSegmentBytes(JournalConfig.MIN_SEGMENT_BYTES * 4)
                 .withPreallocationBytes(JournalConfig.MIN_PREALLOCATION_BYTES)
@@ -78,7 +78,7 @@ class ShortJournalCommandIT {
                 .payout(PayoutTerms.parse("prop:fee=100"))
                 .fixedDifficulty(Difficulty.MIN)
                 .clock(clock)
-                .journal(FileJournal.open(DataDirectory.journal(data), config))
+                .journal(FileJournal.open(DataDirectory.JOURNAL.in(data), config))
                 .ledgerStore(store)
                 .snapshots(new SnapshotPolicy(SnapshotPolicy.MIN_RECORDS, SnapshotPolicy.MIN_INTERVAL))
                 .build()) {
@@ -101,10 +101,10 @@ class ShortJournalCommandIT {
     }
 
     private long firstSequence() {
-        if (Files.notExists(DataDirectory.journal(data))) {
+        if (Files.notExists(DataDirectory.JOURNAL.in(data))) {
             return 1;
         }
-        try (JournalReader reader = JournalReader.open(DataDirectory.journal(data))) {
+        try (JournalReader reader = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
             return reader.firstSequence();
         }
     }
@@ -146,12 +146,12 @@ class ShortJournalCommandIT {
     @Test
     void aQueryStoreGoesOnWithoutTheOldestRecords() throws InterruptedException {
         while (firstSequence() == 1) {
-            live(SqliteStore.at(DataDirectory.store(data)), 6); // more than the blocks that a start reads back to
+            live(SqliteStore.at(DataDirectory.STORE.in(data)), 6); // more than the blocks that a start reads back to
         }
-        live(SqliteStore.at(DataDirectory.store(data)), 0);
+        live(SqliteStore.at(DataDirectory.STORE.in(data)), 0);
 
-        try (JournalReader journal = JournalReader.open(DataDirectory.journal(data));
-                SqliteStore store = SqliteStore.openSnapshot(DataDirectory.store(data))) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data));
+                SqliteStore store = SqliteStore.openSnapshot(DataDirectory.STORE.in(data))) {
             assertThat(store.position().sequence()).isEqualTo(journal.lastSequence());
         }
         CommandRun verify = CommandRun.of("ledger", "verify", "--data", data.toString());
@@ -162,9 +162,9 @@ class ShortJournalCommandIT {
     @Test
     void aPoolArchivesWhatNoStartNeedsAndItsBooksStayEqual() throws InterruptedException {
         retention = Retention.KEEP_ALL;
-        settled = () -> Files.exists(DataDirectory.journal(data).resolve("00000000000000000001.archive"));
-        live(SqliteStore.at(DataDirectory.store(data)), 12);
-        live(SqliteStore.at(DataDirectory.store(data)), 0);
+        settled = () -> Files.exists(DataDirectory.JOURNAL.in(data).resolve("00000000000000000001.archive"));
+        live(SqliteStore.at(DataDirectory.STORE.in(data)), 12);
+        live(SqliteStore.at(DataDirectory.STORE.in(data)), 0);
 
         CommandRun verify = CommandRun.of("ledger", "verify", "--data", data.toString());
         assertThat(verify.exitCode()).as(verify.err()).isZero();

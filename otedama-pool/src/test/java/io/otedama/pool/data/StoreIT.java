@@ -72,7 +72,7 @@ class StoreIT {
             demo.awaitErr("found block 1 ");
             await().atMost(WAIT).until(() -> position() > 0);
             for (String suffix : List.of("-wal", "-shm", "")) { // the pool makes all anew when the last is gone
-                Files.delete(data.resolve(DataDirectory.store(data).getFileName() + suffix));
+                Files.delete(data.resolve(DataDirectory.STORE.in(data).getFileName() + suffix));
             }
             demo.awaitErr("store.db was removed");
             demo.awaitErr("found block 3 ");
@@ -138,7 +138,7 @@ class StoreIT {
     }
 
     private Path store() {
-        return DataDirectory.store(data);
+        return DataDirectory.STORE.in(data);
     }
 
     /** As another process sees it; 0 when there is nothing to see. */

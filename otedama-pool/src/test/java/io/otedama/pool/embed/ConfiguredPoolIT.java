@@ -169,7 +169,7 @@ class ConfiguredPoolIT {
         await().until(() -> waiting.health().state() == PoolState.STARTING);
         waiting.close();
         assertThatThrownBy(start::join).hasMessageContaining("closed while it started");
-        assertThat(FileJournal.isInUse(DataDirectory.journal(directory.resolve("data"))))
+        assertThat(FileJournal.isInUse(DataDirectory.JOURNAL.in(directory.resolve("data"))))
                 .isFalse();
     }
 
@@ -237,7 +237,7 @@ class ConfiguredPoolIT {
                                 ::build)
                 .isInstanceOf(PoolException.class)
                 .hasMessageContaining("wrong password <password>");
-        assertThat(FileJournal.isInUse(DataDirectory.journal(directory.resolve("data"))))
+        assertThat(FileJournal.isInUse(DataDirectory.JOURNAL.in(directory.resolve("data"))))
                 .isFalse();
     }
 

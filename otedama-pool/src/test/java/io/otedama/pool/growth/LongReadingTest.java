@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LongReadingTest {
     @Test
     void atATerminalTheAnswerBeginsBelowTheBarOfProgress(@TempDir Path data) {
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             new LargeJournal(journal, 10_000).write(6);
         }
         assertThat(screen(data, "payout status")).contains("%, record 65536 of ", "\npayment ");

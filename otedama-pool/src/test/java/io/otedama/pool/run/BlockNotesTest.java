@@ -63,7 +63,7 @@ class BlockNotesTest {
             await().until(() -> !BlockNotes.left(a).isEmpty());
         }
         if (isOfAnOlderVersion) {
-            joinProofAndClaim(DataDirectory.merged(a));
+            joinProofAndClaim(DataDirectory.MERGED.in(a));
         }
         List<String> notes = BlockNotes.left(a);
         assertThat(notes).singleElement().asString().startsWith("merged 1 ");

@@ -123,7 +123,7 @@ class PluginRunIT {
                     .containsPattern("TestPlugins.\\w+ in \\S+ cannot be opened")
                     .doesNotContain(SECRET);
             assertThat(TestPlugins.CALLS).containsOnlyOnce("block-table opens", "block-table closes");
-            assertThat(FileJournal.isInUse(DataDirectory.journal(data))).isFalse();
+            assertThat(FileJournal.isInUse(DataDirectory.JOURNAL.in(data))).isFalse();
         });
     }
 

@@ -49,7 +49,7 @@ class BackupOfferIT {
     }
 
     private String key(String name) throws IOException {
-        return Federation.keyOf(DataDirectory.federationKey(directory.resolve(name)));
+        return Federation.keyOf(DataDirectory.FEDERATION_KEY.in(directory.resolve(name)));
     }
 
     @Test

@@ -36,7 +36,7 @@ class FederationLimitsTest {
 
     @Test
     void aKeyThatOthersCanReadIsNotUsed(@TempDir Path data) throws Exception {
-        Path file = DataDirectory.federationKey(data);
+        Path file = DataDirectory.FEDERATION_KEY.in(data);
         assertThat(CommandRun.of("federation", "key", "--data", data.toString()).exitCode())
                 .isZero();
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));

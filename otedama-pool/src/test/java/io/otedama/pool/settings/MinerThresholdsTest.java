@@ -94,7 +94,7 @@ class MinerThresholdsTest {
     @Test
     void aCommandTakesThemAsOptions() throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(directory), JournalConfig.defaults())) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults())) {
             journal.append(new BootRecord().encode(bytes, 0, 1, Network.BITCOIN_REGTEST.genesis(), "rig"));
             for (String miner : List.of(ALICE, BOB)) {
                 journal.append(new CorrectionRecord().encode(bytes, 0, 20_000, "chain", miner, "test"));
@@ -133,7 +133,7 @@ class MinerThresholdsTest {
     @Test
     void aPlanListsNoPaymentThatTheChainCallsDust() throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(1_024).order(ByteOrder.LITTLE_ENDIAN);
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(directory), JournalConfig.defaults())) {
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults())) {
             journal.append(new BootRecord()
                     .encode(bytes, 0, 1, Network.named("dogecoin").orElseThrow().genesis(), "rig"));
             journal.append(new CorrectionRecord().encode(bytes, 0, 999_999, "chain", DOGE, "test"));

@@ -43,7 +43,7 @@ class CoinStoreIT {
         CoinStore its = pool.ofCoin(COIN);
         assertThat(its.exists()).isFalse();
 
-        try (FileJournal journal = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults());
+        try (FileJournal journal = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults());
                 QueryStore own = pool.open();
                 QueryStore merged = own.ofCoin(COIN.chain()).orElseThrow()) {
             journal.append(

@@ -73,7 +73,7 @@ abstract class PayingCommand extends StoppedPoolCommand {
             if (payouts.paysInCoinbases() && DataDirectory.hasOpenBlocks(data())) {
                 return fail(
                         ExitCode.FAILURE,
-                        DataDirectory.blocks(data())
+                        DataDirectory.BLOCKS.in(data())
                                 + " holds a block that the journal may not know, and its"
                                 + " coinbase may pay what is owed. Start the pool once, then try again");
             }

@@ -82,7 +82,7 @@ class PayoutCommandIT {
     @Test
     void whatAForgottenCoinbaseMayHavePaidIsNotPaidByTheWallet() throws Exception {
         demo("solo:fee=100", 2);
-        Path left = DataDirectory.blocks(data).resolve("9-" + "ab".repeat(32) + ".block.claim");
+        Path left = DataDirectory.BLOCKS.in(data).resolve("9-" + "ab".repeat(32) + ".block.claim");
         Files.writeString(left, "");
         CommandRun run = command("payout", "run");
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILURE);
@@ -93,7 +93,7 @@ class PayoutCommandIT {
 
     @Test
     void aPoolThatRunsPaysByItself() throws Exception {
-        try (FileJournal running = FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults())) {
+        try (FileJournal running = FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults())) {
             CommandRun run = command("payout", "run");
             assertThat(run.exitCode()).isEqualTo(ExitCode.UNREADABLE);
             assertThat(run.err()).contains("in use: ask the running pool, POST /api/v1/admin/payout/run");
@@ -104,7 +104,7 @@ class PayoutCommandIT {
     @Test
     void mistakesAreNamed() throws Exception {
         assertThat(command("payout", "run").err()).contains("--data", "there is no journal");
-        Files.createDirectories(DataDirectory.journal(data));
+        Files.createDirectories(DataDirectory.JOURNAL.in(data));
         CommandRun run = command("payout", "run", "--threshold", "0");
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(run.err()).contains("--wallet", "is missing");

@@ -53,7 +53,7 @@ class PayoutPaidCommandTest {
     }
 
     private FileJournal journal() {
-        return FileJournal.open(DataDirectory.journal(data), JournalConfig.defaults());
+        return FileJournal.open(DataDirectory.JOURNAL.in(data), JournalConfig.defaults());
     }
 
     private CommandRun run(String... words) {
