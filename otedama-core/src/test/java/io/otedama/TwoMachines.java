@@ -13,6 +13,7 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.event.PoolEvent;
+import io.otedama.internal.Directories;
 import io.otedama.internal.LittleEndian;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payout.PayoutTerms;
@@ -149,10 +150,9 @@ abstract class TwoMachines {
                 Files.readString(left("blocks", hash + ".block.claim").get(0)));
     }
 
+    /** The folder itself is made on another thread, after the start. */
     List<Path> left(String folder, String end) throws IOException {
-        try (Stream<Path> files = Files.list(machines.resolve("a").resolve(folder))) {
-            return files.filter(file -> file.toString().endsWith(end)).toList();
-        }
+        return Directories.list(machines.resolve("a").resolve(folder), "*" + end);
     }
 
     void tell(BlockClaim claim) {
