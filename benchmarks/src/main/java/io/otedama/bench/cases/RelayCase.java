@@ -99,7 +99,7 @@ public final class RelayCase extends BlocksCase {
         long bytesBefore = 0;
         long blockBytes = 0;
         for (int i = 0; i < warmUp + blocks; i++) {
-            member.relay.awaitWorkOn(miner.awaitWork(), WAIT_SECONDS);
+            member.relay.awaitWorkOn(miner.awaitWork());
             finder.pool.node.chain().awaitPrepared();
             member.pool.node.chain().awaitPrepared();
             rest();
@@ -108,7 +108,7 @@ public final class RelayCase extends BlocksCase {
             }
 
             miner.submit();
-            long foundNs = finder.relay.awaitFound(WAIT_SECONDS);
+            long foundNs = finder.relay.awaitFound();
             MockNode.Submission arrival = member.pool.node.awaitSubmission(foundNs);
             if (i >= warmUp) {
                 latencies.add(arrival.firstByteNs() - foundNs);
@@ -136,17 +136,17 @@ public final class RelayCase extends BlocksCase {
         }
 
         /** {@code System.nanoTime()} when the pool told of its next found block. */
-        long awaitFound(long seconds) throws InterruptedException {
-            Long atNs = found.poll(seconds, TimeUnit.SECONDS);
+        long awaitFound() throws InterruptedException {
+            Long atNs = found.poll(WAIT_SECONDS, TimeUnit.SECONDS);
             if (atNs == null) {
-                throw new IllegalStateException("the pool has told of no block within " + seconds + " s");
+                throw new IllegalStateException("the pool has told of no block within " + WAIT_SECONDS + " s");
             }
             return atNs;
         }
 
         /** Waits until the pool has work on a block, and with it the transactions of the next. */
-        void awaitWorkOn(Hash256 block, long seconds) {
-            Waits.require(() -> workOn.equals(block), seconds, "the member has no work on block " + block);
+        void awaitWorkOn(Hash256 block) {
+            Waits.require(() -> workOn.equals(block), WAIT_SECONDS, "the member has no work on block " + block);
         }
 
         @Override

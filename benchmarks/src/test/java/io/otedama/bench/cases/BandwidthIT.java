@@ -13,7 +13,7 @@ class BandwidthIT {
                         new BandwidthCase(), "--transactions=50", "--seconds=3", "--seconds-per-share=1")
                 .run()
                 .numbers();
-        for (CountedMiner.Kind kind : CountedMiner.Kind.values()) {
+        for (BandwidthCase.Kind kind : BandwidthCase.Kind.values()) {
             String name = kind.name().toLowerCase(java.util.Locale.ROOT);
             assertThat((Long) numbers.get(name + ".shares")).as(name).isPositive();
             assertThat((Long) numbers.get(name + ".bytesPerJob")).as(name).isPositive();
