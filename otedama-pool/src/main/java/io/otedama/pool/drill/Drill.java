@@ -8,10 +8,8 @@ import io.otedama.pool.demo.DemoWaiting;
 import io.otedama.pool.drill.DrillPool.Leader;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -171,11 +169,7 @@ final class Drill implements AutoCloseable {
         if (isWhole) {
             DemoWaiting.await(PATIENCE, () -> stop.isRequested() || pool.isSettled(miners));
         }
-        boolean isOver = isWhole && !stop.isRequested();
-        Set<Hash256> acknowledged = new HashSet<>();
-        miners.forEach(one -> acknowledged.addAll(one.miner.acknowledged()));
-        return new Outcome(
-                acknowledged.size(), pool.losses(acknowledged, isOver), isOver ? pool.money(miners) : MoneyAudit.NONE);
+        return pool.audit(miners, isWhole && !stop.isRequested());
     }
 
     /**

@@ -11,6 +11,7 @@ import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.demo.DemoDaemon;
 import io.otedama.pool.demo.DemoMember;
+import io.otedama.pool.drill.Drill.Outcome;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.run.BlockNotes;
 import io.otedama.pool.settings.DataDirectory;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -287,19 +289,6 @@ final class DrillPool implements AutoCloseable {
         return found;
     }
 
-    /** Once all is settled. */
-    MoneyAudit money(List<LeaderMiner> finders) {
-        try (JournalReader journal = journal(newest())) {
-            return MoneyAudit.of(journal, chain, found(finders));
-        }
-    }
-
-    private String newest() {
-        return members.keySet().stream()
-                .max(Comparator.comparingLong(this::lastRecord))
-                .orElseThrow();
-    }
-
     private OfflineLedger books(String name) {
         try (JournalReader journal = journal(name)) {
             return OfflineLedger.replay(journal, sequence -> {});
@@ -320,24 +309,31 @@ final class DrillPool implements AutoCloseable {
     }
 
     /**
-     * @param acknowledged headers of shares that the miner was told are accepted
-     * @param areAlike whether all members should have the same by now
+     * Compares the newest journal with what the miners were told, and with the chain.
+     *
+     * @param isSettled whether all is paid, and all members should have the same by now
      */
-    Losses losses(Set<Hash256> acknowledged, boolean areAlike) {
-        String newest = newest();
+    Outcome audit(List<LeaderMiner> miners, boolean isSettled) {
+        Set<Hash256> acknowledged = new HashSet<>();
+        miners.forEach(one -> acknowledged.addAll(one.miner.acknowledged()));
+        String newest = members.keySet().stream()
+                .max(Comparator.comparingLong(this::lastRecord))
+                .orElseThrow();
         if (lastRecord(newest) == 0) {
-            return new Losses(acknowledged.size(), 0, 0, true);
+            return new Outcome(acknowledged.size(), new Losses(acknowledged.size(), 0, 0, true), MoneyAudit.NONE);
         }
         try (JournalReader journal = journal(newest)) {
             ShareAudit shares = ShareAudit.of(journal, acknowledged);
             OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
-            boolean isOne = !areAlike
+            boolean isOne = !isSettled
                     || members.keySet().stream()
                             .allMatch(name -> books(name).digest().equals(books.digest()));
             long unbooked = LeaderMiner.ACCOUNTS.stream()
                     .mapToLong(account -> PaymentAudit.unbooked(books, chain, account))
                     .sum();
-            return new Losses(shares.lost().size(), shares.again().size(), unbooked, isOne);
+            Losses losses = new Losses(shares.lost().size(), shares.again().size(), unbooked, isOne);
+            MoneyAudit money = isSettled ? MoneyAudit.of(journal, books, chain, found(miners)) : MoneyAudit.NONE;
+            return new Outcome(acknowledged.size(), losses, money);
         }
     }
 

@@ -29,10 +29,9 @@ record MoneyAudit(int blocks, List<String> differences) {
     /**
      * @param found as the drill's miners and the chain know them
      */
-    static MoneyAudit of(JournalSource journal, RegtestChain chain, List<PlainSum.Block> found) {
+    static MoneyAudit of(JournalSource journal, OfflineLedger books, RegtestChain chain, List<PlainSum.Block> found) {
         PlainSum sum = new PlainSum(shares(journal));
         found.forEach(block -> sum.compareSplit(block, booked(journal, block.hash())));
-        OfflineLedger books = OfflineLedger.replay(journal, sequence -> {});
         for (String account : LeaderMiner.ACCOUNTS) {
             long credited = books.balance(account)
                     .map(its -> its.immature() + its.payable() + its.paying() + its.paid())
