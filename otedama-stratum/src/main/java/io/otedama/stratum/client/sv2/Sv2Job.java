@@ -57,9 +57,11 @@ public final class Sv2Job extends ReceivedJob {
         return merkleRoot;
     }
 
+    /** Empty when the server sent a root. */
     @Override
-    public byte[] coinbaseFrame() {
-        return notice.merkleRoot() == null ? super.coinbaseFrame() : new byte[0];
+    public byte[] coinbase(byte[] extranonce2) {
+        byte[] joined = super.coinbase(extranonce2);
+        return notice.merkleRoot() == null ? joined : new byte[0];
     }
 
     /** Coinbase without witness, up to the extranonce; a copy, empty when the server sent a root. */

@@ -81,6 +81,8 @@ class Sv2JobTest {
         assertThat(unit.header())
                 .containsExactly(job.header(new byte[0], 9, 8, 0x20).toBytes());
         assertThat(job.extranonceCount()).isEqualTo(1);
+        assertThat(job.coinbaseFrame()).isEmpty();
+        assertThat(job.coinbase(new byte[0])).as("the server has sent none").isEmpty();
         assertThatThrownBy(() -> job.header(new byte[1], 0, 0, 0)).isInstanceOf(IllegalArgumentException.class);
     }
 
