@@ -1,5 +1,6 @@
 package io.otedama.stratum.client.sv2;
 
+import io.otedama.stratum.v2.frame.Text;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -33,6 +34,6 @@ public record Device(String vendor, String hardwareVersion, String firmware, Str
 
     static boolean isSendable(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES
-                && text.chars().noneMatch(Character::isISOControl);
+                && text.chars().noneMatch(Text::isControl);
     }
 }

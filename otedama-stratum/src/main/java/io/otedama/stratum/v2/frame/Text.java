@@ -35,7 +35,8 @@ public final class Text {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static boolean isControl(char c) {
+    /** True for what must not be in a text. */
+    public static boolean isControl(int c) {
         return Character.isISOControl(c) || c == '\u2028' || c == '\u2029';
     }
 }

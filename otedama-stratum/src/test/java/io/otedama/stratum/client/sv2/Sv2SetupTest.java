@@ -324,4 +324,17 @@ class Sv2SetupTest {
         assertThatThrownBy(() -> new Device("a\nb", "", "", "")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Device("", "ä".repeat(128), "", "")).isInstanceOf(IllegalArgumentException.class);
     }
+
+    /** Else it is found out on the event loop, at each connection, and blamed on the server. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a\u0085b", "a\u2028b", "a\u2029b"})
+    void aTextThatCannotBeSentIsRefusedAtOnce(String text) {
+        assertThatThrownBy(() -> pool.client().user(text).build().close())
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("user");
+        assertThatThrownBy(() -> new Device(text, "", "", "")).isInstanceOf(IllegalArgumentException.class);
+        try (Sv2Client client = pool.client().build()) {
+            assertThatThrownBy(() -> client.closeChannel(text)).isInstanceOf(IllegalArgumentException.class);
+        }
+    }
 }
