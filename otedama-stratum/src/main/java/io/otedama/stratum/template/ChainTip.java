@@ -2,6 +2,7 @@ package io.otedama.stratum.template;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
+import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.v2.message.TemplateMessages.SetNewPrevHash;
 
 /**
@@ -11,16 +12,16 @@ import io.otedama.stratum.v2.message.TemplateMessages.SetNewPrevHash;
  * @param receivedNs when, on the pool's monotonic clock
  */
 record ChainTip(Hash256 prevHash, long headerTimestamp, int bits, long receivedNs) {
-    /** @throws RefusedTemplateException when nBits is no target, or not the one beside it */
-    static ChainTip read(SetNewPrevHash message, long nowNs) throws RefusedTemplateException {
+    /** @throws ProtocolException when nBits is no target, or not the one beside it */
+    static ChainTip read(SetNewPrevHash message, long nowNs) {
         int bits = (int) message.nBits();
         try {
             if (!Target.ofCompact(bits).equals(message.target())) {
-                throw new RefusedTemplateException(
+                throw new ProtocolException(
                         "SetNewPrevHash: target is not what nBits " + Integer.toHexString(bits) + " means");
             }
         } catch (IllegalArgumentException e) {
-            throw new RefusedTemplateException("SetNewPrevHash.nBits: " + e.getMessage(), e);
+            throw new ProtocolException("SetNewPrevHash.nBits: " + e.getMessage(), e);
         }
         return new ChainTip(message.prevHash(), message.headerTimestamp(), bits, nowNs);
     }

@@ -15,6 +15,7 @@ import io.otedama.stratum.v2.message.TemplateMessages.NewTemplate;
 import io.otedama.stratum.v2.message.TemplateMessages.RequestTransactionDataError;
 import io.otedama.stratum.v2.message.TemplateMessages.RequestTransactionDataSuccess;
 import io.otedama.stratum.v2.message.TemplateMessages.SetNewPrevHash;
+import io.otedama.stratum.v2.message.TemplateMessages.TransactionDataRequest;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.BiConsumer;
@@ -42,7 +43,7 @@ final class ProviderConnection extends MessageLink {
 
     private final TemplateProviderConfig config;
     private final BiConsumer<DisconnectReason, String> onClosed;
-    private final TemplateIntake intake;
+    final TemplateIntake intake;
 
     private boolean running;
     private boolean waits;
@@ -78,7 +79,10 @@ final class ProviderConnection extends MessageLink {
     protected void onMessage(MessageReader message) throws FrameException {
         MessageType type = message.type();
         if (running && type == MessageType.NEW_TEMPLATE) {
-            intake.onNewTemplate(message.read(NewTemplate.class));
+            NewTemplate template = message.read(NewTemplate.class);
+            if (intake.onNewTemplate(template)) {
+                send(new TransactionDataRequest(template.templateId()));
+            }
         } else if (running && type == MessageType.TEMPLATE_SET_NEW_PREV_HASH) {
             intake.onPrevHash(message.read(SetNewPrevHash.class));
         } else if (running && type == MessageType.REQUEST_TRANSACTION_DATA_SUCCESS) {

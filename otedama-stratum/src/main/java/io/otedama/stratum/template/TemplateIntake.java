@@ -6,6 +6,7 @@ import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.PoolClock;
+import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.v2.message.TemplateMessages.NewTemplate;
 import io.otedama.stratum.v2.message.TemplateMessages.RequestTransactionDataError;
 import io.otedama.stratum.v2.message.TemplateMessages.RequestTransactionDataSuccess;
@@ -35,8 +36,6 @@ final class TemplateIntake {
 
     /** What becomes of templates. */
     interface Sink {
-        /** The transactions of a template are needed. */
-        void request(long templateId);
 
         /**
          * @param reorg the provider's tip before is no longer in its best chain
@@ -49,9 +48,6 @@ final class TemplateIntake {
          * @param noWork it was the one to begin a new block with
          */
         void refused(String why, boolean noWork);
-
-        /** The provider breaks the protocol. */
-        void violated(String how);
     }
 
     private static final class Candidate {
@@ -84,10 +80,13 @@ final class TemplateIntake {
         this.sink = sink;
     }
 
-    void onNewTemplate(NewTemplate message) {
+    /**
+     * @return true when its transactions are needed
+     * @throws ProtocolException when the provider breaks the protocol
+     */
+    boolean onNewTemplate(NewTemplate message) {
         if (!message.futureTemplate() && tip == null) {
-            sink.violated("NewTemplate for the present block before any SetNewPrevHash");
-            return;
+            throw new ProtocolException("NewTemplate for the present block before any SetNewPrevHash");
         }
         Candidate candidate = new Candidate(message.templateId());
         candidate.tip = message.futureTemplate() ? null : tip;
@@ -96,35 +95,28 @@ final class TemplateIntake {
         try {
             AnnouncedTemplate template = AnnouncedTemplate.read(message);
             if (candidate.tip != null && tipHeight != 0 && template.height() != tipHeight) {
-                sink.violated("NewTemplate gives height " + template.height() + " to a block on "
+                throw new ProtocolException("NewTemplate gives height " + template.height() + " to a block on "
                         + candidate.tip.prevHash() + ", which was " + tipHeight + " before: SetNewPrevHash is missing");
-                return;
             }
             candidate.template = template;
-            sink.request(candidate.id);
         } catch (RefusedTemplateException e) {
             refuse(candidate, e);
         }
+        return candidate.template != null;
     }
 
+    /** @throws ProtocolException when the provider breaks the protocol */
     void onPrevHash(SetNewPrevHash message) {
         Candidate candidate = candidates.get(message.templateId());
         if (candidate == null) {
-            sink.violated("SetNewPrevHash names template " + Long.toUnsignedString(message.templateId())
+            throw new ProtocolException("SetNewPrevHash names template " + Long.toUnsignedString(message.templateId())
                     + ", which was not announced");
-            return;
         }
-        try {
-            ChainTip next = ChainTip.read(message, clock.nanoTime());
-            candidates.values().removeIf(other -> other != candidate);
-            delivered = null;
-            tip = next;
-            tipHeight = candidate.template == null ? 0 : candidate.template.height();
-            candidate.tip = next;
-        } catch (RefusedTemplateException e) {
-            sink.violated(String.valueOf(e.getMessage()));
-            return;
-        }
+        tip = ChainTip.read(message, clock.nanoTime());
+        tipHeight = candidate.template == null ? 0 : candidate.template.height();
+        candidate.tip = tip;
+        candidates.values().removeIf(other -> other != candidate);
+        delivered = null;
         if (candidate.template == null) {
             sink.refused(candidate.trouble, true);
         } else {

@@ -17,7 +17,6 @@ import io.otedama.spi.SubmitResult.Outcome;
 import io.otedama.stratum.client.ClientLife;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.v2.message.TemplateMessages.SubmitSolution;
-import io.otedama.stratum.v2.message.TemplateMessages.TransactionDataRequest;
 import java.net.InetSocketAddress;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -27,7 +26,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +44,6 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
     private final AnnouncedTable announced = new AnnouncedTable();
     private final ClientLife<ProviderConnection> life;
 
-    private @Nullable TemplateIntake intake;
     private String reported = "";
 
     /** True from the first template of a connection to its end. */
@@ -71,16 +68,18 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
 
     private void check() {
         relay.check();
-        if (relay.takeStuck()) {
-            violated("it stays behind the node");
+        ProviderConnection present = life.link();
+        if (relay.takeStuck() && present != null) {
+            present.end("it stays behind the node");
         }
     }
 
     /** Delivers the newest template again. Never blocks. */
     void refresh() {
         life.onLoop(() -> {
-            if (intake != null) {
-                intake.redeliver();
+            ProviderConnection present = life.link();
+            if (present != null) {
+                present.intake.redeliver();
             }
         });
     }
@@ -91,7 +90,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
             long checkMs = Math.max(1, config.patience().toMillis() / CHECKS_PER_PATIENCE);
             var unused = loop.scheduleWithFixedDelay(this::check, checkMs, checkMs, TimeUnit.MILLISECONDS);
         }
-        intake = new TemplateIntake(announced, clock, this);
+        TemplateIntake intake = new TemplateIntake(announced, clock, this);
         return new ProviderConnection(config, number, server, loop, this::closed, intake);
     }
 
@@ -100,7 +99,7 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
 
     private void closed(DisconnectReason why, String words) {
         connected = false;
-        intake = null;
+
         announced.clear();
         life.closed();
         if (why != DisconnectReason.CLOSED_BY_CALLER) {
@@ -119,14 +118,6 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
     }
 
     @Override
-    public void request(long templateId) {
-        ProviderConnection present = life.link();
-        if (present != null) {
-            present.send(new TransactionDataRequest(templateId));
-        }
-    }
-
-    @Override
     public void deliver(BlockTemplate template, boolean reorg) {
         life.worked();
         reported = "";
@@ -139,14 +130,6 @@ final class TemplateProviderClient implements ClientLife.Owner<ProviderConnectio
         report(why);
         if (noWork) {
             relay.onProviderLost(why);
-        }
-    }
-
-    @Override
-    public void violated(String how) {
-        ProviderConnection present = life.link();
-        if (present != null) {
-            present.end(how);
         }
     }
 

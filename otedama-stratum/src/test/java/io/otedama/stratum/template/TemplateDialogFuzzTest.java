@@ -7,6 +7,7 @@ import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.spi.PoolClock;
+import io.otedama.stratum.client.ProtocolException;
 import io.otedama.stratum.v2.frame.FrameException;
 import io.otedama.stratum.v2.frame.FrameHeader;
 import io.otedama.stratum.v2.frame.FrameWriter;
@@ -27,11 +28,8 @@ class TemplateDialogFuzzTest {
     private static final EventLoop NEVER_RUNS = new DefaultEventLoop();
 
     private static final class Nothing implements TemplateIntake.Sink {
-        private boolean over;
-        private int delivered;
 
-        @Override
-        public void request(long templateId) {}
+        private int delivered;
 
         @Override
         public void deliver(BlockTemplate template, boolean reorg) {
@@ -40,11 +38,6 @@ class TemplateDialogFuzzTest {
 
         @Override
         public void refused(String why, boolean noWork) {}
-
-        @Override
-        public void violated(String how) {
-            over = true;
-        }
     }
 
     private static byte[] conversation() {
@@ -88,7 +81,7 @@ class TemplateDialogFuzzTest {
                 new ProviderConnection(config, 1, nowhere, NEVER_RUNS, (why, words) -> {}, intake); // never opened
         dialog.begin();
         int at = 0;
-        while (!nothing.over && dialog.isReady() && frames.length - at >= FrameHeader.BYTES) {
+        while (dialog.isReady() && frames.length - at >= FrameHeader.BYTES) {
             int length = FrameHeader.payloadBytes(frames, at);
             int payload = at + FrameHeader.BYTES;
             if (length > frames.length - payload) {
@@ -102,6 +95,8 @@ class TemplateDialogFuzzTest {
                 }
             } catch (FrameException e) {
                 return nothing.delivered;
+            } catch (ProtocolException e) {
+                break;
             }
             at = payload + length;
         }
