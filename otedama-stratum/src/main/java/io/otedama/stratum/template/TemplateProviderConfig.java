@@ -51,6 +51,7 @@ public record TemplateProviderConfig(
     private static final String SCHEME = "stratum2+tcp://";
     private static final String FORM =
             "Write HOST:PORT/KEY, for example 127.0.0.1:8442/9auqWEz..., or HOST:PORT" + " where no key is known";
+    private static final String ENCRYPT = "Connect encrypted; in the clear only to 127.0.0.1, ::1 or localhost";
     private static final int MAX_HOST_CHARS = 253;
     private static final int MAX_SIGOPS = 65_535;
     private static final int MAX_OUTPUT_BYTES = 900_000;
@@ -62,21 +63,12 @@ public record TemplateProviderConfig(
         ConfigChecks checks = new ConfigChecks(KEY);
         check(checks, !host.isBlank() && host.length() <= MAX_HOST_CHARS, "host '" + host + "'", FORM);
         check(checks, HostPorts.isPort(port), "port " + port, "Use 1 to " + HostPorts.MAX_PORT);
-        check(
-                checks,
-                encrypted || isThisMachine(host),
-                "plain connection to '" + host + "'",
-                "Connect encrypted; in the clear only to 127.0.0.1, ::1 or localhost");
-        check(
-                checks,
-                outputBytes >= 0 && outputBytes <= MAX_OUTPUT_BYTES,
-                "room of " + outputBytes + " bytes",
-                "Use 0 to " + MAX_OUTPUT_BYTES);
-        check(
-                checks,
-                outputSigOps >= 0 && outputSigOps <= MAX_SIGOPS,
-                "room of " + outputSigOps + " signature operations",
-                "Use 0 to " + MAX_SIGOPS);
+        boolean safe = encrypted || isThisMachine(host);
+        check(checks, safe, "plain connection to '" + host + "'", ENCRYPT);
+        boolean bytesFit = outputBytes >= 0 && outputBytes <= MAX_OUTPUT_BYTES;
+        check(checks, bytesFit, "room of " + outputBytes + " bytes", "Use 0 to " + MAX_OUTPUT_BYTES);
+        boolean sigOpsFit = outputSigOps >= 0 && outputSigOps <= MAX_SIGOPS;
+        check(checks, sigOpsFit, "room of " + outputSigOps + " signature operations", "Use 0 to " + MAX_SIGOPS);
         for (Duration duration : List.of(patience, replyTimeout)) {
             boolean fits = duration.compareTo(SHORTEST) >= 0 && duration.compareTo(LONGEST) <= 0;
             check(checks, fits, "time of " + duration, "Use 10 ms to 1 hour");
