@@ -1,6 +1,7 @@
 package io.otedama.stratum;
 
 import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Tells protocols apart by what a client sends first. What cannot be at a port is not looked for there.
@@ -27,7 +28,10 @@ enum FirstBytes {
     V2_NOISE,
     PROXY_HEADER;
 
-    /** Bytes that are looked at: no request of Stratum V1 is shorter. */
+    /** Bytes that are looked at, at most: those of the longest header. */
+    private static final int HEAD_BYTES = 12;
+
+    /** Bytes of JSON that are looked at: no request of Stratum V1 is shorter. */
     private static final int TEXT_BYTES = 8;
 
     private static final String PLAIN_HEADER = "\0\0\0";
@@ -45,62 +49,54 @@ enum FirstBytes {
      * @param v2 whether it may speak Stratum V2
      */
     static FirstBytes of(ByteBuf bytes, boolean tls, boolean v2) {
-        int readable = bytes.readableBytes();
-        int start = bytes.readerIndex();
-        if (readable == 0) {
-            return UNDECIDED;
-        }
+        int length = Math.min(bytes.readableBytes(), HEAD_BYTES);
+        String head = bytes.toString(bytes.readerIndex(), length, StandardCharsets.ISO_8859_1);
         for (String header : PROXY_HEADERS) {
-            if (begins(bytes, start, readable, header)) {
-                return readable < header.length() ? UNDECIDED : PROXY_HEADER;
+            if (begins(head, header)) {
+                return length < header.length() ? UNDECIDED : PROXY_HEADER;
             }
         }
-        if (tls && isHello(bytes, start, readable)) {
-            return readable < HELLO_BYTES ? UNDECIDED : TLS;
+        if (tls && isHello(head)) {
+            return length < HELLO_BYTES ? UNDECIDED : TLS;
         }
         if (!v2) {
             return V1;
         }
         for (String method : HTTP_METHODS) {
-            if (begins(bytes, start, readable, method)) {
-                return readable < method.length() ? UNDECIDED : V1;
+            if (begins(head, method)) {
+                return length < method.length() ? UNDECIDED : V1;
             }
         }
-        if (begins(bytes, start, readable, PLAIN_HEADER)) {
-            return readable < PLAIN_HEADER.length() ? UNDECIDED : V2_PLAIN;
+        if (begins(head, PLAIN_HEADER)) {
+            return length < PLAIN_HEADER.length() ? UNDECIDED : V2_PLAIN;
         }
-        return bytes.getByte(start) == '{' ? json(bytes, start, readable) : V2_NOISE;
+        return head.charAt(0) == '{' ? json(head) : V2_NOISE;
     }
 
-    /** True when what has come is the header, or the beginning of it. */
-    private static boolean begins(ByteBuf bytes, int start, int readable, String header) {
-        for (int i = 0; i < Math.min(readable, header.length()); i++) {
-            if (bytes.getByte(start + i) != header.charAt(i)) {
-                return false;
-            }
-        }
-        return true;
+    /** True when what has come is the header, or the beginning of it, or nothing. */
+    private static boolean begins(String head, String header) {
+        return head.startsWith(header) || header.startsWith(head);
     }
 
     /** True when what has come is the beginning of a ClientHello, or may become it. */
-    private static boolean isHello(ByteBuf bytes, int start, int readable) {
-        return bytes.getByte(start) == HANDSHAKE_RECORD
-                && (readable < 2 || bytes.getByte(start + 1) == TLS_MAJOR)
-                && (readable < 3 || bytes.getUnsignedByte(start + 2) <= TLS_MAX_MINOR)
-                && (readable < 4 || bytes.getUnsignedByte(start + 3) <= MAX_RECORD_LENGTH_HIGH)
-                && (readable < HELLO_BYTES || bytes.getByte(start + 5) == CLIENT_HELLO);
+    private static boolean isHello(String head) {
+        return head.charAt(0) == HANDSHAKE_RECORD
+                && (head.length() < 2 || head.charAt(1) == TLS_MAJOR)
+                && (head.length() < 3 || head.charAt(2) <= TLS_MAX_MINOR)
+                && (head.length() < 4 || head.charAt(3) <= MAX_RECORD_LENGTH_HIGH)
+                && (head.length() < HELLO_BYTES || head.charAt(5) == CLIENT_HELLO);
     }
 
-    private static FirstBytes json(ByteBuf bytes, int start, int readable) {
+    private static FirstBytes json(String head) {
         boolean named = false;
-        for (int i = 1; i < Math.min(readable, TEXT_BYTES); i++) {
-            byte b = bytes.getByte(start + i);
+        for (int i = 1; i < Math.min(head.length(), TEXT_BYTES); i++) {
+            char b = head.charAt(i);
             boolean space = b == ' ' || b == '\t' || b == '\r' || b == '\n';
             if (!space && (b < ' ' || b > '~' || (!named && b != '"' && b != '}'))) {
                 return V2_NOISE;
             }
             named |= !space;
         }
-        return readable < TEXT_BYTES ? UNDECIDED : V1;
+        return head.length() < TEXT_BYTES ? UNDECIDED : V1;
     }
 }

@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.otedama.security.Misbehaviour;
 import io.otedama.spi.MetricsSink.Counter;
@@ -125,8 +124,9 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        if (refused || !(message instanceof ByteBuf bytes)) {
-            ReferenceCountUtil.release(message);
+        ByteBuf bytes = (ByteBuf) message;
+        if (refused) {
+            bytes.release();
             return;
         }
         ByteBuf all = first == null ? bytes : gather(first, bytes);

@@ -3,7 +3,6 @@ package io.otedama.stratum.loop;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.util.ReferenceCountUtil;
 import io.otedama.security.GuardedConnection;
 import io.otedama.security.Misbehaviour;
 import io.otedama.session.MinerSession;
@@ -216,13 +215,10 @@ public abstract class LoopConnection<J extends LoopJob> extends ProtocolHandler<
 
     @Override
     public final void channelRead(ChannelHandlerContext ctx, Object message) {
-        if (message instanceof ByteBuf bytes) {
-            times.onBytes(loop.beginTurn());
-            guarded.onBytes(bytes.readableBytes());
-            decodeAndPace(bytes);
-        } else {
-            ReferenceCountUtil.release(message);
-        }
+        ByteBuf bytes = (ByteBuf) message;
+        times.onBytes(loop.beginTurn());
+        guarded.onBytes(bytes.readableBytes());
+        decodeAndPace(bytes);
     }
 
     @Override

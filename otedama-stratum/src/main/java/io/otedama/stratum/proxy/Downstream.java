@@ -6,7 +6,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.netty.util.ReferenceCountUtil;
 import io.otedama.chain.Difficulty;
 import io.otedama.security.StrikeCounter;
 import io.otedama.security.StrikeVerdict;
@@ -134,12 +133,9 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        if (!(message instanceof ByteBuf bytes)) {
-            ReferenceCountUtil.release(message);
-            return;
-        }
+
         times.onBytes(System.nanoTime());
-        if (decoder.feed(bytes, this) != LineDecoder.Outcome.OK) {
+        if (decoder.feed((ByteBuf) message, this) != LineDecoder.Outcome.OK) {
             end();
         }
     }

@@ -61,11 +61,6 @@ public final class ConnectionGate {
     }
 
     private AddressCounter counterOf(InetAddress address) {
-        for (AddressRange network : exemptNetworks) {
-            if (network.contains(address)) {
-                return exempt;
-            }
-        }
-        return others;
+        return exemptNetworks.stream().anyMatch(network -> network.contains(address)) ? exempt : others;
     }
 }

@@ -11,10 +11,10 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.HostPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -57,7 +57,8 @@ public final class TcpListener implements AutoCloseable {
         int count = loops.listeners();
         try {
             if (count > 1 && address.getPort() != 0) {
-                requireFree(address);
+                // sharing a port would hide that another process of this user has it: two pools would split the miners
+                HostPorts.requireFree(address);
             }
             ServerBootstrap bootstrap = bootstrap(initializer(acceptor), count > 1);
             InetSocketAddress local = bindOnce(bootstrap, address);
@@ -86,19 +87,10 @@ public final class TcpListener implements AutoCloseable {
         };
     }
 
-    /** Sharing a port would hide that another process of this user has it: two pools would split the miners. */
-    private static void requireFree(InetSocketAddress address) throws IOException {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
-            probe.bind(address);
-        }
-    }
-
     private InetSocketAddress bindOnce(ServerBootstrap bootstrap, InetSocketAddress address) throws IOException {
         ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new IOException(
-                    bound.cause() == null ? "bind failed" : bound.cause().getMessage(), bound.cause());
+            throw new IOException(bound.cause().getMessage(), bound.cause());
         }
         sockets.add(bound.channel());
         return (InetSocketAddress) bound.channel().localAddress();

@@ -3,7 +3,6 @@ package io.otedama.stratum.v2.frame;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.util.ReferenceCountUtil;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -80,11 +79,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        if (message instanceof ByteBuf bytes) {
-            feed(bytes);
-        } else {
-            ReferenceCountUtil.release(message);
-        }
+        feed((ByteBuf) message);
     }
 
     /** What has been read; takes over the reference. */
