@@ -12,16 +12,16 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 import org.agrona.BitUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One event loop of the server: its way into the engine, its connections, the job they work on. Everything runs on the
- * loop's thread, except the constructor, {@link #start}, {@link #offer} and {@link #execute}. A connection that throws is
+ * loop's thread, except the constructor, {@link #start}, {@link #offer}, {@link #close} and {@link #execute}. A connection that throws is
  * ended; the others have their turn.
  *
  * <pre>
@@ -239,10 +239,10 @@ public abstract class MinerLoop<J extends LoopJob> {
 
     /** Asks every miner to connect again, each after a delay of its own below {@code spreadMillis}. */
     @SuppressWarnings("FutureReturnValueIgnored") // a miner that is not asked loses nothing
-    void askToReconnect(int spreadMillis, RandomGenerator random) {
-        for (int i = 0; i < connections.size(); i++) {
-            LoopConnection<J> connection = connections.get(i);
-            eventLoop.schedule(connection::askToReconnect, random.nextInt(spreadMillis), TimeUnit.MILLISECONDS);
+    void askToReconnect(int spreadMillis) {
+        for (LoopConnection<J> connection : connections) {
+            int delay = ThreadLocalRandom.current().nextInt(spreadMillis);
+            eventLoop.schedule(connection::askToReconnect, delay, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -253,14 +253,18 @@ public abstract class MinerLoop<J extends LoopJob> {
     }
 
     /**
-     * Reads nothing more, answers what was read, then ends all connections, then the lane.
+     * Reads nothing more, answers what was read, then ends all connections, then the lane. Any thread.
      *
-     * @param done completed when nothing is left
+     * @return completed when nothing is left
      */
-    void close(CompletableFuture<Void> done) {
-        closed = true;
-        connections.forEach(LoopConnection::stopReading);
-        finish(done, System.nanoTime() + LAST_ANSWERS_NS);
+    CompletableFuture<Void> close() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        boolean alive = execute(() -> {
+            closed = true;
+            connections.forEach(LoopConnection::stopReading);
+            finish(done, System.nanoTime() + LAST_ANSWERS_NS);
+        });
+        return alive ? done : CompletableFuture.completedFuture(null);
     }
 
     /** An expensive hash takes its time. */

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -116,7 +115,7 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
     /** Asks all miners to connect again, spread evenly over a time so that they do not come all at once. */
     public final void askToReconnect(int spreadMillis) {
         for (L loop : loops.values()) {
-            loop.execute(() -> loop.askToReconnect(spreadMillis, ThreadLocalRandom.current()));
+            loop.execute(() -> loop.askToReconnect(spreadMillis));
         }
     }
 
@@ -134,15 +133,8 @@ public abstract class MinerService<J extends LoopJob, L extends MinerLoop<J>> im
         if (open != null) {
             open.close();
         }
-        CompletableFuture<?>[] ends = loops.values().stream()
-                .map(loop -> {
-                    CompletableFuture<Void> end = new CompletableFuture<>();
-                    if (!loop.execute(() -> loop.close(end))) {
-                        end.complete(null);
-                    }
-                    return end;
-                })
-                .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture<?>[] ends =
+                loops.values().stream().map(MinerLoop::close).toArray(CompletableFuture<?>[]::new);
         Timeouts.orElse(CompletableFuture.allOf(ends), TimeUnit.SECONDS.toMillis(CLOSE_SECONDS), null)
                 .join();
     }
