@@ -103,7 +103,7 @@ final class ChannelShares {
 
     /** Acknowledges what has waited long enough; each second. */
     void tick(long nowNs) {
-        long maxWaitNs = loop.shared.settings().acknowledgeWaitNs();
+        long maxWaitNs = loop.shared.settings().acknowledgeWait().toNanos();
         for (MiningChannel channel : channels.all()) {
             if (channel.acknowledgement.isOverdue(maxWaitNs, nowNs)) {
                 acknowledge(channel);

@@ -33,13 +33,15 @@ final class Declaration {
     static final int MAX_TRANSACTIONS = 16_666;
 
     final long requestId;
-    private final int version;
-    private final byte[] prefix;
-    private final byte[] suffix;
+    private final DeclareMiningJob wish;
     private final List<Hash256> wtxids;
     private final @Nullable TemplateTransaction[] found;
-    private int[] missing = {};
-    private long providedBytes;
+
+    /** Positions that the miner is asked for; the desk writes them. */
+    int[] missing = {};
+
+    /** Bytes of transactions that the pool has from this miner alone; the desk counts them. */
+    long providedBytes;
 
     /** Where it stands; the event loop's. */
     State state = State.READING;
@@ -76,22 +78,10 @@ final class Declaration {
 
     Declaration(DeclareMiningJob wish, long nowNs) {
         requestId = wish.requestId();
-        version = (int) wish.version();
-        prefix = wish.coinbaseTxPrefix();
-        suffix = wish.coinbaseTxSuffix();
+        this.wish = wish;
         wtxids = wish.wtxidList();
         found = new @Nullable TemplateTransaction[wtxids.size()];
         sinceNs = nowNs;
-    }
-
-    /** Positions that the miner was asked for. */
-    int[] missing() {
-        return missing;
-    }
-
-    /** Bytes of transactions that the pool has from this miner alone. */
-    long providedBytes() {
-        return providedBytes;
     }
 
     /**
@@ -163,14 +153,15 @@ final class Declaration {
 
     private DeclaredCoinbase coinbase() throws RefusedException {
         try {
-            return DeclaredCoinbase.read(prefix, suffix);
+            return DeclaredCoinbase.read(wish.coinbaseTxPrefix(), wish.coinbaseTxSuffix());
         } catch (CustomWorkException e) {
             throw new RefusedException(e.errorCode(), "prefix, extranonce and suffix make no coinbase");
         }
     }
 
     private DeclaredJob job(DeclaredCoinbase coinbase) {
-        return new DeclaredJob(
-                version, coinbase, Stream.of(found).map(Objects::requireNonNull).toList());
+        List<TemplateTransaction> all =
+                Stream.of(found).map(Objects::requireNonNull).toList();
+        return new DeclaredJob((int) wish.version(), coinbase, all);
     }
 }

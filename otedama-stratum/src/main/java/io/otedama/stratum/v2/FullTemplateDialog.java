@@ -163,7 +163,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         declaration.sinceNs = nowNs.getAsLong();
         if (job == null) {
             declaration.state = State.MISSING;
-            out.send(new ProvideMissingTransactions(declaration.requestId, declaration.missing()));
+            out.send(new ProvideMissingTransactions(declaration.requestId, declaration.missing));
         } else {
             declaration.state = State.COMPLETE;
             declaration.job = job;
@@ -215,7 +215,7 @@ final class FullTemplateDialog extends DeclarationDialog {
         end(declaration);
         byte[] token = tokens.issue();
         BlockTemplate tip = jobs.template();
-        desk.jobs().add(token, job, declaration.providedBytes(), tip == null ? 0 : tip.height());
+        desk.jobs().add(token, job, declaration.providedBytes, tip == null ? 0 : tip.height());
         accepted.addFirst(new Accepted(ByteBuffer.wrap(token), job));
         if (accepted.size() > MAX_ACCEPTED) {
             desk.jobs().remove(accepted.removeLast().token);

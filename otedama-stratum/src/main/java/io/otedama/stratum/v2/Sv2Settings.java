@@ -76,10 +76,6 @@ public record Sv2Settings(
         return withPace(acknowledgedShares, acknowledgeWait, perSecond, waiting);
     }
 
-    long acknowledgeWaitNs() {
-        return acknowledgeWait.toNanos();
-    }
-
     private Sv2Settings withAccess(
             boolean plaintextAnywhere, int maxChannels, int maxChannelsPerAddress, int maxChannelsInAll) {
         return new Sv2Settings(

@@ -36,7 +36,7 @@ class DeclaredMemoryTest {
     void aTransactionOfTheLastJobCountsForTheNextOneToo() throws Exception {
         Declaration again = declaration();
         assertThat(again.find(null, job())).isNotNull();
-        assertThat(again.providedBytes()).isEqualTo(STRANGE.data().length);
+        assertThat(again.providedBytes).isEqualTo(STRANGE.data().length);
         BlockTemplate template = BlockTemplate.builder()
                 .height(9)
                 .previousBlock(Hash256.ZERO)
@@ -45,7 +45,7 @@ class DeclaredMemoryTest {
                 .build();
         Declaration known = declaration();
         assertThat(known.find(template, job())).isNotNull();
-        assertThat(known.providedBytes()).isZero();
+        assertThat(known.providedBytes).isZero();
     }
 
     @Test
