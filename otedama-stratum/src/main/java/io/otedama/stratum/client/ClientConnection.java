@@ -52,9 +52,10 @@ final class ClientConnection extends ClientLink {
     private final AcceptScanner scanner = new AcceptScanner();
     private @Nullable Redirect redirect;
     private @Nullable ExtranonceSpace extranonce;
-    private @Nullable Difficulty difficulty;
+
     private @Nullable JobNotice earlyNotice;
     private ShareTarget shareTarget;
+    private boolean hasDifficulty;
     private boolean subscribed;
     private boolean authorized;
     private boolean ready;
@@ -242,7 +243,8 @@ final class ClientConnection extends ClientLink {
         boolean wantsAnswer = !id.isMissingNode() && !id.isNull();
         switch (method) {
             case "mining.notify" -> onNotify(JobNotice.read(params));
-            case "mining.set_difficulty" -> onDifficulty(Fields.difficulty(params.path(0)));
+            case "mining.set_difficulty" ->
+                announce(ShareTarget.of(Fields.difficulty(params.path(0)), config.shareMultiplier));
             case "mining.set_target" -> onTarget(params.path(0));
             case "mining.set_extranonce" -> extranonce = readExtranonce(params.path(0), params.path(1));
             case "mining.set_version_mask" -> onVersionMask(Fields.hexInt(params.path(0), "mining.set_version_mask"));
@@ -324,8 +326,8 @@ final class ClientConnection extends ClientLink {
         }
         earlyNotice = null;
         client.onReady(new ClientSession(number(), space, versionMask));
-        if (difficulty != null) {
-            tellDifficulty(difficulty);
+        if (hasDifficulty) {
+            announce(shareTarget);
         }
         StratumJob job = currentJob;
         if (job != null) {
@@ -334,20 +336,15 @@ final class ClientConnection extends ClientLink {
     }
 
     private void onNotify(JobNotice notice) {
-        ExtranonceSpace space = extranonce;
-        if (space == null) {
+        if (extranonce == null) {
             earlyNotice = notice;
             return;
         }
-        StratumJob job = new StratumJob(number(), notice, space, shareTarget, versionMask);
+        StratumJob job = new StratumJob(number(), notice, extranonce, shareTarget, versionMask);
         currentJob = job;
         if (ready) {
             client.onJob(job);
         }
-    }
-
-    private void onDifficulty(Difficulty next) {
-        announce(ShareTarget.of(next, config.shareMultiplier));
     }
 
     private void onTarget(JsonNode hex) {
@@ -362,14 +359,10 @@ final class ClientConnection extends ClientLink {
 
     private void announce(ShareTarget next) {
         shareTarget = next;
-        difficulty = next.difficulty();
+        hasDifficulty = true;
         if (ready) {
-            tellDifficulty(next.difficulty());
+            client.tell(listener -> listener.onDifficulty(next.difficulty()));
         }
-    }
-
-    private void tellDifficulty(Difficulty told) {
-        client.tell(listener -> listener.onDifficulty(told));
     }
 
     private void onVersionMask(int offered) {

@@ -133,7 +133,7 @@ public final class CpuMiner implements AutoCloseable {
             } catch (RuntimeException e) {
                 LOG.error("mining thread {} failed and has stopped", index, e);
             } finally {
-                tally.addHashes(sincePace);
+                tally.hashes.add(sincePace);
             }
         }
 
@@ -202,14 +202,14 @@ public final class CpuMiner implements AutoCloseable {
         }
 
         private void pace() {
-            tally.addHashes(sincePace);
+            tally.hashes.add(sincePace);
             throttle.pace(sincePace);
             sincePace = 0;
         }
 
         private void submit(WorkUnit unit, boolean block) throws InterruptedException {
             if (block) {
-                tally.addBlock();
+                tally.blocks.increment();
             }
             tally.beforeSubmit();
             source.submit(0, unit.job(), unit.extranonce2(), unit.time(), unit.nonce(), unit.versionBits(), tally);

@@ -11,25 +11,19 @@ final class MinerTally implements SubmitListener {
     /** Different error codes that are counted apart; further ones count as {@link SubmitReply#OTHER}. */
     static final int MAX_CODES = 64;
 
-    private final LongAdder hashes = new LongAdder();
+    final LongAdder hashes = new LongAdder();
+    final LongAdder blocks = new LongAdder();
+
     private final LongAdder found = new LongAdder();
     private final LongAdder accepted = new LongAdder();
     private final LongAdder lost = new LongAdder();
     private final LongAdder notSent = new LongAdder();
-    private final LongAdder blocks = new LongAdder();
+
     private final Map<Integer, LongAdder> rejected = new ConcurrentHashMap<>();
     private final Semaphore permits;
 
     MinerTally(int maxOutstanding) {
         permits = new Semaphore(maxOutstanding);
-    }
-
-    void addHashes(long count) {
-        hashes.add(count);
-    }
-
-    void addBlock() {
-        blocks.increment();
     }
 
     /** Counts a share that is about to be sent; waits while too many are outstanding. */

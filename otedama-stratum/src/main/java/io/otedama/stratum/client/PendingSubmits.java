@@ -97,10 +97,7 @@ public final class PendingSubmits {
             return;
         }
         for (int slot = 0; slot <= mask; slot++) {
-            long id = overdue(slot, nowNs);
-            if (id != 0) {
-                complete(id, SubmitOutcome.TIMED_OUT, 0, "no reply in time");
-            }
+            complete(overdue(slot, nowNs), SubmitOutcome.TIMED_OUT, 0, "no reply in time");
         }
     }
 
@@ -122,7 +119,8 @@ public final class PendingSubmits {
         return ids[slot];
     }
 
+    /** The id in that slot, if its deadline has passed; else 0, which no submit has. */
     private synchronized long overdue(int slot, long nowNs) {
-        return ids[slot] != 0 && nowNs - deadlinesNs[slot] >= 0 ? ids[slot] : 0;
+        return nowNs - deadlinesNs[slot] >= 0 ? ids[slot] : 0;
     }
 }

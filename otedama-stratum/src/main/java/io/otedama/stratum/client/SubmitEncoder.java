@@ -49,33 +49,29 @@ final class SubmitEncoder {
         out.writeBytes(job.idJson());
         out.writeBytes(BETWEEN);
         for (byte b : extranonce2) {
-            out.writeByte(DIGITS[(b >> 4) & 0xf]);
-            out.writeByte(DIGITS[b & 0xf]);
+            writeHex(out, b, Byte.SIZE);
         }
         out.writeBytes(BETWEEN);
-        writeHex8(out, time);
+        writeHex(out, time, Integer.SIZE);
         out.writeBytes(BETWEEN);
-        writeHex8(out, nonce);
+        writeHex(out, nonce, Integer.SIZE);
         if (rolling) {
             out.writeBytes(BETWEEN);
-            writeHex8(out, versionBits);
+            writeHex(out, versionBits, Integer.SIZE);
         }
         out.writeBytes(TAIL);
     }
 
-    private static void writeHex8(ByteBuf out, int value) {
-        for (int shift = 28; shift >= 0; shift -= 4) {
+    private static void writeHex(ByteBuf out, int value, int bits) {
+        for (int shift = bits - 4; shift >= 0; shift -= 4) {
             out.writeByte(DIGITS[(value >>> shift) & 0xf]);
         }
     }
 
     private static void writeDecimal(ByteBuf out, long value) {
-        long power = 1;
-        while (value / power >= 10) {
-            power *= 10;
+        if (value >= 10) {
+            writeDecimal(out, value / 10);
         }
-        for (; power > 0; power /= 10) {
-            out.writeByte(DIGITS[(int) (value / power % 10)]);
-        }
+        out.writeByte(DIGITS[(int) (value % 10)]);
     }
 }

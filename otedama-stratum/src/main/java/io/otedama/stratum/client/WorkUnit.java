@@ -3,6 +3,7 @@ package io.otedama.stratum.client;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
+import io.otedama.internal.ByteArrays;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
@@ -47,10 +48,8 @@ public final class WorkUnit {
 
     /** Sets extranonce2 to the low bytes of {@code counter}, most significant first, zeros before them. */
     public void extranonce2(long counter) {
-        for (int i = 0; i < extranonce2.length; i++) {
-            int fromRight = extranonce2.length - 1 - i;
-            extranonce2[i] = fromRight < 8 ? (byte) (counter >>> (8 * fromRight)) : 0;
-        }
+        int bytes = Math.min(extranonce2.length, Long.BYTES);
+        ByteArrays.putBigEndian(extranonce2, extranonce2.length - bytes, bytes, counter);
         updateRoot();
     }
 
