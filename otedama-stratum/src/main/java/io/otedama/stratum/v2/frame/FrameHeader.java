@@ -47,11 +47,4 @@ public final class FrameHeader {
     public static int extensionId(int extensionType) {
         return extensionType & ~CHANNEL_BIT;
     }
-
-    /** The length is in range, the caller has seen to it. */
-    static void writeLength(byte[] out, int at, int payloadBytes) {
-        out[at + 3] = (byte) payloadBytes;
-        out[at + 4] = (byte) (payloadBytes >>> 8);
-        out[at + 5] = (byte) (payloadBytes >>> 16);
-    }
 }

@@ -60,7 +60,7 @@ public final class FrameWriter {
             throw new IllegalArgumentException(
                     "a payload has at most " + FrameHeader.MAX_PAYLOAD_BYTES + " bytes, this one " + payload);
         }
-        FrameHeader.writeLength(bytes, end, payload);
+        set(end + FrameHeader.BYTES - U24_BYTES, payload, U24_BYTES);
         end = at;
     }
 
@@ -206,11 +206,14 @@ public final class FrameWriter {
 
     /** The low bytes of a number. */
     private FrameWriter put(long value, int count) {
-        int start = room(count);
+        set(room(count), value, count);
+        return this;
+    }
+
+    private void set(int start, long value, int count) {
         for (int i = 0; i < count; i++) {
             bytes[start + i] = (byte) (value >>> (Byte.SIZE * i));
         }
-        return this;
     }
 
     /** Makes room and returns where it starts; {@code bytes} may be another array afterwards. It never becomes much longer than the longest frame allowed. */

@@ -15,7 +15,6 @@ public final class PlainCipher implements FrameCipher {
 
     @Override
     public int open(byte[] sealed, int offset, int length, byte[] out, int outOffset) {
-        System.arraycopy(sealed, offset, out, outOffset, length);
-        return length;
+        return seal(sealed, offset, length, out, outOffset);
     }
 }

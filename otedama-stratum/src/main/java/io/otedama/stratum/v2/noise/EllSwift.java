@@ -39,7 +39,10 @@ final class EllSwift {
 
     /** The x that 64 bytes stand for; never fails. */
     static byte[] decode(byte[] encoded) {
-        requireLength(encoded);
+        if (encoded.length != ENCODED_BYTES) {
+            throw new IllegalArgumentException(
+                    "an ElligatorSwift key has " + ENCODED_BYTES + " bytes, not " + encoded.length);
+        }
         ECFieldElement u = notZero(reduced(encoded, 0));
         ECFieldElement t = notZero(reduced(encoded, ELEMENT_BYTES));
         ECFieldElement g = curve(u); // u^3 + 7
@@ -153,12 +156,5 @@ final class EllSwift {
 
     private static ECFieldElement element(BigInteger value) {
         return new SecP256K1FieldElement(value);
-    }
-
-    private static void requireLength(byte[] encoded) {
-        if (encoded.length != ENCODED_BYTES) {
-            throw new IllegalArgumentException(
-                    "an ElligatorSwift key has " + ENCODED_BYTES + " bytes, not " + encoded.length);
-        }
     }
 }

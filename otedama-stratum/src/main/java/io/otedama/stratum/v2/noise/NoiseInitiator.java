@@ -10,15 +10,12 @@ import org.jspecify.annotations.Nullable;
  * thread-safe. No act has a frame around it.
  */
 public final class NoiseInitiator {
-    /** Responder's ephemeral key, its static key sealed, its certificate sealed. */
-    public static final int ACT2_BYTES = EllSwift.ENCODED_BYTES
-            + EllSwift.ENCODED_BYTES
-            + CipherState.OVERHEAD_BYTES
-            + Certificate.ENCODED_BYTES
-            + CipherState.OVERHEAD_BYTES;
 
     private static final int STATIC_AT = EllSwift.ENCODED_BYTES;
     private static final int CERTIFICATE_AT = STATIC_AT + EllSwift.ENCODED_BYTES + CipherState.OVERHEAD_BYTES;
+
+    /** Responder's ephemeral key, its static key sealed, its certificate sealed. */
+    public static final int ACT2_BYTES = CERTIFICATE_AT + Certificate.ENCODED_BYTES + CipherState.OVERHEAD_BYTES;
 
     private final @Nullable AuthorityKey authority;
     private final SecureRandom random;
