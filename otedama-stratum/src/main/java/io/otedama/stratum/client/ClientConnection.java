@@ -18,6 +18,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
+import io.otedama.stratum.v1.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;

@@ -12,7 +12,7 @@ import java.util.Objects;
  */
 public final class V1Replies {
     /** Error codes of Stratum V1. */
-    private static final int OTHER = 20;
+    static final int OTHER = 20;
 
     public static final int UNAUTHORIZED = 24;
     static final int METHOD_NOT_FOUND = -3;

@@ -1,6 +1,7 @@
 /**
  * The Stratum V1 dialect of the Bitcoin family, server side: bytes to shares, verdicts and jobs to bytes. Sees {@code
- * stratum.loop}, {@code stratum.transport} and {@code core}. The client uses {@code Ascii} and {@code NotifyEncoder} too.
+ * stratum.loop}, {@code stratum.transport} and {@code core}. The client uses {@code Ascii} and {@code NotifyEncoder} too, and reads a
+ * {@code Refusal}.
  *
  * <pre>
  *   socket -&gt; V1Connection -&gt; LineDecoder -&gt; line

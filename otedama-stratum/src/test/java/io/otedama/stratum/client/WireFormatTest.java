@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hex;
 import io.otedama.chain.ShareTarget;
+import io.otedama.stratum.v1.Refusal;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

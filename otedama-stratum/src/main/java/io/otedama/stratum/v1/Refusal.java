@@ -1,6 +1,7 @@
-package io.otedama.stratum.client;
+package io.otedama.stratum.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.share.ShareVerdict;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param code the server's code; guessed from the words where the shape has none
  */
-record Refusal(int code, String message) {
+public record Refusal(int code, String message) {
     private static final int MAX_MESSAGE_CHARS = 200;
 
     /** Reads a reply; {@code null} when the answer was yes. */
-    static @Nullable Refusal read(JsonNode reply) {
+    public static @Nullable Refusal read(JsonNode reply) {
         JsonNode error = reply.path("error");
         if (isGiven(error)) {
             return ofError(error);
@@ -60,18 +61,18 @@ record Refusal(int code, String message) {
 
     private static int guess(String words) {
         if (words.contains("stale") || words.contains("job not found") || words.contains("unknown-work")) {
-            return SubmitReply.JOB_NOT_FOUND;
+            return ShareVerdict.JOB_NOT_FOUND.code();
         }
         if (words.contains("duplicate")) {
-            return SubmitReply.DUPLICATE_SHARE;
+            return ShareVerdict.DUPLICATE.code();
         }
         if (words.contains("above target") || words.contains("low diff") || words.contains("high-hash")) {
-            return SubmitReply.LOW_DIFFICULTY;
+            return ShareVerdict.LOW_DIFFICULTY.code();
         }
         if (words.contains("unauthori")) {
-            return SubmitReply.UNAUTHORIZED_WORKER;
+            return ShareVerdict.UNAUTHORIZED.code();
         }
-        return words.contains("not subscribed") ? SubmitReply.NOT_SUBSCRIBED : SubmitReply.OTHER;
+        return words.contains("not subscribed") ? ShareVerdict.NOT_SUBSCRIBED.code() : V1Replies.OTHER;
     }
 
     private static String cut(String words) {
