@@ -112,6 +112,8 @@ final class CoinLocks {
     }
 
     void unlock(List<TxOutPoint> coins) {
+        coins.forEach(ours::remove); // whoever has them locked at the next look is another payer
+
         Set<TxOutPoint> locked = new HashSet<>(rpc.locked());
         for (TxOutPoint coin : coins) {
             if (locked.contains(coin)) {

@@ -26,12 +26,8 @@ class LockNotesTest {
         try (RegtestDaemon daemon = new RegtestDaemon(directory.resolve("chain"), "");
                 CoreWallet killed = daemon.builder().lockNotes(notes).build()) {
             long all = killed.spendable();
-            TransactionPlan plan = new TransactionPlan(
-                    List.of(new PaymentOutput(daemon.stranger(), 100_000)),
-                    FeeRate.fixed(2_000),
-                    FeePayer.WALLET,
-                    1_000_000);
-            PreparedTransaction unsent = killed.prepare(plan);
+
+            PreparedTransaction unsent = killed.prepare(plan(daemon));
             Files.copy(notes, copy.resolve("wallet.locks"));
             try (CoreWallet other =
                     daemon.builder().lockNotes(copy.resolve("wallet.locks")).build()) {
@@ -43,5 +39,28 @@ class LockNotesTest {
                 assertThat(next.lockedByOthers()).isEmpty();
             }
         }
+    }
+
+    /** Two payers that have met give their coins back, and the one that rests less takes the greatest. */
+    @Test
+    void aCoinThatWasGivenBackMayBeAnothersNow() throws Exception {
+        try (RegtestDaemon daemon = new RegtestDaemon(directory.resolve("chain"), "");
+                CoreWallet first = daemon.builder().build();
+                CoreWallet second = daemon.builder().build()) {
+            PreparedTransaction given = first.prepare(plan(daemon));
+            first.unlock(given.inputs());
+
+            assertThat(second.prepare(plan(daemon)).inputs()).isEqualTo(given.inputs());
+
+            assertThat(first.lockedByOthers()).containsExactlyElementsOf(given.inputs());
+        }
+    }
+
+    private static TransactionPlan plan(RegtestDaemon daemon) throws Exception {
+        return new TransactionPlan(
+                List.of(new PaymentOutput(daemon.stranger(), 100_000)),
+                FeeRate.fixed(2_000),
+                FeePayer.WALLET,
+                1_000_000);
     }
 }
