@@ -218,11 +218,13 @@ public final class CoreWallet implements Wallet, AutoCloseable {
     }
 
     private Hash256 blockAt(int height) {
-        return WalletRpc.unless(RpcException.BAD_PARAMETER, () -> rpc.blockAt(height))
-                .orElseThrow(() -> new WalletException(
-                        Reason.NOT_ASKED,
-                        "the wallet's daemon " + rpc.name() + " still downloads the block chain: block " + height
-                                + " is not there yet"));
+        try {
+            return rpc.blockAt(height);
+        } catch (RpcException e) {
+            String early = "the wallet's daemon " + rpc.name() + " still downloads the block chain: block " + height
+                    + " is not there yet";
+            throw e.code() == RpcException.BAD_PARAMETER ? new WalletException(Reason.NOT_ASKED, early, e) : e;
+        }
     }
 
     /** The circuit of its daemon, with the same facts as a node's. */

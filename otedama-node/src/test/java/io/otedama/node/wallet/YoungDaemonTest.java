@@ -9,6 +9,7 @@ import io.otedama.error.WalletException;
 import io.otedama.error.WalletException.Reason;
 import io.otedama.node.FakeNode;
 import io.otedama.node.rpc.JsonRpcClient;
+import io.otedama.node.rpc.RpcException;
 import io.otedama.node.rpc.RpcLimits;
 import io.otedama.spi.TransactionState;
 import io.otedama.spi.TxOutPoint;
@@ -38,7 +39,8 @@ class YoungDaemonTest {
             assertThatThrownBy(wallet::spendable)
                     .isInstanceOfSatisfying(
                             WalletException.class, e -> assertThat(e.reason()).isEqualTo(Reason.NOT_ASKED))
-                    .hasMessageContaining("still downloads the block chain");
+                    .hasMessageContaining("still downloads the block chain")
+                    .hasCauseInstanceOf(RpcException.class);
         }
     }
 
