@@ -20,7 +20,6 @@ import java.util.List;
  * </pre>
  */
 final class CoinbasePlan {
-    ;
 
     private final ClientClass clientClass;
     private final CoinbaseFrame frame;
@@ -60,7 +59,7 @@ final class CoinbasePlan {
         if (output.value() <= 0) {
             throw new IllegalArgumentException("split " + splitId + " pays " + output.value());
         }
-        if (WitnessCommitment.beginsAt(output.script(), 0)) {
+        if (WitnessCommitment.begins(output.script())) {
             throw new IllegalArgumentException("split " + splitId + " has an output that reads as witness commitment");
         }
     }

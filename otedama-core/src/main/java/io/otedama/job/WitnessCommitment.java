@@ -2,12 +2,17 @@ package io.otedama.job;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Coinbases;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,19 +45,30 @@ public final class WitnessCommitment {
         return own;
     }
 
-    /** True when a script that begins there reads as one. */
-    static boolean beginsAt(byte[] bytes, int at) {
-        return Arrays.equals(PREFIX, 0, PREFIX.length, bytes, at, Math.min(bytes.length, at + PREFIX.length));
+    /** True when nodes read an output with this script as a commitment. */
+    private static boolean isOne(byte[] script) {
+        return script.length >= PREFIX.length + Hash256.BYTES && begins(script);
     }
 
-    /** True when an output of this coinbase is a commitment: its input then has a witness. */
+    static boolean begins(byte[] script) {
+        return Arrays.equals(PREFIX, 0, PREFIX.length, script, 0, Math.min(script.length, PREFIX.length));
+    }
+
+    /**
+     * True when an output of this coinbase is a commitment: its input then has a witness. The same bytes in an extranonce or inside an
+     * address are none, and a block with a witness would be refused then.
+     *
+     * @param coinbase without witness
+     */
     public static boolean isIn(byte[] coinbase) {
-        for (int i = coinbase.length - PREFIX.length - Hash256.BYTES; i >= 0; i--) {
-            if (beginsAt(coinbase, i)) {
-                return true;
-            }
+        ByteBuffer in = ByteBuffer.wrap(coinbase).order(ByteOrder.LITTLE_ENDIAN);
+        try {
+            in.position(Coinbases.SCRIPT_LENGTH_AT);
+            ByteArrays.take(in, CompactSize.read(in) + Integer.BYTES); // script and sequence
+            return CoinbaseBytes.readOutputs(in).stream().anyMatch(output -> isOne(output.script()));
+        } catch (BufferUnderflowException | IllegalArgumentException e) {
+            return false; // no coinbase: the node says so
         }
-        return false;
     }
 
     /** The script for a block of these transactions beside its coinbase. */

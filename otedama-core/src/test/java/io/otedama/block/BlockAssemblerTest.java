@@ -16,6 +16,7 @@ import io.otedama.job.JobFactory;
 import io.otedama.job.Solution;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
+import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MiningJob.Purpose;
@@ -30,13 +31,12 @@ class BlockAssemblerTest {
     private static final byte[] SCRIPT = Hex.decode("00146f58bac9506f9bfb821d62e69330410bb56f0085");
 
     private static Job job(BlockTemplate template) {
+        return job(template, CoinbaseSplit.POOL_ONLY);
+    }
+
+    private static Job job(BlockTemplate template, CoinbaseSplit split) {
         return new JobFactory(
-                        ExtranonceLayout.DEFAULT,
-                        SCRIPT,
-                        "/test/",
-                        (value, clientClass, budget) -> CoinbaseSplit.POOL_ONLY,
-                        s -> {},
-                        1)
+                        ExtranonceLayout.DEFAULT, SCRIPT, "/test/", (value, clientClass, budget) -> split, s -> {}, 1)
                 .make(template, Purpose.NEW_BLOCK, template.curTime());
     }
 
@@ -86,6 +86,26 @@ class BlockAssemblerTest {
         Solution s = solution(job, coinbase);
         assertThat(Hex.encode(BlockAssembler.assemble(s).toBytes()))
                 .isEqualTo(Hex.encode(s.header()) + "02" + Hex.encode(coinbase) + "0908");
+    }
+
+    /** Anybody can make up such an address, and be paid by every coinbase of the pool. */
+    @Test
+    void rule11_anAddressThatLooksLikeACommitmentIsNone() {
+        byte[] script = Hex.decode("76a914" + "6a24aa21a9ed" + "00".repeat(14) + "88ac");
+        CoinbaseSplit split = new CoinbaseSplit(1, List.of(new Output(script, 1), new Output(SCRIPT, 1)));
+        Job job = job(template().build(), split);
+        byte[] coinbase = CoinbaseText.bytes(job.variant(ClientClass.STANDARD), new byte[12]);
+
+        assertThat(Hex.encode(coinbase)).contains(Hex.encode(script));
+        assertThat(BlockAssembler.assemble(solution(job, coinbase)).toBytes()).endsWith(coinbase);
+    }
+
+    @Test
+    void rule11_anExtranonceThatLooksLikeACommitmentIsNone() {
+        Job job = job(template().build());
+        byte[] coinbase = CoinbaseText.bytes(job.variants().get(0), Hex.decode("00000001" + "266a24aa21a9ed00"));
+
+        assertThat(BlockAssembler.assemble(solution(job, coinbase)).toBytes()).endsWith(coinbase);
     }
 
     @Test
