@@ -35,14 +35,20 @@ public final class CompactSize {
      *
      * @param in little-endian
      * @throws java.nio.BufferUnderflowException when the bytes end too early
+     * @throws IllegalArgumentException when it is not in its shortest form: nodes read no other
      */
     public static long read(ByteBuffer in) {
+        int start = in.position();
         int first = in.get() & 0xff;
-        return switch (first) {
+        long value = switch (first) {
             case 0xfd -> in.getShort() & 0xffffL;
             case 0xfe -> in.getInt() & 0xffffffffL;
             case 0xff -> in.getLong();
             default -> first;
         };
+        if (in.position() - start != size(value)) {
+            throw new IllegalArgumentException("the count " + value + " is not written in its shortest form");
+        }
+        return value;
     }
 }

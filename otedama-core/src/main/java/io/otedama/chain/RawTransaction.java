@@ -91,11 +91,15 @@ public final class RawTransaction {
     }
 
     private static void skipStacks(ByteBuffer in, long inputs) {
+        int start = in.position();
         for (long i = 0; i != inputs; i++) {
             long items = CompactSize.read(in);
             for (long item = 0; item != items; item++) {
                 skip(in, CompactSize.read(in));
             }
+        }
+        if (in.position() - start == inputs) { // an empty stack takes one byte
+            throw new IllegalArgumentException("it has the flag of witnesses, and no input has one");
         }
     }
 

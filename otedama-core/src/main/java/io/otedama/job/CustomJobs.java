@@ -2,7 +2,6 @@ package io.otedama.job;
 
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.CoinbaseHeight;
-import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
 import io.otedama.internal.Coinbases;
 import io.otedama.spi.ClientClass;
@@ -223,22 +222,20 @@ public final class CustomJobs {
         return new JobVariant(ClientClass.NICEHASH, "", CoinbaseSplitSource.POOL_SPLIT, prefix, suffix);
     }
 
-    /** The bytes must be outputs and nothing else, with every length in its shortest form: nodes read no other. */
+    /** The bytes must be outputs and nothing else. */
     private Paid read(byte[] bytes) throws CustomWorkException {
+        ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         long toPool = 0;
         long inAll = 0;
         try {
-            List<Output> outputs =
-                    CoinbaseBytes.readOutputs(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
-            int shortest = CompactSize.size(outputs.size()) + CoinbaseBytes.size(outputs);
-            require(bytes.length == shortest, "invalid-coinbase-tx-outputs");
-            for (Output output : outputs) {
+            for (Output output : CoinbaseBytes.readOutputs(in)) {
                 require(output.value() >= 0, "invalid-coinbase-tx-outputs");
                 inAll = Math.addExact(inAll, output.value());
                 toPool += Arrays.equals(output.script(), poolScript) ? output.value() : 0;
             }
+            require(!in.hasRemaining(), "invalid-coinbase-tx-outputs");
             return new Paid(toPool, inAll);
-        } catch (BufferUnderflowException | ArithmeticException e) {
+        } catch (BufferUnderflowException | IllegalArgumentException | ArithmeticException e) {
             throw new CustomWorkException("invalid-coinbase-tx-outputs");
         }
     }

@@ -2,6 +2,8 @@ package io.otedama.job;
 
 import io.otedama.annotation.Internal;
 import io.otedama.chain.CoinbaseHeight;
+import io.otedama.chain.Hash256;
+import io.otedama.chain.Hex;
 import io.otedama.chain.RawTransaction;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.Coinbases;
@@ -22,6 +24,9 @@ public final class DeclaredCoinbase {
 
     private static final int SEQUENCE_BYTES = 4;
     private static final int LOCK_TIME_BYTES = 4;
+
+    /** The number of inputs, and what the one spends: nothing. */
+    private static final byte[] INPUT = Hex.decode("01" + "00".repeat(Hash256.BYTES) + "ffffffff");
 
     private final byte[] bytes;
     private final int scriptBytes;
@@ -47,7 +52,8 @@ public final class DeclaredCoinbase {
             throw new CustomWorkException("invalid-coinbase-tx");
         }
         int extranonce = (prefix[lengthAt] & 0xff) - (prefix.length - lengthAt - 1);
-        if (extranonce < 0
+        if (!Arrays.equals(prefix, lengthAt - INPUT.length, lengthAt, INPUT, 0, INPUT.length)
+                || extranonce < 0
                 || extranonce > MAX_EXTRANONCE_BYTES
                 || (prefix[lengthAt] & 0xff) > Coinbases.MAX_SCRIPT_BYTES) {
             throw new CustomWorkException("invalid-coinbase-tx-input");

@@ -57,4 +57,14 @@ class DeclaredCoinbaseTest {
         assertThatThrownBy(() -> read("02000000" + INPUT + "0252", END + "0000000000"))
                 .hasMessage("invalid-coinbase-tx");
     }
+
+    @Test
+    void aCoinbaseHasOneInputThatSpendsNothing() {
+        String spends = "01" + "11".repeat(32) + "00000000";
+        assertThatThrownBy(() -> read("02000000" + spends + "0252", END + "00000000"))
+                .hasMessage("invalid-coinbase-tx-input");
+        String second = "ffffffff" + "11".repeat(36) + "00";
+        assertThatThrownBy(() -> read("02000000" + "02" + INPUT.substring(2) + "0252", second + END + "00000000"))
+                .hasMessage("invalid-coinbase-tx-input");
+    }
 }

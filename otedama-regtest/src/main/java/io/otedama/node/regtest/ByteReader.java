@@ -48,12 +48,12 @@ final class ByteReader {
         return items;
     }
 
-    /** A CompactSize in its shortest form, of items that can be there. */
+    /** A CompactSize, of items that can be there. */
     private static int count(ByteBuffer in, int itemBytes) {
-        int start = in.position();
+
         long value = CompactSize.read(in);
-        boolean isShortest = in.position() - start == CompactSize.size(value);
-        if (!isShortest || value < 0 || value > in.remaining() / itemBytes) {
+
+        if (value < 0 || value > in.remaining() / itemBytes) {
             throw new IllegalArgumentException("count " + value + " of at least " + itemBytes + " bytes each");
         }
         return (int) value;

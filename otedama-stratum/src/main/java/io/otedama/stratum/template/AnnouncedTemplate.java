@@ -134,6 +134,8 @@ record AnnouncedTemplate(
             return script;
         } catch (BufferUnderflowException e) {
             throw new RefusedTemplateException("coinbase_tx_outputs ends in the middle of an output", e);
+        } catch (IllegalArgumentException e) {
+            throw new RefusedTemplateException("coinbase_tx_outputs: " + e.getMessage(), e);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Hex;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
@@ -11,6 +12,8 @@ import io.otedama.testkit.TemplateSample;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RawTransactionTest {
     private final Sha256d sha = new Sha256d();
@@ -65,5 +68,27 @@ class RawTransactionTest {
         data[4] = (byte) 0xff; // inputs, claimed: 2^64 - 1
         Arrays.fill(data, 5, 13, (byte) 0xff);
         assertThatThrownBy(() -> RawTransaction.parse(data, 0)).hasMessageContaining("unfinished");
+    }
+
+    /** With one input and one output; Bitcoin Core reads none of these. */
+    @ParameterizedTest
+    @CsvSource({
+        "fd0100,  00,     01,     00,     '',         shortest form",
+        "01,      fd0000, 01,     00,     '',         shortest form",
+        "01,      00,     fd0100, 00,     '',         shortest form",
+        "01,      00,     01,     fd0000, '',         shortest form",
+        "000101,  00,     01,     00,     fd010000,   shortest form",
+        "000101,  00,     01,     00,     01fd010051, shortest form",
+        "000101,  00,     01,     00,     00,         no input has one",
+    })
+    void whatNoNodeReadsIsRefused(
+            String inputs, String script, String outputs, String payee, String witness, String why) {
+        String input = "11".repeat(36) + script + "ffffffff";
+        String output = "0100000000000000" + payee;
+        byte[] data = Hex.decode("02000000" + inputs + input + outputs + output + witness + "00000000");
+
+        assertThatThrownBy(() -> RawTransaction.ofTemplate(data, sha))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(why);
     }
 }
