@@ -26,11 +26,17 @@ final class BroadcastCheck {
     private final PaymentContext context;
     private final UnbookedTransactions sends;
     private final LostBlocks lostBlocks;
+    private final ReservedCoins coins;
 
     BroadcastCheck(PaymentContext context) {
         this.context = context;
         this.sends = new UnbookedTransactions(context);
         this.lostBlocks = new LostBlocks(context);
+        this.coins = new ReservedCoins(context);
+    }
+
+    ReservedCoins coins() {
+        return coins;
     }
 
     UnbookedTransactions sends() {

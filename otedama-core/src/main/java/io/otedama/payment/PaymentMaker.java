@@ -10,6 +10,7 @@ import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.payment.ObstacleException.PaymentsWaitException;
 import io.otedama.payment.PaymentLedger.Kept;
 import io.otedama.payment.PayoutPlan.Batch;
+import io.otedama.payment.ReservedCoins.Reservation;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentIntentRecord.Output;
@@ -50,7 +51,7 @@ final class PaymentMaker {
     private final PaymentLedger ledger;
     private final BroadcastCheck broadcasts;
     private final OtherPayers others = new OtherPayers();
-    private @Nullable Doubt doubt;
+
     private boolean isSearchAtRest;
     private long nextSearchNs;
 
@@ -62,25 +63,6 @@ final class PaymentMaker {
         this.wallet = context.wallet();
         this.ledger = context.ledger();
         this.broadcasts = broadcasts;
-    }
-
-    /** An intent of which nobody knew whether the journal has it. */
-    private record Doubt(long paymentId, List<TxOutPoint> inputs) {}
-
-    /**
-     * The books know by now what became of an intent without an answer: they are asked through the same ring.
-     *
-     * @throws PoolException when they do not answer; it stays in doubt
-     */
-    void resolveDoubt() {
-        Doubt open = doubt;
-        if (open == null) {
-            return;
-        }
-        if (ledger.lastPaymentId() < open.paymentId) {
-            wallet.unlock(open.inputs);
-        }
-        doubt = null;
     }
 
     /**
@@ -130,28 +112,29 @@ final class PaymentMaker {
                     Obstacle.UNCONFIRMED,
                     open.size() + " payments wait for the chain; more are made when some are final");
         }
-        PreparedTransaction transaction = prepareAlone(search, batch, open);
-        if (transaction == null) {
-            return;
-        }
-        if (isTooLarge(transaction) && batch.payees().size() > 1) {
-            wallet.unlock(transaction.inputs());
-            search.split(batch);
-        } else {
-            pay(batch, transaction, PaymentTransactions.inputs(open));
-            search.made(batch);
+        for (int times = 1; !payAlone(search, batch, open); times++) {
+            others.rest(times);
         }
     }
 
-    private @Nullable PreparedTransaction prepareAlone(BatchSearch search, Batch batch, List<Payment> open) {
-        for (int times = 1; ; times++) {
-            others.awaitEnd();
-            PreparedTransaction transaction = prepare(search, batch, open);
-            if (transaction == null || !others.arePaying()) {
-                return transaction;
+    /** False when another payer came between: the coins are given back then. */
+    private boolean payAlone(BatchSearch search, Batch batch, List<Payment> open) {
+        others.awaitEnd();
+        PreparedTransaction transaction = prepare(search, batch, open);
+        if (transaction == null) {
+            return true;
+        }
+        try (Reservation coins = broadcasts.coins().of(transaction, open)) {
+            if (others.arePaying()) {
+                return false;
             }
-            wallet.unlock(transaction.inputs());
-            others.rest(times);
+            if (isTooLarge(transaction) && batch.payees().size() > 1) {
+                search.split(batch);
+            } else {
+                pay(batch, transaction, coins);
+                search.made(batch);
+            }
+            return true;
         }
     }
 
@@ -198,37 +181,21 @@ final class PaymentMaker {
         return PaymentIntentRecord.bytes(t.inputs().size(), t.outputs().size(), t.raw().length);
     }
 
-    private void pay(Batch batch, PreparedTransaction transaction, Set<TxOutPoint> taken) {
-        List<TxOutPoint> own =
-                transaction.inputs().stream().filter(i -> !taken.contains(i)).toList();
-        long id;
-        BroadcastCheck.Pass pass;
-        try {
-            check(batch, transaction, own);
-            id = ledger.lastPaymentId() + 1;
-            if (!ledger.stillOwes(batch)) {
-                throw new PoolException("balances changed while a payment was prepared; it is planned again");
-            }
-            // asked now that the coins are locked: whoever paid before has sent its transaction
-            pass = broadcasts.open();
-        } catch (PoolException e) {
-            wallet.unlock(own);
-            throw e;
+    private void pay(Batch batch, PreparedTransaction transaction, Reservation coins) {
+        check(batch, transaction, coins);
+        long id = ledger.lastPaymentId() + 1;
+        if (!ledger.stillOwes(batch)) {
+            throw new PoolException("balances changed while a payment was prepared; it is planned again");
         }
-        keepAndSend(id, batch, transaction, pass);
-    }
-
-    private void keepAndSend(long id, Batch batch, PreparedTransaction transaction, BroadcastCheck.Pass pass) {
-        doubt = new Doubt(id, transaction.inputs());
-        Kept kept = ledger.publish(intent(id, batch, transaction));
+        // asked now that the coins are locked: whoever paid before has sent its transaction
+        BroadcastCheck.Pass pass = broadcasts.open();
+        Kept kept = coins.publish(intent(id, batch, transaction));
         if (kept == Kept.UNKNOWN) {
             throw new ObstacleException(
                     Obstacle.JOURNAL,
                     "the journal did not say whether it has payment " + id + "; its coins stay locked");
         }
-        doubt = null;
         if (kept == Kept.REFUSED) {
-            wallet.unlock(transaction.inputs());
             throw new ObstacleException(
                     Obstacle.JOURNAL, "the journal does not take payment " + id + "; nothing was sent");
         }
@@ -256,7 +223,7 @@ final class PaymentMaker {
      *
      * @param own its coins that no payment under way spends: all, unless the wallet lost its locks after the settlement
      */
-    private void check(Batch batch, PreparedTransaction t, List<TxOutPoint> own) {
+    private void check(Batch batch, PreparedTransaction t, Reservation own) {
         if (own.size() < t.inputs().size()) {
             throw new PoolException(
                     "the wallet forgot its locks and chose coins of a payment under way; they are locked again");

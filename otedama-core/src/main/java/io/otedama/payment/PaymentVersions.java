@@ -6,6 +6,7 @@ import io.otedama.error.PoolException;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.ledger.PaymentBook.Transaction;
 import io.otedama.payment.PaymentLedger.Kept;
+import io.otedama.payment.ReservedCoins.Reservation;
 import io.otedama.spi.BroadcastResult;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.PaymentStatusRecord.Status;
@@ -19,6 +20,7 @@ import io.otedama.spi.WalletTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,30 +142,20 @@ final class PaymentVersions {
         TransactionPlan plan = plan(payment);
         checkOutputs(last.txid(), plan.outputs());
         PreparedTransaction dearer = wallet.raise(plan, last.raw().clone(), last.fee());
-        Set<TxOutPoint> known = PaymentTransactions.inputs(List.of(payment));
-        List<TxOutPoint> added =
-                dearer.inputs().stream().filter(i -> !known.contains(i)).toList();
-        List<TxOutPoint> free = new ArrayList<>(added);
-        free.removeAll(PaymentTransactions.inputs(others));
-        BroadcastCheck.Pass pass;
-        try {
-            if (free.size() < added.size() || !isVersion(dearer, payment, plan)) {
+        Set<TxOutPoint> added = new HashSet<>(dearer.inputs());
+        added.removeAll(PaymentTransactions.inputs(List.of(payment)));
+        BroadcastResult result;
+        try (Reservation coins = broadcasts.coins().of(dearer, others)) {
+            if (coins.size() < added.size() || !isVersion(dearer, payment, plan)) {
                 throw new PoolException(
                         "the wallet made " + dearer + ", which is no dearer version of payment " + payment.id());
             }
-            pass = broadcasts.open();
-        } catch (PoolException e) {
-            wallet.unlock(free);
-            throw e;
+            BroadcastCheck.Pass pass = broadcasts.open();
+            if (coins.publish(ledger.intent(payment.id(), dearer, payment.outputs())) != Kept.DURABLE) {
+                throw new JournalException("the journal does not take a dearer version of payment " + payment.id());
+            }
+            result = pass.send(dearer.raw(), dearer.txid());
         }
-        Kept kept = ledger.publish(ledger.intent(payment.id(), dearer, payment.outputs()));
-        if (kept == Kept.REFUSED) {
-            wallet.unlock(added);
-        }
-        if (kept != Kept.DURABLE) {
-            throw new JournalException("the journal does not take a dearer version of payment " + payment.id());
-        }
-        BroadcastResult result = pass.send(dearer.raw(), dearer.txid());
         if (!result.isSuccess()) {
             throw new PoolException("payment " + payment.id() + " has a dearer version, but the node does not take it: "
                     + result.reason());

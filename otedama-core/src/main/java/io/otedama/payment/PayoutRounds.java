@@ -80,7 +80,7 @@ final class PayoutRounds {
     void round() {
         try {
             lookAtClock();
-            maker.resolveDoubt();
+            broadcasts.coins().freeLeftovers();
             Optional<Found> conflict = settlement.settle();
             List<Found> slow = settlement.troubles();
             Optional<Found> hold = Optional.of(operatorHold)

@@ -18,6 +18,7 @@
  *   PayoutRounds        decides when to pay        PaymentMaker makes new payments; OtherPayers waits for others on the wallet
  *   PaymentSettlement   follows open payments      PaymentVersions raises fees; FinalPayments looks again at those that are over
  *   BroadcastCheck      allows each broadcast      UnbookedTransactions and LostBlocks find what forbids it
+ *                                                  ReservedCoins gives back the coins of what is not written down
  *   OperatorDecisions   books, ignores, cancels
  * </pre>
  *

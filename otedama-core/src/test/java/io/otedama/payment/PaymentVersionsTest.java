@@ -15,10 +15,14 @@ import io.otedama.testkit.FakeTransaction;
 import io.otedama.testkit.FakeWallet;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One payment, several transactions: raised by the operator or by the pool, paid once. */
 @Timeout(60)
@@ -183,6 +187,43 @@ class PaymentVersionsTest {
                 .hasMessageContaining("no open payment 99");
         rig.run.close();
         settle(1);
+    }
+
+    @Test
+    void aCoinOfADearerVersionThatMayNotBeSentIsFreeAgain() throws Exception {
+        long funds = fundsWhenARaiseIsDue();
+        rig.wallet.lag = "it reads its blocks again";
+
+        rig.round();
+
+        assertThat(open().get(0).transactions()).hasSize(1);
+        assertThat(rig.wallet.spendable()).isEqualTo(funds);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theBooksSayWhoseCoinItIsWhenTheJournalWasSilent(boolean isKept) throws Exception {
+        long funds = fundsWhenARaiseIsDue();
+        rig.payThrough(record -> {
+            CompletableFuture<Long> answer =
+                    isKept ? rig.pipeline.publish(record) : CompletableFuture.completedFuture(0L);
+            return answer.thenCompose(sequence -> CompletableFuture.failedFuture(new TimeoutException()));
+        });
+        rig.round();
+        assertThat(rig.wallet.spendable()).as("while nobody knows").isLessThan(funds);
+
+        rig.round();
+
+        assertThat(open().get(0).transactions()).hasSize(isKept ? 2 : 1);
+        assertThat(rig.wallet.spendable()).isEqualTo(isKept ? funds - 1_000_000 : funds);
+    }
+
+    private long fundsWhenARaiseIsDue() throws Exception {
+        rig.owe(1, 50_000);
+        rig.dueRound();
+        rig.wallet.raisesWithCoin = true;
+        rig.clock.advance(PaymentVersions.FIRST_RAISE);
+        return rig.wallet.spendable();
     }
 
     /** Between journal and node: the next start sends it. */

@@ -183,6 +183,26 @@ class PayoutFaultsTest {
         }
     }
 
+    @Test
+    void coinsThatASilentWalletDidNotTakeBackAreFreedLater() throws Exception {
+        try (PayoutRig rig = new PayoutRig(POLICY)) {
+            rig.owe(1, 20_000);
+            long funds = rig.wallet.spendable();
+            rig.wallet.before = call -> {
+                if (rig.wallet.hasLocks()) {
+                    throw FakeWallet.unreachable(call);
+                }
+            };
+            assertThat(rig.dueRound().state()).isEqualTo(State.RETRYING);
+            rig.wallet.before = call -> {};
+            rig.run.hold("nothing new");
+
+            rig.round();
+
+            assertThat(rig.wallet.spendable()).isEqualTo(funds);
+        }
+    }
+
     /** How the journal refuses. */
     private enum Refusal {
         APPEND,

@@ -11,6 +11,7 @@ import io.otedama.ledger.Bucket;
 import io.otedama.ledger.PaymentBook.Payment;
 import io.otedama.metrics.InMemoryMetrics;
 import io.otedama.payment.PayoutStatus.State;
+import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.JournalReplay;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
@@ -22,6 +23,7 @@ import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.CorrectionRecord;
 import io.otedama.spi.JournalCursor;
+import io.otedama.spi.JournalSource;
 import io.otedama.spi.PaymentOutput;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan.FeePayer;
@@ -103,6 +105,28 @@ final class PayoutRig implements AutoCloseable {
                         new PaymentLedger(pipeline, Network.BITCOIN_REGTEST, clock, waitMs),
                         policy),
                 (where, error, isFatal) -> errors.add(error));
+    }
+
+    /** From now on the run gives its records to this, in place of the pipeline. */
+    void payThrough(Function<RecordView, CompletableFuture<Long>> writer) {
+        BooksGate books = new BooksGate() {
+            @Override
+            public CompletableFuture<Long> publish(RecordView record) {
+                return writer.apply(record);
+            }
+
+            @Override
+            public <T> CompletableFuture<T> query(Function<Accounting, T> question) {
+                return pipeline.query(question);
+            }
+
+            @Override
+            public JournalSource journal() {
+                return journal;
+            }
+        };
+        run = new PayoutRun(
+                books, wallet, policy, Network.BITCOIN_REGTEST, clock, (where, error, isFatal) -> errors.add(error));
     }
 
     /** The process dies and comes again: only the journal and the wallet's side remain. */

@@ -70,6 +70,9 @@ public final class FakeWallet implements Wallet {
     /** Whether the node takes a dearer transaction in place of one that waits. */
     public boolean replaces = true;
 
+    /** Whether a dearer version spends one more coin. */
+    public boolean raisesWithCoin;
+
     /** The node's memory pool takes nothing that pays less, base units. */
     public long leastFee;
 
@@ -108,6 +111,10 @@ public final class FakeWallet implements Wallet {
 
     public synchronized long calls() {
         return calls;
+    }
+
+    public synchronized boolean hasLocks() {
+        return !locked.isEmpty();
     }
 
     /** Confirms what waits, then buries it. */
@@ -325,7 +332,7 @@ public final class FakeWallet implements Wallet {
     public synchronized PreparedTransaction raise(TransactionPlan plan, byte[] raw, long fee) {
         long call = begin();
         FakeTransaction old = FakeTransaction.parse(raw);
-        FakeTransaction dearer = old.dearer(CHANGE, Math.max(fee, leastFee));
+        FakeTransaction dearer = (raisesWithCoin ? withCoin(old) : old).dearer(CHANGE, Math.max(fee, leastFee));
         if (!replaces && waiting.contains(old.txid())) {
             throw new PaymentRefusedException("txn-mempool-conflict");
         }
@@ -334,6 +341,16 @@ public final class FakeWallet implements Wallet {
                 dearer.txid(), dearer.raw(), dearer.inputs(), plan.outputs(), change.amount(), fee(dearer), 800);
         after.accept(call);
         return made;
+    }
+
+    private FakeTransaction withCoin(FakeTransaction old) {
+        TxOutPoint coin = free().get(0);
+        locked.add(coin);
+        List<TxOutPoint> inputs = new ArrayList<>(old.inputs());
+        inputs.add(coin);
+        List<PaymentOutput> outputs = new ArrayList<>(old.outputs());
+        outputs.add(new PaymentOutput(CHANGE, coins.get(coin)));
+        return FakeTransaction.of(inputs, outputs);
     }
 
     @Override
