@@ -54,7 +54,7 @@ public record OfflineCoin(String chain, String ticker) {
     static OfflineBooks open(
             Network chain, ShareJournal journal, @Nullable LedgerStore snapshots, LongConsumer progress) {
         OfflineBooks pool = OfflineBooks.open(journal, snapshots, progress, new LoggedErrors());
-        return of(chain, pool.chain()).place().books(pool, chain, journal, snapshots);
+        return of(chain, pool.chain()).locate(() -> pool, name -> pool.merged(chain, journal, snapshots));
     }
 
     /** The pool's own, then {@link #all} others. */
@@ -111,12 +111,12 @@ public record OfflineCoin(String chain, String ticker) {
 
     /** The chain of its books; empty as long as the journal does not say. */
     public Optional<Network> network(OfflineLedger books) {
-        return place().network(books::network);
+        return locate(books::network, Network::named);
     }
 
     /** The same without recomputing the books. */
     public Optional<Network> network(JournalSource pool, @Nullable LedgerStore snapshots) {
-        return place().network(() -> BooksStart.chainOf(pool, snapshots));
+        return locate(() -> BooksStart.chainOf(pool, snapshots), Network::named);
     }
 
     /**
@@ -125,13 +125,13 @@ public record OfflineCoin(String chain, String ticker) {
      * @throws JournalException when it is not known; says why
      */
     public Network requireNetwork(JournalSource pool, @Nullable LedgerStore snapshots) {
-        return place().network(() -> Optional.of(OfflineBooks.ownChain(pool, snapshots)))
+        return locate(() -> Optional.of(OfflineBooks.ownChain(pool, snapshots)), Network::named)
                 .orElseThrow(() -> new JournalException("the definition of " + chain + " is missing"));
     }
 
     /** How a running pool pays it on that chain, unless its settings say otherwise. */
     public PaymentPolicy defaultPayments(Network network) {
-        return place().defaultPayments(network);
+        return locate(() -> PaymentPolicy.defaults(network), name -> MergedCoin.defaultPayments(network));
     }
 
     /** Whether that is its ticker or its chain, in capitals or small letters. */
@@ -141,12 +141,12 @@ public record OfflineCoin(String chain, String ticker) {
 
     /** The coin's own journal, as the pool's has it. */
     public JournalSource journal(JournalSource pool) {
-        return place().journal(pool);
+        return locate(() -> pool, name -> new MergedJournal(pool, name, ticker));
     }
 
     /** The coin's own snapshots, as the pool's have them. */
     public LedgerStore snapshots(LedgerStore pool) {
-        return place().snapshots(pool);
+        return locate(() -> pool, name -> new CoinSnapshots(pool, name));
     }
 
     /**
@@ -156,77 +156,11 @@ public record OfflineCoin(String chain, String ticker) {
      * @param beside gives the one that lies beside it for a chain, as {@link io.otedama.spi.QueryStore#ofCoin} does
      */
     public <S> S store(S pool, Function<String, S> beside) {
-        return place().store(pool, beside);
+        return locate(() -> pool, beside);
     }
 
-    private Place place() {
-        return isOwn() ? Place.POOL : new Wrapped(chain, ticker);
-    }
-
-    /** Where a coin is in the pool's files. By default they are the coin's own, as they are. */
-    private interface Place {
-        Place POOL = new Place() {};
-
-        /**
-         * @param recorded the chain that the pool's starts name
-         */
-        default Optional<Network> network(Supplier<Optional<Network>> recorded) {
-            return recorded.get();
-        }
-
-        default JournalSource journal(JournalSource pool) {
-            return pool;
-        }
-
-        default LedgerStore snapshots(LedgerStore pool) {
-            return pool;
-        }
-
-        default <S> S store(S pool, Function<String, S> beside) {
-            return pool;
-        }
-
-        default OfflineBooks books(
-                OfflineBooks pool, Network network, ShareJournal journal, @Nullable LedgerStore snapshots) {
-            return pool;
-        }
-
-        default PaymentPolicy defaultPayments(Network network) {
-            return PaymentPolicy.defaults(network);
-        }
-    }
-
-    /** That of a merged coin: inside the pool's records and snapshots, and in a store beside the pool's. */
-    private record Wrapped(String chain, String ticker) implements Place {
-        @Override
-        public Optional<Network> network(Supplier<Optional<Network>> recorded) {
-            return Network.named(chain);
-        }
-
-        @Override
-        public JournalSource journal(JournalSource pool) {
-            return new MergedJournal(pool, chain, ticker);
-        }
-
-        @Override
-        public LedgerStore snapshots(LedgerStore pool) {
-            return new CoinSnapshots(pool, chain);
-        }
-
-        @Override
-        public <S> S store(S pool, Function<String, S> beside) {
-            return beside.apply(chain);
-        }
-
-        @Override
-        public OfflineBooks books(
-                OfflineBooks pool, Network network, ShareJournal journal, @Nullable LedgerStore snapshots) {
-            return pool.merged(network, journal, snapshots);
-        }
-
-        @Override
-        public PaymentPolicy defaultPayments(Network network) {
-            return MergedCoin.defaultPayments(network);
-        }
+    /** What the pool has is its own coin's, as it is. That of a merged coin lies inside or beside it, under the name of its chain. */
+    private <T> T locate(Supplier<T> asItIs, Function<String, T> byChain) {
+        return isOwn() ? asItIs.get() : byChain.apply(chain);
     }
 }
