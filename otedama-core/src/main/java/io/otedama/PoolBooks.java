@@ -10,8 +10,6 @@ import io.otedama.coin.CoinBooks;
 import io.otedama.coin.CoinContext;
 import io.otedama.coin.MinedCoin;
 import io.otedama.coin.PastBooks;
-import io.otedama.error.ErrorHandler;
-import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.host.HostLedgerStore;
 import io.otedama.internal.LittleEndian;
@@ -19,14 +17,13 @@ import io.otedama.internal.SafeClose;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.JournalReplay;
 import io.otedama.pipeline.MergedGate;
+import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.session.Worker;
-import io.otedama.session.WorkerTable;
 import io.otedama.share.DuplicateFilter;
 import io.otedama.snapshot.BooksMarker;
 import io.otedama.snapshot.BooksStart;
-import io.otedama.snapshot.CoinSnapshots;
 import io.otedama.snapshot.CoinsStart;
 import io.otedama.snapshot.MergedRetention;
 import io.otedama.snapshot.ProgressJournal;
@@ -56,16 +53,14 @@ import org.jspecify.annotations.Nullable;
 final class PoolBooks implements AutoCloseable {
     private static final int BOOT_BYTES = 256;
 
+    private final PoolParts parts;
     private final PoolSetup settings;
     private final Network chain;
-    private final WorkerTable workers;
     private final Accounting accounting;
     private final DuplicateFilter filter;
     private final SharePipeline ring;
     private final @Nullable LedgerStore store;
     private final @Nullable SnapshotKeeper snapshots;
-    private final EventBus events;
-    private final ErrorHandler errors;
     private final BlockFinders finders;
 
     /** The pool's own first, then those that are mined along, in the order of the settings. */
@@ -77,61 +72,58 @@ final class PoolBooks implements AutoCloseable {
     private long boot;
 
     PoolBooks(PoolParts parts, Network chain, ProofOfWork pow) {
+        this.parts = parts;
         this.settings = parts.settings;
         this.chain = chain;
-        this.workers = parts.workers;
-        this.events = parts.events;
-        this.errors = parts.errors;
         this.accounting = new Accounting(settings.journal);
-        this.filter = new DuplicateFilter(
-                settings.config.pipeline().duplicateCapacity(),
-                settings.config.pipeline().maxSharesPerBlock());
+        PipelineConfig sizes = settings.config.pipeline();
+        this.filter = new DuplicateFilter(sizes.duplicateCapacity(), sizes.maxSharesPerBlock());
         filter.reserve(Runtime.getRuntime().maxMemory() / 2);
         this.ring = new SharePipeline(
-                settings.config.pipeline(),
+                sizes,
                 pow,
                 settings.journal,
                 accounting,
                 filter,
                 settings.clock,
                 parts.meters.sink(),
-                errors,
+                parts.errors,
                 retention());
         this.store = settings.ledgerStore == null ? null : new HostLedgerStore(settings.ledgerStore);
         this.snapshots = store == null ? null : keeper(store);
-        this.finders = new BlockFinders(ring, workers, settings.clock);
+        this.finders = new BlockFinders(ring, parts.workers, settings.clock);
         this.coins = makeCoins();
     }
 
     private List<PoolCoin> makeCoins() {
         List<PoolCoin> all = new ArrayList<>();
-        all.add(coin(settings.ownCoin(chain), accounting, ring, store, this::tellOwn));
+        all.add(coin(OfflineCoin.OWN, settings.ownCoin(chain), accounting, ring, this::tellOwn));
         for (MergedCoin coin : settings.merged) {
             String name = coin.chain().name();
             MergedBooks books = new MergedBooks(settings.journal, name, coin.ticker());
             ring.merged().add(books);
-            CoinBooks.News news = (millis, block, status) -> events.publish(new PoolEvent.MergedBlock(
+            CoinBooks.News news = (millis, block, status) -> parts.events.publish(new PoolEvent.MergedBlock(
                     millis, name, block.height(), block.hash(), status.name(), block.coinbaseValue()));
-            LedgerStore its = store == null ? null : new CoinSnapshots(store, name);
-            all.add(coin(coin.mined(settings), books.books(), new MergedGate(ring, books), its, news));
+            MergedGate gate = new MergedGate(ring, books);
+            all.add(coin(OfflineCoin.of(coin.chain()), coin.mined(settings), books.books(), gate, news));
         }
         return List.copyOf(all);
     }
 
-    private PoolCoin coin(
-            MinedCoin coin, Accounting books, BooksGate gate, @Nullable LedgerStore itsSnapshots, CoinBooks.News news) {
+    private PoolCoin coin(OfflineCoin place, MinedCoin coin, Accounting books, BooksGate gate, CoinBooks.News news) {
+        LedgerStore itsSnapshots = store == null ? null : place.snapshots(store);
         PastBooks history = new PastBooks(gate.journal(), itsSnapshots, settings.journal::durableSequence);
         CoinContext context = new CoinContext(coin, gate, history, finders, settings.clock);
-        return new PoolCoin(new CoinBooks(context, books, news, errors), settings.clock);
+        return new PoolCoin(place, new CoinBooks(context, books, news, parts.errors), settings.clock);
     }
 
     private void tellOwn(long epochMillis, TrackedBlock block, Status status) {
         if (status == Status.FOUND) {
             String finder = finders.of(block).map(Worker::name).orElse("");
-            events.publish(
+            parts.events.publish(
                     new PoolEvent.BlockFound(epochMillis, block.height(), block.hash(), finder, block.coinbaseValue()));
         } else {
-            events.publish(new PoolEvent.BlockStatusChanged(
+            parts.events.publish(new PoolEvent.BlockStatusChanged(
                     epochMillis, block.height(), block.hash(), PoolEvent.Status.valueOf(status.name())));
         }
     }
@@ -152,7 +144,8 @@ final class PoolBooks implements AutoCloseable {
         LongConsumer retain = settings.store == null || settings.journal.dropsOldRecords()
                 ? sequence -> unneeded.accept(Math.min(sequence, neededByStores()))
                 : sequence -> {};
-        return new SnapshotKeeper(from, settings.snapshots, settings.journal, retain, ring, settings.clock, errors);
+        return new SnapshotKeeper(
+                from, settings.snapshots, settings.journal, retain, ring, settings.clock, parts.errors);
     }
 
     /** The first journal record that any copy for queries needs; any record may be, before they follow. */
@@ -179,7 +172,7 @@ final class PoolBooks implements AutoCloseable {
         if (snapshots != null) {
             settings.journal.retain(settings.journal.firstSequence()); // until the next verified snapshot
         }
-        new JournalReplay(accounting, filter, workers, ring.hashrate())
+        new JournalReplay(accounting, filter, parts.workers, ring.hashrate())
                 .run(ProgressJournal.logged(settings.journal, "the books"), from);
         BooksStart.checkOrigin(accounting, settings.config.name(), chain);
         long now = settings.clock.epochMillis();
@@ -191,7 +184,7 @@ final class PoolBooks implements AutoCloseable {
         ring.write(bootRecord(now));
         forgotten.forEach(ring::write);
         forEachCoin(CoinBooks::open);
-        ring.ask(PoolBooks::owners).forEach((name, account) -> workers.belong(name, Owner.of(account)));
+        ring.ask(PoolBooks::owners).forEach((name, account) -> parts.workers.belong(name, Owner.of(account)));
         if (snapshots != null) {
             snapshots.start(startedFrom);
         }
@@ -236,8 +229,7 @@ final class PoolBooks implements AutoCloseable {
         forEachCoin(coin -> coin.reportTo(health::add));
         QueryStore copy = settings.store;
         if (copy != null) {
-            coins.get(0).fill(copy, health);
-            mergedCoins().forEach(coin -> copy.ofCoin(coin.chain().name()).ifPresent(its -> coin.fill(its, health)));
+            coins.forEach(coin -> coin.fill(copy, health));
             storesFollow = true;
         }
         absentCoins.forEach(coin -> health.add(() -> coin));

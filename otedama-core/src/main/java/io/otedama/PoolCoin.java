@@ -21,13 +21,15 @@ import org.jspecify.annotations.Nullable;
 
 /** One of the coins that a running pool earns: its own, or one that is mined along. Any thread. */
 public final class PoolCoin {
+    private final OfflineCoin place;
     private final CoinBooks books;
     private final LedgerCorrections corrections;
     private final boolean bearsRisk;
     private volatile @Nullable QueryStore store;
     private volatile @Nullable StoreFollower projector;
 
-    PoolCoin(CoinBooks books, PoolClock clock) {
+    PoolCoin(OfflineCoin place, CoinBooks books, PoolClock clock) {
+        this.place = place;
         this.books = books;
         PayoutTerms terms = books.coin().terms();
         this.bearsRisk = terms != null && terms.bearsRisk();
@@ -100,14 +102,15 @@ public final class PoolCoin {
         return books;
     }
 
-    /** Keeps a store up with its books. */
-    void fill(QueryStore copy, PoolHealthCheck health) {
-        MinedCoin coin = books.coin();
-        StoreFollower follower = new StoreFollower(books.gate().journal(), copy);
-        store = copy;
-        projector = follower;
-        health.add(() -> coin.part(follower.health()));
-        follower.start(new BackgroundPause());
+    /** Keeps its part of the pool's store up with its books, if that has one. */
+    void fill(QueryStore pool, PoolHealthCheck health) {
+        place.store(Optional.of(pool), pool::ofCoin).ifPresent(copy -> {
+            StoreFollower follower = new StoreFollower(books.gate().journal(), copy);
+            store = copy;
+            projector = follower;
+            health.add(() -> books.coin().part(follower.health()));
+            follower.start(new BackgroundPause());
+        });
     }
 
     /** The first journal record that its store needs. */
