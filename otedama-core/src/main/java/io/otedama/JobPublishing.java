@@ -7,24 +7,21 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinBooks;
 import io.otedama.coin.DirectSplits;
-import io.otedama.event.EventBus;
 import io.otedama.event.PoolEvent;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
 import io.otedama.job.CustomJobs;
 import io.otedama.job.Job;
 import io.otedama.job.JobPublisher;
-import io.otedama.job.JobTable;
 import io.otedama.job.Solution;
 import io.otedama.pipeline.PipelineIngress;
-import io.otedama.pipeline.SharePipeline;
-import io.otedama.session.VardiffPolicy;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.JobRecord;
 import io.otedama.spi.JobVariant;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.PoolClock;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,14 +30,9 @@ import org.slf4j.LoggerFactory;
 final class JobPublishing implements JobPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(JobPublishing.class);
 
-    private final JobTable table;
-    private final SharePipeline pipeline;
-    private final EventBus events;
+    private final RunningPool pool;
+    private final PoolParts parts;
     private final PoolClock clock;
-    private final VardiffPolicy vardiff;
-    private final long multiplier;
-    private final int extranonceBytes;
-    private final CoinBooks own;
     private final MetricsSink.Counter issued;
     private final MetricsSink.LatencyRecorder announced;
     private volatile @Nullable PipelineIngress ingress;
@@ -56,16 +48,10 @@ final class JobPublishing implements JobPublisher {
      * @param splits whom coinbases pay
      */
     JobPublishing(RunningPool pool, CoinbaseSplitSource splits) {
-        PoolParts parts = pool.parts();
+        this.pool = pool;
+        this.parts = pool.parts();
         this.asksBooks = splits instanceof DirectSplits && !splits.perOwner();
-        this.table = parts.jobs;
-        this.pipeline = pool.books().pipeline();
-        this.events = parts.events;
         this.clock = parts.settings.clock;
-        this.vardiff = parts.settings.vardiff;
-        this.multiplier = pool.algorithm().shareMultiplier();
-        this.extranonceBytes = parts.settings.extranonce.totalSize();
-        this.own = pool.books().own();
         MetricsSink metrics = parts.meters.sink();
         this.issued = metrics.counter("jobs.issued", "jobs given to miners");
         this.announced = metrics.latency("job.announce.latency", "from a finished job to all front ends being told");
@@ -85,15 +71,9 @@ final class JobPublishing implements JobPublisher {
             bits = template.bits();
             previousBlock = template.previousBlock();
             long created = subsidy(template.height(), template.coinbaseValue() - template.fees());
-            var unused = pipeline.publish(
-                    new JobRecord()
-                            .encode(
-                                    LittleEndian.bytes(JobRecord.BYTES),
-                                    clock.epochMillis(),
-                                    number,
-                                    template,
-                                    created),
-                    null);
+            ByteBuffer bytes = LittleEndian.bytes(JobRecord.BYTES);
+            JobRecord record = new JobRecord().encode(bytes, clock.epochMillis(), number, template, created);
+            var unused = pool.books().pipeline().publish(record, null);
         }
     }
 
@@ -101,21 +81,14 @@ final class JobPublishing implements JobPublisher {
     public void publish(Job job) {
         long madeNs = clock.nanoTime();
         long splitId = job.variant(ClientClass.STANDARD).splitId();
-        // enters the ring before the first share on it can
-        var unused = pipeline.publish(
-                new JobRecord()
-                        .encode(
-                                LittleEndian.bytes(JobRecord.BYTES),
-                                clock.epochMillis(),
-                                job,
-                                job.coinbaseValue(),
-                                subsidy(job),
-                                splitId),
-                job);
-        Job before = table.newest();
+        ByteBuffer bytes = LittleEndian.bytes(JobRecord.BYTES);
+        JobRecord record =
+                new JobRecord().encode(bytes, clock.epochMillis(), job, job.coinbaseValue(), subsidy(job), splitId);
+        var unused = pool.books().pipeline().publish(record, job); // enters the ring before the first share on it can
+        Job before = parts.jobs.newest();
         boolean newBlock = before == null || !before.previousBlock().equals(job.previousBlock());
-        own.onWork(new CoinBooks.NextBlock(job.networkTarget(), job.coinbaseValue(), job.subsidy()));
-        table.add(job);
+        pool.books().own().onWork(new CoinBooks.NextBlock(job.networkTarget(), job.coinbaseValue(), job.subsidy()));
+        parts.jobs.add(job);
         PipelineIngress miners = ingress;
         if (miners != null) {
             miners.announce(job);
@@ -125,13 +98,13 @@ final class JobPublishing implements JobPublisher {
         warnWhenClamped(job);
         issued.increment();
         LOG.debug("{}", job);
-        events.publish(new PoolEvent.JobIssued(clock.epochMillis(), job.id(), job.height(), newBlock));
+        parts.events.publish(new PoolEvent.JobIssued(clock.epochMillis(), job.id(), job.height(), newBlock));
     }
 
     private Solution unsolved(Job job) {
         JobVariant variant = job.variant(ClientClass.STANDARD);
-        byte[] coinbase =
-                ByteArrays.concat(variant.coinbasePrefix(), new byte[extranonceBytes], variant.coinbaseSuffix());
+        byte[] extranonce = new byte[parts.settings.extranonce.totalSize()];
+        byte[] coinbase = ByteArrays.concat(variant.coinbasePrefix(), extranonce, variant.coinbaseSuffix());
         return new Solution(job, variant, Hash256.ZERO, new byte[BlockHeader.BYTES], coinbase, 0);
     }
 
@@ -141,17 +114,19 @@ final class JobPublishing implements JobPublisher {
     }
 
     private long subsidy(int height, long told) {
-        Network chain = own.coin().chain();
+        Network chain = pool.books().own().coin().chain();
         return chain.hasSubsidyRule() && Network.known().contains(chain) ? Math.min(told, chain.subsidy(height)) : told;
     }
 
     private void warnWhenClamped(Job job) {
+        long multiplier = pool.algorithm().shareMultiplier();
+        Difficulty start = parts.settings.vardiff.startDifficulty();
         Difficulty network = Difficulty.ofTarget(job.easiestTarget(), multiplier);
-        if (!warned && vardiff.startDifficulty().compareTo(network) > 0) {
+        if (!warned && start.compareTo(network) > 0) {
             warned = true;
             LOG.warn(
                     "share difficulty {} is above the network's {}: shares are worth at most a block, so {} is used",
-                    vardiff.startDifficulty(),
+                    start,
                     network,
                     Difficulty.powerOfTwoFor(job.easiestTarget(), multiplier));
         }

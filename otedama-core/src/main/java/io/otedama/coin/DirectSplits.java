@@ -1,12 +1,12 @@
 package io.otedama.coin;
 
+import io.otedama.accounting.Accounting;
 import io.otedama.accounting.CoinbaseClaims;
 import io.otedama.accounting.CoinbaseClaims.Payment;
 import io.otedama.block.BlockClaim.Payee;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.block.ScriptForms;
 import io.otedama.chain.Address;
-import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Answers;
@@ -15,10 +15,8 @@ import io.otedama.internal.RecentMap;
 import io.otedama.job.CoinbaseRoom;
 import io.otedama.payout.PayoutBook.DirectPayment;
 import io.otedama.payout.PayoutTerms;
-import io.otedama.pipeline.BooksGate;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
-import io.otedama.spi.PoolClock;
 import io.otedama.spi.SplitRecord;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,14 +48,12 @@ public final class DirectSplits implements CoinbaseSplitSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectSplits.class);
 
+    private final CoinContext context;
     private final DirectPayment kind;
     private final PayoutTerms terms;
     private final boolean carriesDebts;
-    private final BooksGate gate;
-    private final Network network;
     private final byte[] poolScript;
     private final ScriptForms forms;
-    private final PoolClock clock;
     private final Map<String, Optional<byte[]>> scripts = new HashMap<>();
     private final Map<Integer, CoinbaseSplit> ofThisJob = new HashMap<>();
     private final Map<Long, List<Payment>> recent = Collections.synchronizedMap(RecentMap.byAge(RECENT_SPLITS));
@@ -67,15 +64,13 @@ public final class DirectSplits implements CoinbaseSplitSource {
      * @param lastId greatest split id in the journal
      */
     DirectSplits(CoinContext context, DirectPayment kind, byte[] poolScript, ScriptForms forms, long lastId) {
-        MinedCoin coin = context.coin();
+        this.context = context;
         this.kind = kind;
-        this.terms = Objects.requireNonNull(coin.terms());
-        this.carriesDebts = coin.wallet() == null;
-        this.gate = context.gate();
-        this.network = coin.chain();
+        this.terms = Objects.requireNonNull(context.coin().terms());
+        this.carriesDebts = context.coin().wallet() == null;
+
         this.poolScript = poolScript;
         this.forms = forms;
-        this.clock = context.clock();
         this.nextId = lastId + 1;
     }
 
@@ -104,12 +99,10 @@ public final class DirectSplits implements CoinbaseSplitSource {
             return CoinbaseClaims.NONE;
         }
         try {
-            return Answers.await(
-                    gate.query(books -> perOwner()
-                            ? CoinbaseClaims.debts(books)
-                            : CoinbaseClaims.byWeight(books, terms.minersPart(value), carriesDebts)),
-                    WAIT_MS,
-                    SILENCE);
+            Function<Accounting, CoinbaseClaims> question = perOwner()
+                    ? CoinbaseClaims::debts
+                    : books -> CoinbaseClaims.byWeight(books, terms.minersPart(value), carriesDebts);
+            return Answers.await(context.gate().query(question), WAIT_MS, SILENCE);
         } catch (PoolException e) {
             LOG.warn("this job's coinbase pays the pool alone, accounts are owed instead: {}", e.getMessage());
             return CoinbaseClaims.NONE;
@@ -127,7 +120,7 @@ public final class DirectSplits implements CoinbaseSplitSource {
 
     private Optional<byte[]> parse(String address) {
         try {
-            return Optional.of(Address.parse(address, network).script());
+            return Optional.of(Address.parse(address, context.coin().chain()).script());
         } catch (AddressException e) {
             LOG.warn("account {} cannot be paid in a coinbase, its debt is kept: {}", address, e.getMessage());
             return Optional.empty();
@@ -193,9 +186,10 @@ public final class DirectSplits implements CoinbaseSplitSource {
      * is durable later, or that no block uses, does no harm.
      */
     private boolean isKept(long id, List<Payment> payments, long value) {
-        SplitRecord record = record(clock.epochMillis(), id, claims.computedAt(), value, perOwner(), payments);
+        SplitRecord record =
+                record(context.clock().epochMillis(), id, claims.computedAt(), value, perOwner(), payments);
         try {
-            Answers.await(gate.publish(record), WAIT_MS, SILENCE);
+            Answers.await(context.gate().publish(record), WAIT_MS, SILENCE);
             return true;
         } catch (PoolException e) {
             LOG.warn(
