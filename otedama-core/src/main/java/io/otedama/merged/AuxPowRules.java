@@ -9,6 +9,7 @@ import io.otedama.chain.MerkleTree;
 import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
 import io.otedama.job.Solution;
 import io.otedama.pow.PowHasher;
@@ -51,16 +52,16 @@ public final class AuxPowRules {
         if (stripped.length != coinbase.length() || CompactSize.read(body) == 0) {
             throw new IllegalArgumentException("the parent's coinbase has no input, or a witness");
         }
-        take(body, Hash256.BYTES + Integer.BYTES);
-        this.script = take(body, (int) CompactSize.read(body));
+        ByteArrays.take(body, Hash256.BYTES + Integer.BYTES);
+        this.script = ByteArrays.take(body, CompactSize.read(body));
         this.coinbaseId = Sha256d.of(stripped);
         ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(offset + coinbase.length());
-        take(in, Hash256.BYTES);
+        ByteArrays.take(in, Hash256.BYTES);
         this.coinbaseBranch = branch(in);
         this.coinbaseIndex = in.getInt();
         this.treeBranch = branch(in);
         this.slot = in.getInt();
-        this.parent = take(in, BlockHeader.BYTES);
+        this.parent = ByteArrays.take(in, BlockHeader.BYTES);
         this.length = in.position() - offset;
     }
 
@@ -107,7 +108,7 @@ public final class AuxPowRules {
     private static void writeBranch(ByteArrayOutputStream out, List<Hash256> branch, int index) {
         CompactSize.write(out, branch.size());
         branch.forEach(node -> out.writeBytes(node.toBytes()));
-        out.writeBytes(LittleEndian.bytes(Integer.BYTES).putInt(index).array());
+        LittleEndian.write(out, index, Integer.BYTES);
     }
 
     private static AuxPowRules read(byte[] bytes, int offset) {
@@ -193,14 +194,8 @@ public final class AuxPowRules {
     private static List<Hash256> branch(ByteBuffer in) {
         List<Hash256> nodes = new ArrayList<>();
         for (long left = CompactSize.read(in); left != 0; left--) {
-            nodes.add(Hash256.ofInternal(take(in, Hash256.BYTES)));
+            nodes.add(Hash256.ofInternal(ByteArrays.take(in, Hash256.BYTES)));
         }
         return nodes;
-    }
-
-    private static byte[] take(ByteBuffer in, int count) {
-        byte[] taken = new byte[count];
-        in.get(taken);
-        return taken;
     }
 }

@@ -59,7 +59,6 @@ final class ChildBlocks {
         this.chain = chain;
         this.directory = directory;
         this.refused = refused;
-
         this.listener = listener;
         this.errors = (where, error, fatal) -> errors.onError(chain.name() + " " + where, error, fatal);
         Path its = directory == null ? null : directory.resolve(Integer.toString(chain.chainId()));
@@ -84,41 +83,23 @@ final class ChildBlocks {
     void submit(MergedWork work, byte[] proof, long jobNumber, int workerId) {
         last = work.height() + " on its way";
         untaken.incrementAndGet();
-        sender.send(solved(work, proof, listener.claim(number, work, jobNumber, workerId)));
+        BlockClaim claim = listener.claim(number, work, jobNumber, workerId);
+        sender.send(new Solved(work.hash(), work.height(), proof, claim, work, this));
     }
 
-    private BlockSender.Found solved(MergedWork work, byte[] proof, BlockClaim claim) {
-        return new BlockSender.Found() {
-            @Override
-            public Hash256 hash() {
-                return work.hash();
-            }
+    /** One block on its way. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Solved(Hash256 hash, int height, byte[] bytes, BlockClaim claim, MergedWork work, ChildBlocks owner)
+            implements BlockSender.Found {
+        @Override
+        public CompletableFuture<?> record() {
+            return owner.listener.onFound(owner.number, claim);
+        }
 
-            @Override
-            public int height() {
-                return work.height();
-            }
-
-            @Override
-            public byte[] bytes() {
-                return proof;
-            }
-
-            @Override
-            public BlockClaim claim() {
-                return claim;
-            }
-
-            @Override
-            public CompletableFuture<?> record() {
-                return listener.onFound(number, claim);
-            }
-
-            @Override
-            public void onAnswer(SubmitResult answer) {
-                answered(work, answer);
-            }
-        };
+        @Override
+        public void onAnswer(SubmitResult answer) {
+            owner.answered(work, answer);
+        }
     }
 
     /** A block that its daemon would refuse, by our own check of the proof: it is not sent. */

@@ -3,12 +3,13 @@ package io.otedama.merged;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Target;
+import io.otedama.internal.LittleEndian;
 import io.otedama.job.MergedCommitment;
 import io.otedama.job.Solution;
 import io.otedama.spi.MergedWork;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
@@ -44,23 +45,21 @@ final class MergedJob implements MergedCommitment {
             IntFunction<String> names,
             BiConsumer<MergedJob, Solution> solved) {
         this.names = names;
-        MergedTree tree = new MergedTree(
+        MergedTree tree = MergedTree.of(
                 work.stream().map(MergedWork::chainId).toList(),
                 work.stream().map(MergedWork::hash).toList());
         for (int i = 0; i < work.size(); i++) {
             Target target = Target.ofCompact(work.get(i).bits());
-            children.add(new Child(chains.get(i), work.get(i), tree.slot(i), List.copyOf(tree.branch(i)), target));
+            List<Hash256> branch = List.copyOf(tree.branches().get(i));
+            children.add(new Child(chains.get(i), work.get(i), tree.slots().get(i), branch, target));
         }
-        this.bytes = ByteBuffer.allocate(COMMITMENT_BYTES)
-                .order(ByteOrder.LITTLE_ENDIAN)
+        this.bytes = LittleEndian.bytes(COMMITMENT_BYTES)
                 .put(MAGIC)
                 .put(Hex.reversed(tree.root().toBytes()))
                 .putInt(tree.size())
                 .array();
-        this.easiest = children.stream()
-                .map(Child::target)
-                .reduce((a, b) -> a.compareTo(b) > 0 ? a : b)
-                .orElseThrow();
+        this.easiest =
+                Collections.max(children, Comparator.comparing(Child::target)).target();
         this.solved = solved;
     }
 

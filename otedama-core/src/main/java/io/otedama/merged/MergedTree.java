@@ -12,23 +12,22 @@ import java.util.Set;
 /**
  * The tree whose root names blocks of several chains. Each chain has one slot, which follows from its id and the size alone; two
  * chains clash exactly when their ids are equal modulo the size. Pure.
+ *
+ * @param slots of the chains, in the order in which they were given
+ * @param branches in the same order: siblings on the way from a slot to the root
  */
-final class MergedTree {
+record MergedTree(int size, Hash256 root, List<Integer> slots, List<List<Hash256>> branches) {
     private static final int FACTOR = 1103515245;
     private static final int SUMMAND = 12345;
-
-    private final int size;
-    private final Hash256 root;
-    private final List<Integer> slots;
-    private final List<List<Hash256>> branches = new ArrayList<>();
 
     /**
      * @param ids of the chains, all different
      * @param blocks their blocks, in the same order
      */
-    MergedTree(List<Integer> ids, List<Hash256> blocks) {
-        this.size = size(ids);
-        this.slots = ids.stream().map(id -> slot(id, 0, size)).toList();
+    static MergedTree of(List<Integer> ids, List<Hash256> blocks) {
+        int size = size(ids);
+        List<List<Hash256>> branches = new ArrayList<>();
+        List<Integer> slots = ids.stream().map(id -> slot(id, 0, size)).toList();
         Map<Integer, Hash256> level = new HashMap<>();
         for (int i = 0; i < blocks.size(); i++) {
             level.put(slots.get(i), blocks.get(i));
@@ -47,7 +46,7 @@ final class MergedTree {
             level = above;
             empty = pair(empty, empty);
         }
-        this.root = level.getOrDefault(0, empty);
+        return new MergedTree(size, level.getOrDefault(0, empty), slots, branches);
     }
 
     private static Hash256 pair(Hash256 left, Hash256 right) {
@@ -74,21 +73,5 @@ final class MergedTree {
     static int slot(int chainId, int nonce, int size) {
         int r = (nonce * FACTOR + SUMMAND + chainId) * FACTOR + SUMMAND;
         return r & (size - 1);
-    }
-
-    int size() {
-        return size;
-    }
-
-    Hash256 root() {
-        return root;
-    }
-
-    int slot(int index) {
-        return slots.get(index);
-    }
-
-    List<Hash256> branch(int index) {
-        return branches.get(index);
     }
 }

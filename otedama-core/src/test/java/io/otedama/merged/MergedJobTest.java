@@ -66,7 +66,7 @@ class MergedJobTest {
                 Arrays.stream(ids.split(";")).map(Integer::valueOf).toList();
         List<Hash256> blocks =
                 IntStream.range(0, chains.size()).mapToObj(MergedJobTest::hash).toList();
-        assertThat(new MergedTree(chains, blocks).size()).isEqualTo(size);
+        assertThat(MergedTree.of(chains, blocks).size()).isEqualTo(size);
     }
 
     @Test
@@ -79,11 +79,14 @@ class MergedJobTest {
             }
             List<Integer> chains = new ArrayList<>(ids);
             List<Hash256> blocks = chains.stream().map(MergedJobTest::hash).toList();
-            MergedTree tree = new MergedTree(chains, blocks);
+            MergedTree tree = MergedTree.of(chains, blocks);
             Set<Integer> slots = new HashSet<>();
             for (int i = 0; i < chains.size(); i++) {
-                assertThat(slots.add(tree.slot(i))).isTrue();
-                assertThat(AuxPowRules.root(blocks.get(i), tree.branch(i), tree.slot(i)))
+                assertThat(slots.add(tree.slots().get(i))).isTrue();
+                assertThat(AuxPowRules.root(
+                                blocks.get(i),
+                                tree.branches().get(i),
+                                tree.slots().get(i)))
                         .isEqualTo(tree.root());
             }
         }
@@ -91,7 +94,7 @@ class MergedJobTest {
 
     @Test
     void equalIdsHaveNoTree() {
-        assertThatThrownBy(() -> new MergedTree(List.of(98, 98), List.of(hash(1), hash(2))))
+        assertThatThrownBy(() -> MergedTree.of(List.of(98, 98), List.of(hash(1), hash(2))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("98");
     }
