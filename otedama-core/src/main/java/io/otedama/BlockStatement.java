@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * How a block was shared, and why.
@@ -41,15 +42,14 @@ public record BlockStatement(
     static BlockStatement of(Hash256 block, BlockExplanation why, Accounting books, JournalSource journal) {
         long firstShare = why.firstShare() < journal.firstSequence() ? 0 : why.firstShare();
         Map<Integer, Long> shares = shares(journal, firstShare, why, books);
-        TreeSet<Integer> accounts = new TreeSet<>(why.owed().keySet());
-        accounts.addAll(why.direct().keySet());
-        accounts.addAll(why.carried().keySet());
-        accounts.addAll(why.weights().byAccount().keySet());
+        TreeSet<Integer> accounts = new TreeSet<>(why.weights().byAccount().keySet());
+        Stream.of(why.shares().owed(), why.shares().direct(), why.carried())
+                .forEach(amounts -> amounts.accounts().forEach(accounts::add));
         List<Line> lines = new ArrayList<>();
         for (int account : accounts) {
-            long owed = why.owed().getOrDefault(account, 0L);
-            long direct = why.direct().getOrDefault(account, 0L);
-            long carried = why.carried().getOrDefault(account, 0L);
+            long owed = why.shares().owed().get(account);
+            long direct = why.shares().direct().get(account);
+            long carried = why.carried().get(account);
             BigInteger weight = why.weights().weight(account);
             if (owed != 0 || direct != 0 || carried != 0 || weight.signum() != 0) {
                 lines.add(new Line(

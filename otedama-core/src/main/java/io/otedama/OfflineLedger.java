@@ -2,6 +2,7 @@ package io.otedama;
 
 import io.otedama.accounting.Accounting;
 import io.otedama.accounting.BlockExplanation;
+import io.otedama.accounting.BlockShares;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.coin.OfflineReplay;
@@ -112,8 +113,7 @@ public final class OfflineLedger {
     }
 
     private static Optional<BlockExplanation> shared(Accounting books, Hash256 block) {
-        return books.explain(block)
-                .filter(e -> !e.owed().isEmpty() || !e.direct().isEmpty());
+        return books.explain(block).filter(e -> !e.shares().equals(BlockShares.NONE));
     }
 
     /** Sequence of the last record. */

@@ -103,7 +103,7 @@ public final class AccountAmounts {
     }
 
     /** Ascending. */
-    IntStream accounts() {
+    public IntStream accounts() {
         return Arrays.stream(accounts);
     }
 
@@ -116,20 +116,13 @@ public final class AccountAmounts {
     }
 
     /** 0 for an account that is not among them. */
-    long get(int account) {
+    public long get(int account) {
         int found = Arrays.binarySearch(accounts, account);
         return found < 0 ? 0 : amounts[found];
     }
 
     long total() {
         return Arrays.stream(amounts).reduce(0, Math::addExact);
-    }
-
-    /** A copy. */
-    Map<Integer, Long> toMap() {
-        TreeMap<Integer, Long> all = new TreeMap<>();
-        forEach(all::put);
-        return all;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.otedama.accounting;
 
 import io.otedama.payout.BlockWeights;
-import java.util.Map;
 
 /**
  * Why a block is shared as it is.
@@ -11,8 +10,7 @@ import java.util.Map;
  * @param weights of the block's own window or round, and of the rounds of orphans that count for it
  * @param firstShare sequence of the first share that they count; 0 when the scheme does not go by shares
  * @param lastShare sequence of the last one
- * @param owed base units by account: fee, donation, rounding and reserve among them
- * @param direct what its coinbase pays itself, base units by account
+ * @param shares what is owed, and what its coinbase pays itself; fee, donation, rounding and reserve among them
  * @param carried what its coinbase pays beside, of debts from earlier blocks, base units by account; no part of the value
  */
 public record BlockExplanation(
@@ -21,6 +19,5 @@ public record BlockExplanation(
         BlockWeights weights,
         long firstShare,
         long lastShare,
-        Map<Integer, Long> owed,
-        Map<Integer, Long> direct,
-        Map<Integer, Long> carried) {}
+        BlockShares shares,
+        AccountAmounts carried) {}

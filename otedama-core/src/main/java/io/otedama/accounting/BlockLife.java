@@ -95,18 +95,18 @@ final class BlockLife {
     /** A block that is told late takes the place among the others that it would have had. */
     void onWeighing(WeighingRecord record) {
         LateWeighing told = late.collect(record);
-        if (told == null || matured.contains(told.block.hash) || live.containsKey(told.block.hash)) {
+        if (told == null || matured.contains(told.block().hash) || live.containsKey(told.block().hash)) {
             return;
         }
-        UnsettledBlock block = told.block;
+        UnsettledBlock block = told.block();
         List<UnsettledBlock> all = new ArrayList<>(live.values());
         int place = all.size();
-        if (told.rounds != null && block.terms.roundBased()) {
+        if (told.rounds() != null && block.terms.roundBased()) {
             UnsettledBlock next = all.stream()
                     .filter(other -> other.terms.roundBased() && other.lastShare > block.lastShare)
                     .findFirst()
                     .orElse(null);
-            late.cut(block, told.rounds, next);
+            late.cut(block, told.rounds(), next);
             place = next == null ? place : all.indexOf(next);
         }
         all.add(place, block);
@@ -294,14 +294,7 @@ final class BlockLife {
                 .orElse(0);
         BlockWeights weights = weigher.weights(block, orphans);
         return Optional.of(new BlockExplanation(
-                block.finder,
-                block.value,
-                weights,
-                firstShare,
-                block.lastShare,
-                block.shares.owed().toMap(),
-                block.shares.direct().toMap(),
-                carries.amounts(hash).toMap()));
+                block.finder, block.value, weights, firstShare, block.lastShare, block.shares, carries.amounts(hash)));
     }
 
     void write(StateWriter out, int format) {

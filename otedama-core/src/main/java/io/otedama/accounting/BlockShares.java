@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * @param direct what the coinbase itself pays of the block, base units by account
  */
 public record BlockShares(AccountAmounts owed, AccountAmounts direct) {
-    static final BlockShares NONE = new BlockShares(AccountAmounts.NONE, AccountAmounts.NONE);
+    public static final BlockShares NONE = new BlockShares(AccountAmounts.NONE, AccountAmounts.NONE);
 
     static BlockShares of(UnsettledBlock block, BlockWeights weights, AccountTable accounts) {
         if (block.value < 0 || block.value > Amount.MAX_UNITS) {

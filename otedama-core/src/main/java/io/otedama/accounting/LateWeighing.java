@@ -11,20 +11,14 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A block as the books of an earlier moment weigh it, on its way through the journal into the books of today. */
-public final class LateWeighing {
+/**
+ * A block as the books of an earlier moment weigh it, on its way through the journal into the books of today.
+ *
+ * @param rounds null when the books of its time cannot be had
+ */
+public record LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
     /** Leaves room for the record of a merged coin around it. */
     static final int PART_BYTES = RecordView.MAX_BYTES / 2;
-
-    final UnsettledBlock block;
-
-    /** Null when the books of its time cannot be had. */
-    final @Nullable EndedRounds rounds;
-
-    LateWeighing(UnsettledBlock block, @Nullable EndedRounds rounds) {
-        this.block = block;
-        this.rounds = rounds;
-    }
 
     /** Of a block whose time the journal has forgotten: what its coinbase does not pay is nobody's until the operator says whose. */
     public static LateWeighing unshared(Hash256 hash, int finder) {

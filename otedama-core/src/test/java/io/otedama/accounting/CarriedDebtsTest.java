@@ -196,9 +196,9 @@ class CarriedDebtsTest {
         for (int i = 0; i <= CarriedDebts.MAX_LOST; i++) {
             become(Status.ORPHANED, AccountingRig.hash(100 + i));
         }
-        assertThat(rig.books.carries().amounts(AccountingRig.hash(100)).toMap()).isEmpty();
-        assertThat(rig.books.carries().amounts(AccountingRig.hash(101)).toMap())
-                .isEqualTo(Map.of(rig.account("A"), DEBT));
+        assertThat(rig.books.carries().amounts(AccountingRig.hash(100))).isEqualTo(AccountAmounts.NONE);
+        assertThat(rig.books.carries().amounts(AccountingRig.hash(101)))
+                .isEqualTo(AccountAmounts.of(Map.of(rig.account("A"), DEBT)));
         assertThat(rig.replayed().state()).isEqualTo(rig.books.state());
     }
 }

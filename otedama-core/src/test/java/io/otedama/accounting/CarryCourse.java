@@ -186,9 +186,11 @@ final class CarryCourse {
             return;
         }
         BlockExplanation why = rig.books.explain(block.hash).orElseThrow();
-        why.owed()
+        why.shares()
+                .owed()
                 .forEach((account, amount) -> earned.merge(rig.books.accounts().name(account), amount, Long::sum));
-        why.direct()
+        why.shares()
+                .direct()
                 .forEach((account, amount) -> earned.merge(rig.books.accounts().name(account), amount, Long::sum));
         poolReceived += block.plan.value;
         for (Payment payment : block.plan.payments) {

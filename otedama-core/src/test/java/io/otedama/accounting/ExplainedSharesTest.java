@@ -78,7 +78,8 @@ class ExplainedSharesTest {
         int a = rig.account("a");
         int b = rig.account("b");
         assertThat(why.weights().byAccount()).isEqualTo(Map.of(a, BigInteger.valueOf(400), b, BigInteger.valueOf(100)));
-        assertThat(why.owed()).containsEntry(a, 4_000_000L).containsEntry(b, 1_000_000L);
+        assertThat(why.shares().owed().get(a)).isEqualTo(4_000_000L);
+        assertThat(why.shares().owed().get(b)).isEqualTo(1_000_000L);
         assertThat(why.firstShare()).isEqualTo(first);
     }
 
