@@ -51,7 +51,8 @@ public final class CarriedDebts {
     void onRecord(BlockRecord record, CoinbaseSplits splits) {
         Hash256 hash = record.hash();
         Carry known = blocks.get(hash);
-        Carry carry = known == null ? new Carry(splits.find(record.splitId()).carried()) : known;
+        Carry carry =
+                known == null ? new Carry(false, splits.find(record.splitId()).carried()) : known;
         if (carry.amounts.isEmpty()) {
             return;
         }
@@ -156,13 +157,7 @@ public final class CarriedDebts {
     }
 
     void read(StateReader in) {
-        for (int i = in.getInt(); i > 0; i--) {
-            Hash256 hash = in.getHash();
-            boolean stands = in.getBoolean();
-            Carry carry = new Carry(AccountAmounts.read(in));
-            carry.stands = stands;
-            blocks.put(hash, carry);
-        }
+        blocks.putAll(in.getMap(in::getHash, () -> new Carry(in.getBoolean(), AccountAmounts.read(in))));
         for (int i = in.getInt(); i > 0; i--) {
             Debt debt = new Debt();
             debts.put(in.getInt(), debt);
@@ -179,7 +174,8 @@ public final class CarriedDebts {
         /** Whether the block may still end, or is, in the chain. */
         private boolean stands;
 
-        private Carry(AccountAmounts amounts) {
+        private Carry(boolean stands, AccountAmounts amounts) {
+            this.stands = stands;
             this.amounts = amounts;
         }
     }

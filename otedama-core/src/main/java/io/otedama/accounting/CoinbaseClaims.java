@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The debt of who does not fit grows with every block until he is among the first. Debts never come out of another account's
  * share: the pool's output has fee, donation, what nobody has earned, and the shares of those who do not fit; it is smaller
  * by what the pool has kept of earlier blocks.
+ *
+ * @param claims largest first
+ * @param computedAt sequence of the last record that they know of
  */
-public final class CoinbaseClaims {
+public record CoinbaseClaims(List<Claim> claims, long computedAt) {
     /** Less is not worth an output, base units: below every network's dust limit, or costs more to spend than it is. */
     public static final long MIN_OUTPUT = 10_000;
 
@@ -35,14 +38,6 @@ public final class CoinbaseClaims {
 
     private static final Comparator<Claim> LARGEST_DEBT_FIRST =
             Comparator.comparingLong(Claim::debt).reversed().thenComparing(Claim::address);
-
-    private final List<Claim> claims;
-    private final long computedAt;
-
-    private CoinbaseClaims(List<Claim> claims, long computedAt) {
-        this.claims = claims;
-        this.computedAt = computedAt;
-    }
 
     /**
      * Claims of everybody whom the scheme in force names. On the thread of the books.
@@ -77,11 +72,6 @@ public final class CoinbaseClaims {
     public CoinbaseClaims withScript(Function<String, byte @Nullable []> scripts) {
         return new CoinbaseClaims(
                 claims.stream().filter(c -> scripts.apply(c.address) != null).toList(), computedAt);
-    }
-
-    /** Sequence of the last record that the claims know of. */
-    public long computedAt() {
-        return computedAt;
     }
 
     /**
@@ -127,7 +117,7 @@ public final class CoinbaseClaims {
      * @param share of the block, base units
      * @param debt payable from earlier blocks, base units
      */
-    private record Claim(int account, String address, long share, long debt) {
+    public record Claim(int account, String address, long share, long debt) {
         private long total() {
             return Math.addExact(share, debt);
         }

@@ -12,11 +12,10 @@ import java.util.List;
 /**
  * The books of a chain that is mined along with the pool's own: an {@link Accounting} of its own that goes by the same journal. Used by
  * the thread of the pool's books, or by whoever replays before that starts.
+ *
+ * @param journal what these books go by
  */
-public final class MergedBooks implements AutoCloseable {
-
-    private final MergedJournal journal;
-    private final Accounting books;
+public record MergedBooks(MergedJournal journal, Accounting books) implements AutoCloseable {
 
     /**
      * @param pool the pool's journal
@@ -25,8 +24,11 @@ public final class MergedBooks implements AutoCloseable {
      */
     public MergedBooks(JournalSource pool, String chain, String ticker) {
 
-        this.journal = new MergedJournal(pool, chain, ticker);
-        this.books = new Accounting(journal);
+        this(new MergedJournal(pool, chain, ticker));
+    }
+
+    private MergedBooks(MergedJournal journal) {
+        this(journal, new Accounting(journal));
     }
 
     /** Name of the chain. */
@@ -37,15 +39,6 @@ public final class MergedBooks implements AutoCloseable {
     /** By which miners name their addresses there. */
     public String ticker() {
         return journal.ticker();
-    }
-
-    /** What these books go by. */
-    public JournalSource journal() {
-        return journal;
-    }
-
-    public Accounting books() {
-        return books;
     }
 
     /** Takes what the journal has so far. */

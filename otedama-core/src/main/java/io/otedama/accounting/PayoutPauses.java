@@ -70,9 +70,6 @@ final class PayoutPauses {
 
     void read(StateReader in) {
         since = in.getLong();
-        edges = new long[in.getInt()];
-        for (int i = 0; i < edges.length; i++) {
-            edges[i] = in.getLong();
-        }
+        edges = in.getList(in::getLong).stream().mapToLong(Long::longValue).toArray();
     }
 }

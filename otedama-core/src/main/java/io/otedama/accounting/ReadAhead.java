@@ -1,5 +1,6 @@
 package io.otedama.accounting;
 
+import io.otedama.internal.SafeClose;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordType;
@@ -159,14 +160,7 @@ final class ReadAhead {
     }
 
     private void closeCursor() {
-        JournalCursor open = cursor;
+        SafeClose.close(cursor);
         cursor = null;
-        if (open != null) {
-            try {
-                open.close();
-            } catch (RuntimeException e) {
-                // it was only read: nothing is lost
-            }
-        }
     }
 }

@@ -4,16 +4,13 @@ import io.otedama.chain.Hash256;
 import io.otedama.internal.RecentMap;
 import io.otedama.ledger.PaymentBook.Payment;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** What the books recall of payments that are over: the journal may lose those records. The oldest leave. One thread. */
@@ -28,9 +25,9 @@ final class EndedPayments {
     static final int MAX_IDS = 10_000;
 
     /** What a payee counts in a payment by hand, whose transaction the books do not have. */
-    private static final int OUTPUT_BYTES = 32;
+    private static final long OUTPUT_BYTES = 32;
 
-    private final Map<Long, Confirmed> whole = new LinkedHashMap<>();
+    private final Map<Long, Confirmed> whole = RecentMap.byAge(MAX_WHOLE);
     private final Set<Hash256> sent = RecentMap.set(MAX_IDS);
     private final Set<Hash256> ignored = RecentMap.set(MAX_IDS);
     private final Map<Hash256, Map<Integer, Long>> byHand = new LinkedHashMap<>();
@@ -41,7 +38,7 @@ final class EndedPayments {
     record Confirmed(Payment payment, Hash256 txid) {
         private long bytes() {
             return payment.isByHand()
-                    ? (long) OUTPUT_BYTES * payment.outputs().size()
+                    ? OUTPUT_BYTES * payment.outputs().size()
                     : payment.transactions().stream()
                             .mapToLong(t -> t.raw().length)
                             .sum();
@@ -50,12 +47,11 @@ final class EndedPayments {
 
     void onConfirmed(Payment payment, Hash256 txid) {
         whole.put(payment.id(), new Confirmed(payment, txid));
-        trim(whole.values(), one -> 1, MAX_WHOLE);
-        trim(whole.values(), Confirmed::bytes, MAX_WHOLE_BYTES);
+        RecentMap.trimBytes(whole.values(), Confirmed::bytes, MAX_WHOLE_BYTES);
         if (payment.isByHand()) {
             Map<Integer, Long> paid = byHand.computeIfAbsent(txid, id -> new TreeMap<>());
             payment.outputs().forEach(output -> paid.merge(output.account(), output.sent(), Math::addExact));
-            trim(byHand.values(), Map::size, MAX_IDS);
+            RecentMap.trimBytes(byHand.values(), payees -> OUTPUT_BYTES * payees.size(), OUTPUT_BYTES * MAX_IDS);
         } else {
             sent.add(txid);
         }
@@ -63,14 +59,6 @@ final class EndedPayments {
 
     void onIgnored(Hash256 id) {
         ignored.add(id);
-    }
-
-    /** The newest stays, however large it is. */
-    private static <T> void trim(Collection<T> oldestFirst, ToLongFunction<T> size, long most) {
-        long all = oldestFirst.stream().mapToLong(size).sum();
-        for (Iterator<T> next = oldestFirst.iterator(); all > most && oldestFirst.size() > 1; next.remove()) {
-            all -= size.applyAsLong(next.next());
-        }
     }
 
     /** Forgets that a payment was confirmed; null when it is not kept whole. */

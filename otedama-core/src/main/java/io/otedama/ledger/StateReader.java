@@ -2,6 +2,7 @@ package io.otedama.ledger;
 
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Work;
+import io.otedama.internal.ByteArrays;
 import java.math.BigInteger;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -42,17 +43,11 @@ public final class StateReader {
 
     public byte[] getBytes() {
         int length = getInt();
-        need(length);
-        byte[] bytes = new byte[length];
-        buffer.get(bytes);
-        return bytes;
+        return ByteArrays.take(need(length), length);
     }
 
     public Hash256 getHash() {
-        need(Hash256.BYTES);
-        byte[] bytes = new byte[Hash256.BYTES];
-        buffer.get(bytes);
-        return Hash256.ofInternal(bytes);
+        return Hash256.ofInternal(ByteArrays.take(need(Hash256.BYTES), Hash256.BYTES));
     }
 
     public Work getWork() {
