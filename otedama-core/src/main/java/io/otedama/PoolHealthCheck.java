@@ -36,7 +36,6 @@ final class PoolHealthCheck implements AutoCloseable {
     private static final long CLOSE_MS = 1_000;
 
     private final PoolSetup settings;
-
     private final WorkWatch work;
     private final List<Supplier<@Nullable ComponentHealth>> beside;
     private final List<Supplier<@Nullable ComponentHealth>> more = new CopyOnWriteArrayList<>();
@@ -52,7 +51,6 @@ final class PoolHealthCheck implements AutoCloseable {
     PoolHealthCheck(PoolSetup settings, WorkWatch work, List<Supplier<@Nullable ComponentHealth>> beside) {
         this.beside = beside;
         this.settings = settings;
-
         this.work = work;
         this.blockDisk = settings.dataDirectory == null ? null : freeSpace(settings.dataDirectory, settings.clock);
     }

@@ -13,8 +13,6 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.FoundBlock;
 import io.otedama.spi.SubmitResult;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -266,7 +264,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
         /** Blocks that are kept, with all their bytes; the oldest leave. */
         private static final int MAX_KEPT = 16;
 
-        private final Deque<Kept> blocks = new ArrayDeque<>();
+        private final Set<Kept> blocks = RecentMap.set(MAX_KEPT);
 
         private record Kept(Hash256 parent, Runnable sending) {}
 
@@ -277,10 +275,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             if (rawBlock.length < BlockHeader.BYTES) {
                 return; // damaged on the disk
             }
-            if (blocks.size() == MAX_KEPT) {
-                blocks.removeFirst();
-            }
-            blocks.addLast(new Kept(BlockHeader.parse(rawBlock, 0).previousBlock(), sending));
+            blocks.add(new Kept(BlockHeader.parse(rawBlock, 0).previousBlock(), sending));
         }
 
         /** How to send those that follow this block; they are forgotten here. */
@@ -288,7 +283,7 @@ public final class BlockSubmission implements SolutionSink, AutoCloseable {
             List<Kept> found = blocks.stream()
                     .filter(block -> block.parent().equals(parent))
                     .toList();
-            blocks.removeAll(found);
+            found.forEach(blocks::remove);
             return found.stream().map(Kept::sending).toList();
         }
     }

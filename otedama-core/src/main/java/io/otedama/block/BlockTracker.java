@@ -12,6 +12,7 @@ import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.BlockPosition;
 import io.otedama.spi.ChainView.State;
 import io.otedama.spi.ComponentHealth;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class BlockTracker implements AutoCloseable {
     private final BlockStatusListener listener;
     private final ErrorHandler errors;
     private final int maturity;
-    private final Map<Hash256, Watched> watched = new LinkedHashMap<>();
+    private final Map<Hash256, Watched> watched = Collections.synchronizedMap(new LinkedHashMap<>());
     private final AtomicInteger tipHeight = new AtomicInteger();
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-block-tracker");
     private final AtomicBoolean recheckAll = new AtomicBoolean();
@@ -81,9 +82,7 @@ public final class BlockTracker implements AutoCloseable {
 
     /** Begins to follow a block; harmless when it is followed already. Any thread. */
     public void watch(TrackedBlock block, Status known) {
-        synchronized (watched) {
-            watched.putIfAbsent(block.hash(), new Watched(block, known));
-        }
+        watched.putIfAbsent(block.hash(), new Watched(block, known));
     }
 
     /** The tip moved. Any thread. */
@@ -157,7 +156,7 @@ public final class BlockTracker implements AutoCloseable {
             listener.onStatus(w.block, now, position.confirmations());
         }
         if (now == Status.ORPHANED && depth >= FORGET_DEPTH) {
-            forget(w);
+            watched.remove(w.block.hash());
         }
         return now != Status.IN_CHAIN || position.state() == State.IN_CHAIN;
     }
@@ -172,15 +171,9 @@ public final class BlockTracker implements AutoCloseable {
         }
         w.isLost = state == State.STALE;
         if (!w.isLost && tipHeight.get() - w.block.height() >= FORGET_DEPTH) {
-            forget(w);
-        }
-        return true;
-    }
-
-    private void forget(Watched w) {
-        synchronized (watched) {
             watched.remove(w.block.hash());
         }
+        return true;
     }
 
     /** Degraded while mature blocks are missing in the chain. */

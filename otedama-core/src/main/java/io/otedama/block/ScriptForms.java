@@ -80,9 +80,8 @@ public final class ScriptForms {
     }
 
     private CompletableFuture<Verdict> ask(byte[] script) {
-        CompletableFuture<Verdict> answer = new CompletableFuture<>();
-        threads.newThread(() -> answer.complete(judge(script))).start();
-        return answer;
+        return CompletableFuture.supplyAsync(
+                () -> judge(script), task -> threads.newThread(task).start());
     }
 
     private Verdict judge(byte[] script) {

@@ -67,7 +67,6 @@ public final class CoinBooks implements BlockStatusListener, AutoCloseable {
     private final MinedCoin coin;
     private final Accounting books;
     private final BooksGate gate;
-
     private final LateBlocks late;
     private final News news;
     private final PoolClock clock;

@@ -47,7 +47,6 @@ final class LateBlocks implements AutoCloseable {
 
     private final CoinContext context;
     private final BooksGate gate;
-
     private final PoolClock clock;
     private final BiFunction<TrackedBlock, Long, CompletableFuture<?>> found;
     private final ScheduledExecutorService thread = Threads.scheduler("otedama-late-blocks");

@@ -9,7 +9,6 @@ import java.util.Optional;
 public final class StoreComparison {
     private final StorePosition position;
     private final StoreContent stored;
-
     private final StoreProjection projection;
     private final StoreContent expected = new StoreContent();
     private boolean isDone;

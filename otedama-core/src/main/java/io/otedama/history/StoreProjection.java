@@ -58,19 +58,15 @@ public final class StoreProjection {
     private ByteBuffer last = LittleEndian.bytes(INITIAL_RECORD_BYTES);
 
     public StoreProjection(JournalSource journal) {
-        books = new Accounting(journal, this::onPosting);
+        books = new Accounting(journal, (sequence, account, bucket, delta) -> changedAccounts.set(account));
         rounds = new RoundRows(journal.isPoolPaid());
         blocks = new BlockRows(books);
         payments = new PaymentRows(books);
     }
 
-    private void onPosting(long sequence, int account, Bucket bucket, long delta) {
-        changedAccounts.set(account);
-    }
-
     /** Brings the books up to a record that the store already has: no rows come of it. */
     public void skip(RecordView record) {
-        apply(record, false);
+        follow(record);
         changedAccounts.clear();
         accountsKnown = books.accounts().size();
         blocks.clear();
@@ -79,10 +75,15 @@ public final class StoreProjection {
 
     /** Takes a record; its rows are in the next batch. */
     public void apply(RecordView record) {
-        apply(record, true);
+        follow(record);
+        if (record.type() == RecordType.SHARE) {
+            addWork(record);
+        } else if (record.type() == RecordType.WORKER) {
+            addWorker(record);
+        }
     }
 
-    private void apply(RecordView record, boolean rows) {
+    private void follow(RecordView record) {
         switch (record.type()) {
             case BLOCK -> blocks.apply(record);
             case PAYMENT_INTENT, PAYMENT_STATUS -> payments.apply(record);
@@ -90,11 +91,6 @@ public final class StoreProjection {
         }
         rounds.apply(record);
         remember(record);
-        if (rows && record.type() == RecordType.SHARE) {
-            addWork(record);
-        } else if (rows && record.type() == RecordType.WORKER) {
-            addWorker(record);
-        }
     }
 
     private void remember(RecordView record) {

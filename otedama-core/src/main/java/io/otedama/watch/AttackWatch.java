@@ -17,6 +17,7 @@ import io.otedama.spi.PoolControl.Alarm;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -95,10 +96,7 @@ public final class AttackWatch implements LoginObserver, AutoCloseable {
         if (!log.offer(alarm)) {
             return;
         }
-        Counter counter = counters.get(AlarmKind.valueOf(alarm.kind()));
-        if (counter != null) {
-            counter.increment();
-        }
+        Objects.requireNonNull(counters.get(AlarmKind.valueOf(alarm.kind()))).increment();
         events.publish(new PoolEvent.Alarm(alarm.epochMillis(), alarm.kind(), alarm.subject(), alarm.detail()));
     }
 
