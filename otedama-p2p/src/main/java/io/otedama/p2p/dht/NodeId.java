@@ -46,9 +46,10 @@ record NodeId(long a, long b, long c, long d) {
         return BITS;
     }
 
-    /** The nearest to this place first. */
+    /** The nearest to this place first. The first word decides nearly always, and needs no array. */
     Comparator<NodeId> byDistance() {
-        return (x, y) -> Arrays.compareUnsigned(distance(x), distance(y));
+        return (x, y) ->
+                x.a != y.a ? Long.compareUnsigned(x.a ^ a, y.a ^ a) : Arrays.compareUnsigned(distance(x), distance(y));
     }
 
     private long[] distance(NodeId other) {
