@@ -6,7 +6,8 @@ import io.otedama.chain.Target;
 import io.otedama.job.JobTable;
 import io.otedama.spi.Firmware;
 import io.otedama.spi.MiningJob;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -252,45 +253,32 @@ final class SessionDifficulty {
         /** Change points kept; jobs older than the oldest one are no longer credited. */
         static final int MAX_CHANGES = 256;
 
-        private long[] fromJob = new long[4];
-        private @Nullable ShareTarget[] targets = new ShareTarget[4];
-        private int size;
+        private record Change(long fromJob, ShareTarget target) {}
 
-        /** From this job on {@code target} holds. Job numbers only grow. */
+        private final List<Change> changes = new ArrayList<>(4);
+
+        /**
+         * From this job on {@code target} holds. Job numbers only grow. Drops targets whose last job has left the table, and the oldest one
+         * when there is no room.
+         */
         void add(long jobNumber, ShareTarget target) {
-            forgetOld(jobNumber);
-            if (size == fromJob.length) {
-                fromJob = Arrays.copyOf(fromJob, size * 2);
-                targets = Arrays.copyOf(targets, size * 2);
+            long lastGone = jobNumber - JobTable.MAX_JOBS;
+            while (size() == MAX_CHANGES || (size() > 1 && changes.get(1).fromJob() <= lastGone)) {
+                changes.remove(0);
             }
-            fromJob[size] = jobNumber;
-            targets[size++] = target;
-        }
-
-        /** Drops targets whose last job has left the table, and the oldest one when there is no room. */
-        private void forgetOld(long newestJob) {
-            int old = size == MAX_CHANGES ? 1 : 0;
-            while (old + 1 < size && fromJob[old + 1] <= newestJob - JobTable.MAX_JOBS) {
-                old++;
-            }
-            if (old > 0) {
-                System.arraycopy(fromJob, old, fromJob, 0, size - old);
-                System.arraycopy(targets, old, targets, 0, size - old);
-                Arrays.fill(targets, size - old, size, null);
-                size -= old;
-            }
+            changes.add(new Change(jobNumber, target));
         }
 
         int size() {
-            return size;
+            return changes.size();
         }
 
         /** The target of a job, or null when the session never had one for it. */
         @Nullable
         ShareTarget forJob(long jobNumber) {
-            for (int i = size - 1; i >= 0; i--) {
-                if (fromJob[i] <= jobNumber) {
-                    return targets[i];
+            for (int i = size() - 1; i >= 0; i--) {
+                if (changes.get(i).fromJob() <= jobNumber) {
+                    return changes.get(i).target();
                 }
             }
             return null;
