@@ -65,9 +65,7 @@ public final class Guard {
     /** Whether a connection from there is let in now; counts it against the limits if so. */
     public GuardVerdict admit(InetAddress from) {
         byte[] bytes = from.getAddress();
-        GuardVerdict verdict = judge.isExempt(bytes) ? GuardVerdict.ADMITTED : judged(bytes);
-        judge.metrics.refused(verdict);
-        return verdict;
+        return judge.isExempt(bytes) ? GuardVerdict.ADMITTED : judge.metrics.counted(judged(bytes));
     }
 
     private GuardVerdict judged(byte[] bytes) {

@@ -4,7 +4,8 @@ import io.otedama.event.PoolEvent;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSink.Counter;
 import io.otedama.spi.PoolClock;
-import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -112,7 +113,7 @@ final class GuardJudge {
         if (step == GuardStep.BAN) {
             punish(address.source(), null, kind, now);
         }
-        return noted(step);
+        return metrics.counted(step);
     }
 
     /**
@@ -125,7 +126,7 @@ final class GuardJudge {
         conduct.increment();
         GuardStep step = worker.blame(kind, now, here, allowed);
         if (allowed) {
-            return noted(step);
+            return metrics.counted(step);
         }
         if (worker.address().blameWorker(kind, now)) {
             punish(worker.address().source(), null, kind, now);
@@ -133,16 +134,11 @@ final class GuardJudge {
         } else if (step == GuardStep.BAN) {
             punish(worker.key().source(), worker.key().worker(), kind, now);
         }
-        return noted(step);
+        return metrics.counted(step);
     }
 
     private void punish(Source source, @Nullable String worker, Misbehaviour last, long now) {
         announce(bans.punish(source, worker, "misbehaviour, the last time " + last, now));
-    }
-
-    private GuardStep noted(GuardStep step) {
-        metrics.step(step);
-        return step;
     }
 
     void announce(BanRecord ban) {
@@ -201,8 +197,7 @@ final class GuardJudge {
 
     /** What a guard counts. Any thread; counting allocates nothing. */
     static final class GuardMetrics {
-        private final Map<GuardVerdict, Counter> refused = new EnumMap<>(GuardVerdict.class);
-        private final Map<GuardStep, Counter> steps = new EnumMap<>(GuardStep.class);
+        private final Map<Enum<?>, Counter> outcomes = new HashMap<>();
         final Counter handshakesRefused;
         final Counter requestsRefused;
         final Counter channelsRefused;
@@ -210,18 +205,11 @@ final class GuardJudge {
         final Counter bans;
 
         GuardMetrics(MetricsSink sink) {
-            for (GuardVerdict verdict : GuardVerdict.values()) {
-                if (verdict != GuardVerdict.ADMITTED) {
-                    String name = verdict.name().toLowerCase(Locale.ROOT);
-                    refused.put(verdict, sink.counter("guard.refused." + name, "Connections refused: " + name));
-                }
+            for (GuardVerdict verdict : EnumSet.complementOf(EnumSet.of(GuardVerdict.ADMITTED))) {
+                add(sink, verdict, "guard.refused.", "Connections refused: ");
             }
-            for (GuardStep step : GuardStep.values()) {
-                if (step != GuardStep.NONE) {
-                    String name = step.name().toLowerCase(Locale.ROOT);
-                    steps.put(
-                            step, sink.counter("guard.steps." + name, "Peers for whom misbehaviour came to: " + name));
-                }
+            for (GuardStep step : EnumSet.complementOf(EnumSet.of(GuardStep.NONE))) {
+                add(sink, step, "guard.steps.", "Peers for whom misbehaviour came to: ");
             }
             handshakesRefused = sink.counter("guard.refused.handshake", "Handshakes refused: too fast");
             requestsRefused = sink.counter("guard.refused.request", "Requests refused: too fast");
@@ -230,18 +218,18 @@ final class GuardJudge {
             bans = sink.counter("guard.bans", "Bans, by behaviour or by the operator");
         }
 
-        void refused(GuardVerdict verdict) {
-            Counter counter = refused.get(verdict);
-            if (counter != null) {
-                counter.increment();
-            }
+        private void add(MetricsSink sink, Enum<?> outcome, String prefix, String meaning) {
+            String name = outcome.name().toLowerCase(Locale.ROOT);
+            outcomes.put(outcome, sink.counter(prefix + name, meaning + name));
         }
 
-        void step(GuardStep step) {
-            Counter counter = steps.get(step);
+        /** Counts a verdict that refuses, or a step that is taken; returns it. */
+        <E extends Enum<E>> E counted(E outcome) {
+            Counter counter = outcomes.get(outcome);
             if (counter != null) {
                 counter.increment();
             }
+            return outcome;
         }
     }
 }
