@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class AddressEntry implements BoundedTable.Ranked {
     private static final long OPEN = 1L << 32;
 
-    private final Source source;
-    private final Rates rates;
+    final Source source;
+    final Rates rates;
     private final GuardConfig config;
     private final RecentWorkers sending;
     private final RecentWorkers bad;
@@ -35,20 +35,9 @@ final class AddressEntry implements BoundedTable.Ranked {
         this.bad = new RecentWorkers(config.workQuiet().toMillis());
     }
 
-    Source source() {
-        return source;
-    }
-
-    Rates rates() {
-        return rates;
-    }
-
-    synchronized void connected() {
-        open++;
-    }
-
-    synchronized void disconnected() {
-        open--;
+    /** So many more are open, or fewer. */
+    synchronized void connections(int change) {
+        open += change;
     }
 
     synchronized void workerKnown() {

@@ -84,7 +84,7 @@ public final class Guard {
     /** Counts one against the limits, from the narrowest on, until one is met. */
     private GuardVerdict pace(Source source, GuardedAction action) {
         long nowNs = judge.clock.nanoTime();
-        if (!judge.address(source).rates().take(action, nowNs)) {
+        if (!judge.address(source).rates.take(action, nowNs)) {
             return GuardVerdict.TOO_FAST_ADDRESS;
         }
         if (!judge.subnet(source).take(action, nowNs)) {

@@ -26,7 +26,7 @@ record GuardArchive(GuardJudge judge) {
         List<GuardRecord> found = new ArrayList<>();
         if (subject == null) {
             judge.workers.forEach(entry -> {
-                if (entry.key().worker().equals(text)) {
+                if (entry.key.worker().equals(text)) {
                     found.add(entry.record(now));
                 }
             });

@@ -90,7 +90,7 @@ final class GuardJudge {
         long nowNs = clock.nanoTime();
         long nowMillis = clock.epochMillis();
         return workers.get(
-                new WorkerEntry.Key(address.source(), name),
+                new WorkerEntry.Key(address.source, name),
                 key -> new WorkerEntry(key, address, config, nowNs, nowMillis),
                 nowNs,
                 nowMillis);
@@ -111,7 +111,7 @@ final class GuardJudge {
         conduct.increment();
         GuardStep step = address.blameStranger(kind, now, allowed);
         if (step == GuardStep.BAN) {
-            punish(address.source(), null, kind, now);
+            punish(address.source, null, kind, now);
         }
         return metrics.counted(step);
     }
@@ -128,11 +128,11 @@ final class GuardJudge {
         if (allowed) {
             return metrics.counted(step);
         }
-        if (worker.address().blameWorker(kind, now)) {
-            punish(worker.address().source(), null, kind, now);
+        if (worker.address.blameWorker(kind, now)) {
+            punish(worker.address.source, null, kind, now);
             step = GuardStep.BAN;
         } else if (step == GuardStep.BAN) {
-            punish(worker.key().source(), worker.key().worker(), kind, now);
+            punish(worker.key.source(), worker.key.worker(), kind, now);
         }
         return metrics.counted(step);
     }
@@ -179,7 +179,7 @@ final class GuardJudge {
     void praise(WorkerEntry worker, int shares) {
         long now = clock.epochMillis();
         worker.praise(shares, now);
-        worker.address().praise(shares, now);
+        worker.address.praise(shares, now);
         conduct.increment();
     }
 

@@ -24,7 +24,7 @@ public final class GuardedConnection {
 
     private static final GuardStep HARSHEST_HERE = GuardStep.DROP;
 
-    private final GuardJudge judge;
+    final GuardJudge judge;
     private final byte[] bytes;
     private final boolean allowed;
     private final @Nullable AddressEntry address;
@@ -51,7 +51,7 @@ public final class GuardedConnection {
         this.subnet = exempt ? null : judge.subnet(source);
         this.own = exempt ? null : new BehaviourScore(judge.config, judge.clock.epochMillis());
         if (address != null) {
-            address.connected();
+            address.connections(1);
         }
     }
 
@@ -85,7 +85,7 @@ public final class GuardedConnection {
 
     private void charge(GuardedAction action, long amount, long nowNs) {
         if (amount > 0 && address != null && subnet != null) {
-            long wait = address.rates().charge(action, amount, nowNs);
+            long wait = address.rates.charge(action, amount, nowNs);
             wait = Math.max(wait, subnet.charge(action, amount, nowNs));
             hold(Math.max(wait, judge.global.charge(action, amount, nowNs)), nowNs);
         }
@@ -124,7 +124,7 @@ public final class GuardedConnection {
      */
     public @Nullable GuardedWorker worker(String name) {
         for (GuardedWorker known : workers) {
-            if (known.isCalled(name)) {
+            if (known.name().equals(name)) {
                 known.look(judge.clock.epochMillis());
                 return known.isBanned() ? null : known.again();
             }
@@ -140,13 +140,9 @@ public final class GuardedConnection {
         return worker;
     }
 
-    private @Nullable BanRecord banOf(@Nullable String name) {
-        return allowed ? null : judge.banOf(bytes, name);
-    }
-
     /** Why a worker that logs in may not mine here, for its owner to read; null when it may. A refusal is counted. */
     public @Nullable String refusal(String name) {
-        BanRecord ban = address == null ? null : banOf(name);
+        BanRecord ban = judge.banOf(bytes, name);
         long until = expelledUntil(name);
         if (ban == null && until <= judge.clock.epochMillis()) {
             return null;
@@ -159,7 +155,7 @@ public final class GuardedConnection {
 
     private long expelledUntil(String name) {
         return Stream.concat(workers.stream(), expelled.stream())
-                .filter(worker -> worker.isCalled(name))
+                .filter(worker -> worker.name().equals(name))
                 .mapToLong(GuardedWorker::expelledUntilMillis)
                 .max()
                 .orElse(0);
@@ -273,7 +269,7 @@ public final class GuardedConnection {
         for (GuardedWorker worker : workers) {
             worker.look(judge.clock.epochMillis());
         }
-        return banOf(null) != null || !hasWelcomeWorkers();
+        return judge.banOf(bytes, null) != null || !hasWelcomeWorkers();
     }
 
     /** The connection is gone. Harmless when repeated. */
@@ -282,11 +278,7 @@ public final class GuardedConnection {
             closed = true;
             settleBytes(nowNs);
             workers.forEach(worker -> worker.leave(nowNs));
-            address.disconnected();
+            address.connections(-1);
         }
-    }
-
-    BanBook bans() {
-        return judge.bans;
     }
 }

@@ -41,11 +41,7 @@ public final class GuardedWorker {
 
     /** By which the guard knows it; empty when it counts nothing. */
     public String name() {
-        return entry == null ? "" : entry.key().worker();
-    }
-
-    boolean isCalled(String name) {
-        return entry != null && entry.key().worker().equals(name);
+        return entry == null ? "" : entry.key.worker();
     }
 
     /** A share was sent. */
@@ -100,8 +96,7 @@ public final class GuardedWorker {
 
     void look(long nowMillis) {
         if (connection != null && entry != null) {
-            WorkerEntry.Key key = entry.key();
-            banned = connection.bans().of(key.source(), key.worker(), nowMillis) != null;
+            banned = connection.judge.bans.of(entry.key.source(), name(), nowMillis) != null;
             expelledUntilMillis = nowMillis < expelledUntilMillis ? expelledUntilMillis : 0;
         }
     }

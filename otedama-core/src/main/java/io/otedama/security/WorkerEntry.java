@@ -9,8 +9,8 @@ final class WorkerEntry implements BoundedTable.Ranked {
     /** Which worker of which source. */
     record Key(Source source, String worker) {}
 
-    private final Key key;
-    private final AddressEntry address;
+    final Key key;
+    final AddressEntry address;
     private final GuardConfig config;
     private final BehaviourScore conduct;
     private long sharesFullAtNs;
@@ -26,14 +26,6 @@ final class WorkerEntry implements BoundedTable.Ranked {
         this.conduct = new BehaviourScore(config, nowMillis);
         this.sharesFullAtNs = nowNs;
         address.workerKnown();
-    }
-
-    Key key() {
-        return key;
-    }
-
-    AddressEntry address() {
-        return address;
     }
 
     synchronized void used(int change) {

@@ -39,7 +39,7 @@ class RecentWorkersTest {
         GuardConfig config = GuardConfig.defaults();
         AddressEntry address = new AddressEntry(new Source(false, 1), config, 0);
         for (int i = 0; i < 3; i++) {
-            WorkerEntry worker = new WorkerEntry(new WorkerEntry.Key(address.source(), "w" + i), address, config, 0, 0);
+            WorkerEntry worker = new WorkerEntry(new WorkerEntry.Key(address.source, "w" + i), address, config, 0, 0);
             worker.forgotten();
             for (int j = 0; j < 40; j++) {
                 worker.blame(Misbehaviour.DUPLICATE_SHARE, 0, true, false);
