@@ -4,6 +4,7 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -113,12 +114,9 @@ public record GuardConfig(
     }
 
     private static void checkRates(ConfigChecks checks, String scope, GuardRates rates) {
-        checkRate(checks, scope + ".connects", rates.connects());
-        checkRate(checks, scope + ".handshakes", rates.handshakes());
-        checkRate(checks, scope + ".requests", rates.requests());
-        checkRate(checks, scope + ".shares", rates.shares());
-        checkRate(checks, scope + ".bytes", rates.bytes());
-        checkRate(checks, scope + ".channels", rates.channels());
+        for (GuardedAction action : GuardedAction.values()) {
+            checkRate(checks, scope + "." + action.name().toLowerCase(Locale.ROOT) + "s", rates.of(action));
+        }
     }
 
     private static void checkRate(ConfigChecks checks, String key, RateLimit limit) {

@@ -87,7 +87,7 @@ public final class MergedAuthenticator implements MinerAuthenticator {
         }
         Map<String, String> accounts = new LinkedHashMap<>();
         for (Map.Entry<String, Network> chain : chains.entrySet()) {
-            String text = wishes.address(chain.getKey());
+            String text = wishes.named.getOrDefault(chain.getKey(), "");
             try {
                 if (!text.isEmpty()) {
                     accounts.put(
@@ -103,7 +103,8 @@ public final class MergedAuthenticator implements MinerAuthenticator {
             return Admission.refused("user name and the addresses on other chains take more than "
                     + MergedName.MAX_CHARS + " characters: use a shorter worker name");
         }
-        String remark = PasswordList.join(wishesOnly ? wishes.remark() : admitted.remark(), several(wishes, worker));
+        String unclear = wishesOnly ? PasswordList.remark(wishes.unknown, chains.keySet()) : admitted.remark();
+        String remark = PasswordList.join(unclear, several(wishes, worker));
         return Admission.admitted(admitted.owner(), worker, PasswordList.join(remark, unpaid(worker)));
     }
 
@@ -142,7 +143,10 @@ public final class MergedAuthenticator implements MinerAuthenticator {
                 Pattern.compile("[^A-Za-z0-9](?:([A-Za-z][A-Za-z0-9-]*)[=:]([A-Za-z0-9]*)" + "|([A-Za-z0-9]{"
                         + MIN_CHARS + ",}))(?![A-Za-z0-9])");
 
+        /** By ticker. */
         private final Map<String, String> named = new HashMap<>();
+
+        /** What was not understood. */
         private final TreeSet<String> unknown = new TreeSet<>();
 
         /** Chains for which an address has taken the place of another one. */
@@ -225,16 +229,6 @@ public final class MergedAuthenticator implements MinerAuthenticator {
                 }
             }
             return null;
-        }
-
-        /** What was named for a chain; empty: nothing. */
-        String address(String ticker) {
-            return named.getOrDefault(ticker, "");
-        }
-
-        /** What was not understood, and what can be written; empty when all was. */
-        String remark() {
-            return PasswordList.remark(unknown, chains.keySet());
         }
     }
 }

@@ -79,8 +79,6 @@ public final class TlsKeeper implements AutoCloseable {
             TlsMaterial material = TlsMaterial.read(files);
             LOG.info("TLS certificate: {}", material);
             return new TlsKeeper(files, clock, material, stamp);
-        } catch (ConfigurationException e) {
-            throw e;
         } catch (PoolException e) {
             throw new ConfigurationException(key, String.valueOf(e.getMessage()), "Give a certificate and its key");
         }

@@ -18,12 +18,9 @@ public final class ClientCensus {
         return Objects.requireNonNull(open.get(clientClass));
     }
 
-    void joined(ClientClass clientClass) {
-        of(clientClass).incrementAndGet();
-    }
-
-    void left(ClientClass clientClass) {
-        of(clientClass).decrementAndGet();
+    /** So many more sessions are of this class, or fewer. */
+    void add(ClientClass clientClass, int sessions) {
+        of(clientClass).addAndGet(sessions);
     }
 
     /** Sessions of this class now; who has not said what it is counts as {@link ClientClass#STANDARD}. */

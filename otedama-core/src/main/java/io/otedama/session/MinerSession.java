@@ -91,8 +91,8 @@ public final class MinerSession {
         if (firmware == null) {
             Firmware said = terms.firmware().of(userAgent);
             if (census != null) {
-                census.left(clientClass());
-                census.joined(said.clientClass());
+                census.add(clientClass(), -1);
+                census.add(said.clientClass(), 1);
             }
             firmware = said;
             difficulty.suit(said);
@@ -102,7 +102,7 @@ public final class MinerSession {
     /** Counts this session until it is closed. Called once, at its beginning. */
     public void countIn(ClientCensus counts) {
         census = counts;
-        counts.joined(clientClass());
+        counts.add(clientClass(), 1);
     }
 
     /** What is known of this client's firmware. */
@@ -400,7 +400,7 @@ public final class MinerSession {
         if (!closed) {
             closed = true;
             if (census != null) {
-                census.left(clientClass());
+                census.add(clientClass(), -1);
                 census = null;
             }
             workers.values().forEach(terms.workers()::release);

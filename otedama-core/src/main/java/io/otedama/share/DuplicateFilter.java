@@ -39,9 +39,7 @@ public final class DuplicateFilter {
      */
     public DuplicateFilter(int initialCapacity, int maxCapacity) {
         this.initialCapacity = initialCapacity;
-        for (int i = 0; i < BLOCKS_KEPT; i++) {
-            sets[i] = new HashSegments(maxCapacity);
-        }
+        Arrays.setAll(sets, i -> new HashSegments(maxCapacity));
         spare = new HashSegments(maxCapacity);
     }
 

@@ -130,22 +130,17 @@ public final class ShareCandidate {
         if (solved == null || paid == null || !isSolution) {
             throw new IllegalStateException("not a solved candidate");
         }
-        byte[] prefix = paid.coinbasePrefix();
-        byte[] suffix = paid.coinbaseSuffix();
-        int extranonceSize = extranonce1Size + extranonce2Size;
-        byte[] coinbase = new byte[prefix.length + extranonceSize + suffix.length];
-        System.arraycopy(prefix, 0, coinbase, 0, prefix.length);
-        writeExtranonce(coinbase, prefix.length);
-        System.arraycopy(suffix, 0, coinbase, prefix.length + extranonceSize, suffix.length);
+        byte[] extranonce = new byte[extranonce1Size + extranonce2Size];
+        writeExtranonce(extranonce, 0);
+        byte[] coinbase = ByteArrays.concat(paid.coinbasePrefix(), extranonce, paid.coinbaseSuffix());
         return new Solution(solved, paid, Hash256.ofInternal(headerHash), header.clone(), coinbase, workerId);
     }
 
-    /** Writes extranonce1 and extranonce2, big-endian each; returns their size. */
-    int writeExtranonce(byte[] out, int offset) {
+    /** Writes extranonce1 and extranonce2, big-endian each. */
+    void writeExtranonce(byte[] out, int offset) {
         ByteArrays.putBigEndian(out, offset, extranonce1Size, extranonce1);
         int high = Math.max(0, extranonce2Size - Long.BYTES);
         ByteArrays.putBigEndian(out, offset + extranonce1Size, high, extranonce2High);
         ByteArrays.putBigEndian(out, offset + extranonce1Size + high, extranonce2Size - high, extranonce2);
-        return extranonce1Size + extranonce2Size;
     }
 }
