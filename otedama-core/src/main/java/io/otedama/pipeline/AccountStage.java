@@ -8,23 +8,16 @@ import io.otedama.spi.RecordView;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** Applies what is durable to the books; runs queries between two records. */
-final class AccountStage implements Stage {
-    private final Accounting accounting;
-    private final LongConsumer retain;
-    private final List<MergedBooks> merged;
-    private final Refusals refusals;
-
-    /**
-     * @param merged books of other chains that go by the same records; filled before the first event
-     * @param retain told from time to time what is the first sequence that the books may want to read again
-     * @param refusals told of the reserve
-     */
-    AccountStage(Accounting accounting, List<MergedBooks> merged, LongConsumer retain, Refusals refusals) {
-        this.merged = merged;
-        this.accounting = accounting;
-        this.retain = retain;
-        this.refusals = refusals;
+/**
+ * Applies what is durable to the books; runs queries between two records.
+ *
+ * @param merged books of other chains that go by the same records; filled before the first event
+ * @param retain told from time to time what is the first sequence that the books may want to read again
+ * @param refusals told of the reserve
+ */
+record AccountStage(Accounting accounting, List<MergedBooks> merged, LongConsumer retain, Refusals refusals)
+        implements Stage {
+    AccountStage {
         refusals.onBooks(accounting, false);
     }
 

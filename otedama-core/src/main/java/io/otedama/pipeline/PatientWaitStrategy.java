@@ -42,8 +42,6 @@ final class PatientWaitStrategy implements WaitStrategy {
     private volatile boolean gathers;
     private long batchStart;
 
-    PatientWaitStrategy() {}
-
     /**
      * From now on the first stage waits a moment before it takes a batch that is small for how much is going on: one flush
      * to disk then does for more. Only when that stage has one thread.

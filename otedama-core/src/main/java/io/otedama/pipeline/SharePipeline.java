@@ -219,7 +219,7 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
 
     /** Shares that are hashed at once where so many wait. */
     public int hashedTogether() {
-        return quickest == null ? 1 : quickest.lanes();
+        return quickest == null ? 1 : quickest.lanes;
     }
 
     /** Whether good shares are refused, and why. */

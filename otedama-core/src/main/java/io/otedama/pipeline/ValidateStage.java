@@ -39,15 +39,12 @@ final class ValidateStage implements EventHandler<ShareEvent> {
     /** What all stages hash with. The first one replaces it after a trial. */
     static final class Quickest {
         private volatile ProofOfWork algorithm;
-        private volatile int lanes = 1;
+
+        /** Headers that are hashed at once where so many wait. */
+        volatile int lanes = 1;
 
         Quickest(ProofOfWork algorithm) {
             this.algorithm = algorithm;
-        }
-
-        /** Headers that are hashed at once where so many wait. */
-        int lanes() {
-            return lanes;
         }
 
         private void find() {
