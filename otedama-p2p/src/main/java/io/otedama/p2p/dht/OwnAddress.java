@@ -22,9 +22,9 @@ final class OwnAddress {
     private final Signer signer;
     private final LongSupplier calendar;
     private final int port;
-    private final Map<MemberKey, String> votes = RecentMap.byAge(MAX_VOTES);
+    private final Map<MemberKey, InetAddress> votes = RecentMap.byAge(MAX_VOTES);
     private boolean byMembers;
-    private String host = "";
+    private @Nullable InetAddress host;
     private AddressReach reach = AddressReach.PUBLIC;
     private long number;
     private long signedMs;
@@ -54,7 +54,7 @@ final class OwnAddress {
             votes.clear();
         }
         votes.remove(by);
-        votes.put(by, address.getHostAddress());
+        votes.put(by, address);
         return decide();
     }
 
@@ -69,30 +69,24 @@ final class OwnAddress {
     }
 
     private boolean decide() {
-        String most = winner();
+        InetAddress most = winner();
         if (most.equals(host)) {
             return false;
         }
         host = most;
-        reach = reach(most);
+        reach = AddressReach.of(most);
         record = null;
         return true;
     }
 
     /** Of equally many votes the latest counts; a public address before one that only neighbours see. */
-    private String winner() {
-        String best = "";
-        Comparator<String> order = Comparator.<String, Boolean>comparing(vote -> reach(vote) == AddressReach.PUBLIC)
+    private InetAddress winner() {
+        Comparator<InetAddress> order = Comparator.comparing(
+                        (InetAddress vote) -> AddressReach.of(vote) == AddressReach.PUBLIC)
                 .thenComparingInt(vote -> Collections.frequency(votes.values(), vote));
-        for (String vote : votes.values()) {
-            best = best.isEmpty() || order.compare(vote, best) >= 0 ? vote : best;
-        }
-        return best;
-    }
-
-    private static AddressReach reach(String host) {
-        InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
-        return address == null ? AddressReach.NONE : AddressReach.of(address);
+        return votes.values().stream()
+                .reduce((best, vote) -> order.compare(vote, best) >= 0 ? vote : best)
+                .orElseThrow();
     }
 
     /** From where this pool can be reached, which decides whom it may connect to. */
@@ -112,13 +106,13 @@ final class OwnAddress {
     @Nullable
     SignedRecord record() {
         long nowMs = calendar.getAsLong();
-        if (port == 0 || host.isEmpty() || reach == AddressReach.NONE) {
+        if (port == 0 || host == null || reach == AddressReach.NONE) {
             return null;
         }
         if (record == null || Math.abs(nowMs - signedMs) > RENEW_MS) {
             number = Math.max(number + 1, nowMs);
             signedMs = nowMs;
-            record = AddressRecord.sign(signer, number, nowMs + AddressRecord.LIFE_MS, host, port);
+            record = AddressRecord.sign(signer, number, nowMs + AddressRecord.LIFE_MS, host.getHostAddress(), port);
         }
         return record;
     }
