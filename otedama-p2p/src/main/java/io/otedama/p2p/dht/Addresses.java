@@ -31,8 +31,8 @@ final class Addresses {
     private final LongSupplier clock;
     private final MemberKey self;
     private final NodeId place;
-    private final OwnAddress own;
-    private final RoutingTable table;
+    final OwnAddress own;
+    final RoutingTable table;
     private final Set<MemberKey> members;
 
     /** What others may ask this pool for: the addresses of its members, and of the pools nearest to it. */
@@ -59,14 +59,6 @@ final class Addresses {
 
     private long nowNs() {
         return TimeUnit.MILLISECONDS.toNanos(clock.getAsLong());
-    }
-
-    OwnAddress own() {
-        return own;
-    }
-
-    RoutingTable table() {
-        return table;
     }
 
     /** What this pool knew before a restart. Expired records are good for a try, and are told to nobody. */

@@ -41,6 +41,15 @@ public final class Dht {
     private static final long FIRST_RETRY_MS = 10_000;
     private static final long SETTLE_MS = 500;
 
+    /**
+     * How a search ended.
+     *
+     * @param contact where the pool has answered, or null: nobody who answers knows where it is
+     * @param hops questions one after the other until then, the one to the pool itself included
+     * @param questions all that were asked
+     */
+    public record LookupResult(@Nullable Contact contact, int hops, int questions) {}
+
     private record Search(Lookup lookup, @Nullable MemberKey wanted, Consumer<LookupResult> then) {}
 
     /**
@@ -96,7 +105,7 @@ public final class Dht {
     /** It cannot any more. */
     public void onClosed(MemberKey member) {
         members.remove(member);
-        if (addresses.own().forget(member)) {
+        if (addresses.own.forget(member)) {
             announceSoon();
         }
     }
@@ -118,8 +127,8 @@ public final class Dht {
 
     private void go(Search search, List<Candidate> next) {
         for (Candidate candidate : next) {
-            boolean last = !candidate.contact().key().equals(search.wanted);
-            ask(search.lookup.target(), new Question(candidate.contact(), search, candidate, last));
+            boolean last = !candidate.contact.key().equals(search.wanted);
+            ask(search.lookup.target, new Question(candidate.contact, search, candidate, last));
         }
         if (next.isEmpty() && search.lookup.isOver()) {
             end(search, new LookupResult(null, 0, search.lookup.questions()));
@@ -140,7 +149,7 @@ public final class Dht {
 
     private void say(long id, NodeId target, Contact to) {
         if (questions.containsKey(id)) {
-            world.send(to, new Find(id, target.toHash(), addresses.own().record()));
+            world.send(to, new Find(id, target.toHash(), addresses.own.record()));
             world.after(REPEAT_MS, () -> say(id, target, to));
         }
     }
@@ -155,7 +164,7 @@ public final class Dht {
         if (question == null) {
             return;
         }
-        addresses.table().silent(question.to().key(), world.nowMs());
+        addresses.table.silent(question.to().key(), world.nowMs());
         Search search = question.search();
         if (search == null || question.candidate() == null || !searches.contains(search)) {
             return;
@@ -163,7 +172,7 @@ public final class Dht {
         if (question.last()) {
             go(search, search.lookup.silent(question.candidate()));
         } else {
-            ask(search.lookup.target(), new Question(question.to(), search, question.candidate(), true));
+            ask(search.lookup.target, new Question(question.to(), search, question.candidate(), true));
         }
     }
 
@@ -191,7 +200,7 @@ public final class Dht {
             return;
         }
         questions.remove(found.id());
-        if (addresses.own().seen(from.key(), members.containsKey(from.key()), found.seen())) {
+        if (addresses.own.seen(from.key(), members.containsKey(from.key()), found.seen())) {
             announceSoon();
         }
         List<AddressRecord> named = new ArrayList<>();
@@ -208,7 +217,7 @@ public final class Dht {
             return;
         }
         if (from.key().equals(search.wanted)) {
-            end(search, new LookupResult(question.to(), question.candidate().hop(), search.lookup.questions()));
+            end(search, new LookupResult(question.to(), question.candidate().hop, search.lookup.questions()));
         } else {
             go(search, search.lookup.answered(question.candidate(), named));
         }
@@ -216,7 +225,7 @@ public final class Dht {
 
     private void onAnswerOf(AddressRecord record) {
         AddressRecord doubtful = addresses.answered(record);
-        if (doubtful != null && !addresses.table().isFresh(doubtful.key(), world.nowMs() - REFRESH_MS)) {
+        if (doubtful != null && !addresses.table.isFresh(doubtful.key(), world.nowMs() - REFRESH_MS)) {
             check(doubtful.contact());
         }
     }
@@ -235,7 +244,7 @@ public final class Dht {
         long started = world.nowMs();
         announcedMs = started;
         search(place, null, finding -> {
-            boolean alone = addresses.table().nearest(place, 1).isEmpty() && members.isEmpty();
+            boolean alone = addresses.table.nearest(place, 1).isEmpty() && members.isEmpty();
             long pauseMs = alone ? retryMs : ANNOUNCE_MS;
             world.after(pauseMs, () -> {
                 if (announcedMs == started && !announcing) {
@@ -247,7 +256,7 @@ public final class Dht {
 
     private void refresh() {
         addresses.expire();
-        refreshed = (refreshed + 1) % (addresses.table().depth() + 1);
+        refreshed = (refreshed + 1) % (addresses.table.depth() + 1);
         search(place.neighbour(refreshed, world.random()), null, finding -> {});
         world.after(REFRESH_MS, this::refresh);
     }

@@ -36,10 +36,13 @@ final class Lookup {
 
     /** Somebody to ask. */
     static final class Candidate {
-        private final Contact contact;
+        final Contact contact;
         private final NodeId id;
         private final @Nullable AddressRecord record;
-        private final int hop;
+
+        /** Questions that had to be answered, one after the other, to hear of it; and the one to itself. */
+        final int hop;
+
         private final Path path;
         private boolean asked;
         private boolean answered;
@@ -51,15 +54,6 @@ final class Lookup {
             this.hop = hop;
             this.path = path;
         }
-
-        Contact contact() {
-            return contact;
-        }
-
-        /** Questions that had to be answered, one after the other, to hear of it; and the one to itself. */
-        int hop() {
-            return hop;
-        }
     }
 
     private static final class Path {
@@ -68,7 +62,7 @@ final class Lookup {
         private boolean used;
     }
 
-    private final NodeId target;
+    final NodeId target;
     private final Comparator<Candidate> order;
     private final List<Path> paths = Stream.generate(Path::new).limit(PATHS).toList();
     private final Set<Contact> taken = new HashSet<>();
@@ -77,10 +71,6 @@ final class Lookup {
     Lookup(NodeId target) {
         this.target = target;
         this.order = Comparator.comparing(candidate -> candidate.id, target.byDistance());
-    }
-
-    NodeId target() {
-        return target;
     }
 
     int questions() {

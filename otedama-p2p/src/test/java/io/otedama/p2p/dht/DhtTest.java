@@ -3,6 +3,7 @@ package io.otedama.p2p.dht;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hash256;
+import io.otedama.p2p.dht.Dht.LookupResult;
 import io.otedama.p2p.link.Contact;
 import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;

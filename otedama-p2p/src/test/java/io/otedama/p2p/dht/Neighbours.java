@@ -1,5 +1,6 @@
 package io.otedama.p2p.dht;
 
+import io.otedama.p2p.dht.Dht.LookupResult;
 import io.otedama.p2p.sim.SimulatedPool;
 import io.otedama.p2p.sim.Simulation;
 import io.otedama.p2p.wire.LookupMessage;
