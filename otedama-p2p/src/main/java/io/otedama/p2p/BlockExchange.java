@@ -437,12 +437,8 @@ final class BlockExchange {
         @Nullable
         FoundBlock block() {
 
-            List<TemplateTransaction> all = new ArrayList<>();
-            for (TemplateTransaction transaction : transactions) {
-                if (transaction == null) {
-                    return null;
-                }
-                all.add(transaction);
+            if (missing().length > 0) {
+                return null;
             }
             FoundBlock block = new FoundBlock(
                     compact.height(),
@@ -450,7 +446,7 @@ final class BlockExchange {
                     compact.header(),
                     compact.coinbase(),
                     compact.witness(),
-                    all,
+                    List.of(transactions),
                     compact.mweb());
             return block.isWhole() ? block : null;
         }

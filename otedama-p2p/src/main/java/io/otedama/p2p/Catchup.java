@@ -100,7 +100,7 @@ final class Catchup {
         this.pushed = pushed;
         this.with = with;
         this.then = then;
-        this.search = new ForkSearch(goal);
+        this.search = new ForkSearch();
     }
 
     Hash256 goal() {
@@ -301,13 +301,9 @@ final class Catchup {
         /** From the newest block back. */
         private final List<Step> way = new ArrayList<>();
 
-        private Hash256 wanted;
+        private Hash256 wanted = goal;
         private boolean withheld;
         private boolean found;
-
-        private ForkSearch(Hash256 newest) {
-            wanted = newest;
-        }
 
         /** As far as headers are known, then asks for more, unless our chain has what comes next. */
         void goBack() {
