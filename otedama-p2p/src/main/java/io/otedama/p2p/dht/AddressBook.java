@@ -6,14 +6,12 @@ import io.otedama.chain.Hex;
 import io.otedama.internal.WholeFile;
 import io.otedama.p2p.wire.SignedRecord;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,13 +39,11 @@ public final class AddressBook {
     public List<SignedRecord> load() {
         List<SignedRecord> records = new ArrayList<>();
         try {
-            if (!Files.isRegularFile(file) || Files.size(file) > MAX_FILE_BYTES) {
-                return records;
+            if (Files.isRegularFile(file) && Files.size(file) <= MAX_FILE_BYTES) {
+                String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+                text.lines().limit(MAX_RECORDS).forEach(line -> read(line, records));
             }
-            try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
-                lines.limit(MAX_RECORDS).forEach(line -> read(line, records));
-            }
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
             LOG.warn("{} cannot be read: {}. Pools whose address changed are asked for again", file, e.getMessage());
         }
         return records;
