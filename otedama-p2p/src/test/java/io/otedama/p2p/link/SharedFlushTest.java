@@ -95,6 +95,25 @@ class SharedFlushTest {
     }
 
     @Test
+    void aFoundBlockDoesNotWaitForTheEndOfAReadAndAnAnswerNoLonger() {
+        to.writeOutbound(new Ping(1));
+        var unused = from.writeOneInbound(to.readOutbound()); // the read has not ended
+        from.<ByteBuf>readInbound().release();
+
+        write(new Ping(2));
+        from.runPendingTasks();
+        assertThat(move(from, to)).isZero();
+        write(new CompactBlock(7, new byte[80], true, new byte[100], new byte[12], new byte[0]));
+        assertThat(move(from, to)).isEqualTo(1);
+        assertThat(heard()).isEqualTo(2);
+
+        write(new Ping(3));
+        from.flushInbound();
+        assertThat(move(from, to)).isEqualTo(1);
+        assertThat(heard()).isEqualTo(1);
+    }
+
+    @Test
     void theLastWordsBeforeTheEndAreHeard() {
         write(new Ping(1));
         from.close();
