@@ -41,11 +41,7 @@ final class IdTable {
 
     /** The token of an id; must be given back with {@link #release} when it was answered. */
     long token(RequestId id, byte[] line) {
-        return switch (id.kind) {
-            case NONE -> NO_ID;
-            case PLAIN -> id.value;
-            case ODD -> keep(line, id.from, id.to);
-        };
+        return id.odd ? keep(line, id.from, id.to) : id.value;
     }
 
     /**

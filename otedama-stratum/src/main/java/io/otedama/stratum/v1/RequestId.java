@@ -9,28 +9,23 @@ package io.otedama.stratum.v1;
 final class RequestId {
     static final int MAX_PLAIN_DIGITS = 18;
 
-    /** What kind of id the request has. */
-    enum Kind {
-        /** None, or null: a notification that wants no answer. */
-        NONE,
-        PLAIN,
-        ODD
-    }
+    /** Of a plain id; {@link IdTable#NO_ID} when there is none, or null: a notification that wants no answer. */
+    long value = IdTable.NO_ID;
 
-    Kind kind = Kind.NONE;
-    long value;
+    boolean odd;
     int from;
     int to;
 
     void clear() {
-        kind = Kind.NONE;
+        value = IdTable.NO_ID;
+        odd = false;
     }
 
     /** Takes the id at [from, to) of the line, which is a JSON number or string. */
     void set(byte[] line, int start, int end) {
         from = start;
         to = end;
-        kind = isPlain(line) ? Kind.PLAIN : Kind.ODD;
+        odd = !isPlain(line);
     }
 
     private boolean isPlain(byte[] line) {
