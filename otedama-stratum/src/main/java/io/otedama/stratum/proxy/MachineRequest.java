@@ -1,7 +1,5 @@
 package io.otedama.stratum.proxy;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Hex;
@@ -14,11 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A request line of a machine, and the line that answers it. Immutable. */
 record MachineRequest(JsonNode id, String method, JsonNode params) {
-    private static final int MAX_NESTING = 16;
-    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-            .streamReadConstraints(
-                    StreamReadConstraints.builder().maxNestingDepth(MAX_NESTING).build())
-            .build());
+    private static final ObjectMapper JSON = Ascii.requestMapper();
 
     /** Null when the line is no request. */
     static @Nullable MachineRequest parse(byte[] line, int length) {

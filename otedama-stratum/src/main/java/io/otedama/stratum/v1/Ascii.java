@@ -1,6 +1,8 @@
 package io.otedama.stratum.v1;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Text and numbers as they go over the wire: pure ASCII, as firmware expects it. */
 public final class Ascii {
+    private static final int MAX_NESTING = 16;
     private static final JsonMapper MAPPER =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
@@ -27,6 +30,16 @@ public final class Ascii {
 
     public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** A new reader for what miners send, to a pool or to the edge proxy: its depth is bounded, and it interns no names. */
+    public static JsonMapper requestMapper() {
+        StreamReadConstraints limits =
+                StreamReadConstraints.builder().maxNestingDepth(MAX_NESTING).build();
+        return new JsonMapper(JsonFactory.builder()
+                .streamReadConstraints(limits)
+                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                .build());
     }
 
     /** JSON on one line. */

@@ -1,9 +1,7 @@
 package io.otedama.stratum.v1;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,23 +19,13 @@ final class V1RequestParser {
     /** Problem of a line that does not even begin like a request. */
     static final String NOT_AN_OBJECT = "not a JSON object";
 
-    private static final int MAX_NESTING = 16;
-    private static final ObjectMapper JSON = mapper();
+    private static final ObjectMapper JSON =
+            Ascii.requestMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private final int maxIdBytes;
 
     V1RequestParser(int maxIdBytes) {
         this.maxIdBytes = maxIdBytes;
-    }
-
-    private static ObjectMapper mapper() {
-        JsonFactory factory = JsonFactory.builder()
-                .streamReadConstraints(StreamReadConstraints.builder()
-                        .maxNestingDepth(MAX_NESTING)
-                        .build())
-                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                .build();
-        return new ObjectMapper(factory).enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
     }
 
     /**
