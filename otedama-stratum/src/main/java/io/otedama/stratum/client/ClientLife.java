@@ -56,7 +56,7 @@ public final class ClientLife<L extends ClientLink> {
      */
     public ClientLife(
             @Nullable EventLoopGroup group, ReconnectPolicy reconnect, InetSocketAddress home, Owner<L> owner) {
-        this.ownLoop = group == null ? new OwnLoop() : null;
+        this.ownLoop = group == null ? new OwnLoop("stratum-client") : null;
         this.loop =
                 ownLoop != null ? ownLoop.loop() : Objects.requireNonNull(group).next();
         this.backoff = new Backoff(reconnect);

@@ -17,10 +17,6 @@ public final class OwnLoop {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final EventLoopGroup group;
 
-    OwnLoop() {
-        this("stratum-client");
-    }
-
     /** @param threadName of its one thread */
     public OwnLoop(String threadName) {
         Libraries.requireNetty(OwnLoop.class);

@@ -23,9 +23,7 @@ abstract class ProtocolHandler<J extends LoopJob> extends ChannelInboundHandlerA
     }
 
     /** True for a peer that is not ended for saying nothing. */
-    protected boolean mayBeSilent() {
-        return false;
-    }
+    protected abstract boolean mayBeSilent();
 
     /** False while the protocol has enough under way of something of its own. */
     protected abstract boolean hasRoom();

@@ -213,14 +213,9 @@ final class MiningDialog implements Dialog {
         }
 
         int own = channels.first().session().extranonce1Size();
-        byte[] prefix = new byte[banned.extended ? own : own + WideCoinbase.EXTRANONCE2_BYTES];
-        confirm(
-                requestId,
-                banned,
-                banned.easiestTarget,
-                WideCoinbase.EXTRANONCE2_BYTES,
-                prefix,
-                ChannelTable.WIDE_GROUP);
+        int rolled = WideCoinbase.EXTRANONCE2_BYTES;
+        byte[] prefix = new byte[banned.extended ? own : own + rolled];
+        confirm(requestId, banned, banned.easiestTarget, rolled, prefix, ChannelTable.WIDE_GROUP);
         out.send(new CloseChannel(banned.id, WORKER_BANNED));
     }
 

@@ -4,6 +4,7 @@ import io.otedama.internal.Sha256;
 import io.otedama.stratum.v2.frame.FrameException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
@@ -87,10 +88,7 @@ final class HandshakeState {
     }
 
     private CipherState keyed() {
-        if (cipher == null) {
-            throw new IllegalStateException("there is no key before the first MixKey");
-        }
-        return cipher;
+        return Objects.requireNonNull(cipher, "there is no key before the first MixKey");
     }
 
     /** @param key wiped */
