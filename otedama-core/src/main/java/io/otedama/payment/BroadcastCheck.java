@@ -19,32 +19,12 @@ import java.util.List;
  *                          no block that miners were credited for is lost
  * </pre>
  */
-final class BroadcastCheck {
+record BroadcastCheck(PaymentContext context, UnbookedTransactions sends, LostBlocks lostBlocks, ReservedCoins coins) {
     /** For so long nothing can have changed: other payers wait for coins that are locked, {@code PaymentMaker.OtherPayers.PATIENCE}. */
     static final Duration VALID = Duration.ofSeconds(8);
 
-    private final PaymentContext context;
-    private final UnbookedTransactions sends;
-    private final LostBlocks lostBlocks;
-    private final ReservedCoins coins;
-
     BroadcastCheck(PaymentContext context) {
-        this.context = context;
-        this.sends = new UnbookedTransactions(context);
-        this.lostBlocks = new LostBlocks(context);
-        this.coins = new ReservedCoins(context);
-    }
-
-    ReservedCoins coins() {
-        return coins;
-    }
-
-    UnbookedTransactions sends() {
-        return sends;
-    }
-
-    LostBlocks lostBlocks() {
-        return lostBlocks;
+        this(context, new UnbookedTransactions(context), new LostBlocks(context), new ReservedCoins(context));
     }
 
     /** Allows to send for a moment. */

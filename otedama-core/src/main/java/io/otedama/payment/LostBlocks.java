@@ -4,6 +4,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.ChainView;
 import io.otedama.spi.ChainView.State;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,15 +34,10 @@ final class LostBlocks {
         int known = last == null || isLost(last)
                 ? 0
                 : mature.stream().map(BlockBook.Entry::hash).toList().indexOf(last) + 1;
-        List<BlockBook.Entry> lost = mature.subList(known, mature.size()).stream()
-                .filter(block -> !accepted.contains(block.hash()) && isLost(block.hash()))
-                .toList();
-        if (!lost.isEmpty()) {
-            readDecisions(lost);
-            lost = lost.stream()
-                    .filter(block -> !accepted.contains(block.hash()))
-                    .toList();
-        }
+        List<BlockBook.Entry> lost = new ArrayList<>(mature.subList(known, mature.size()));
+        lost.removeIf(block -> accepted.contains(block.hash()) || !isLost(block.hash()));
+        readDecisions(lost);
+        lost.removeIf(block -> accepted.contains(block.hash()));
         newest = lost.isEmpty() && !mature.isEmpty()
                 ? mature.get(mature.size() - 1).hash()
                 : null;

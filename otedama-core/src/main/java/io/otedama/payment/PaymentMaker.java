@@ -23,6 +23,7 @@ import io.otedama.spi.TxOutPoint;
 import io.otedama.spi.Wallet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -232,10 +233,9 @@ final class PaymentMaker {
         boolean same = t.outputs().size() == planned.size()
                 && t.fee() <= context.policy().maxFee();
         for (int i = 0; same && i < planned.size(); i++) {
-            PaymentOutput owed = new PaymentOutput(
-                    planned.get(i).script(), t.outputs().get(i).amount());
-            same = owed.equals(t.outputs().get(i))
-                    && owed.amount() <= planned.get(i).amount();
+            PaymentOutput made = t.outputs().get(i);
+            PaymentOutput owed = planned.get(i);
+            same = Arrays.equals(made.script(), owed.script()) && made.amount() <= owed.amount();
         }
         if (!same || isTooLarge(t)) {
             throw new PoolException("the wallet made " + t + ", which is not what was planned or is too large");

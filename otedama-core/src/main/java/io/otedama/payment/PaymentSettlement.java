@@ -42,6 +42,7 @@ final class PaymentSettlement {
     private final Set<Hash256> offered = new HashSet<>();
 
     private final List<Found> troubles = new ArrayList<>();
+    private final List<Found> holds = new ArrayList<>();
     private final List<Unsent> unsent = new ArrayList<>();
 
     PaymentSettlement(PaymentContext context, BroadcastCheck broadcasts) {
@@ -65,23 +66,18 @@ final class PaymentSettlement {
     Optional<Found> settle() {
         troubles.clear();
         unsent.clear();
-        Optional<Found> hold =
-                finals.look().stream().findFirst().map(wrong -> Obstacle.WRONG_BOOKING.found(wrong.explain()));
+        holds.clear();
+        finals.look().forEach(wrong -> hold(Obstacle.WRONG_BOOKING, wrong.explain()));
         List<Payment> open = ledger.open();
         Set<TxOutPoint> inputs = PaymentTransactions.inputs(open);
         if (!inputs.isEmpty()) {
             wallet.lock(List.copyOf(inputs));
         }
 
-        for (Payment payment : open) {
-            Optional<Found> found = settle(payment, open);
-            hold = hold.isPresent() ? hold : found;
-        }
-        for (Unsent one : unsent) { // only now are all versions known that the operator has made
-            Optional<Found> found = send(one.payment, one.transaction, open);
-            hold = hold.isPresent() ? hold : found;
-        }
-        return hold;
+        open.forEach(payment -> settle(payment, open));
+        // only now are all versions known that the operator has made
+        unsent.forEach(one -> send(one.payment, one.transaction, open));
+        return holds.stream().findFirst();
     }
 
     FinalPayments finals() {
@@ -97,18 +93,18 @@ final class PaymentSettlement {
         troubles.add(obstacle.found(detail));
     }
 
-    private static Optional<Found> hold(Obstacle obstacle, String detail) {
-        return Optional.of(obstacle.found(detail));
+    private void hold(Obstacle obstacle, String detail) {
+        holds.add(obstacle.found(detail));
     }
 
-    private Optional<Found> settle(Payment payment, List<Payment> open) {
+    private void settle(Payment payment, List<Payment> open) {
         if (payment.isByHand()) {
             trouble(
                     Obstacle.HALF_BOOKED,
                     "payment " + payment.id()
                             + " was made by hand and is booked by half: stop the pool and repeat payout paid "
                             + payment.transactions().get(0).txid());
-            return Optional.empty();
+            return;
         }
         List<TransactionState> states = context.states(payment);
         for (int i = 0; i < states.size(); i++) {
@@ -116,7 +112,7 @@ final class PaymentSettlement {
             switch (state.status()) {
                 case CONFIRMED -> {
                     confirm(payment, i, state);
-                    return Optional.empty();
+                    return;
                 }
                 case IN_MEMPOOL -> {
                     ledger.mark(
@@ -125,7 +121,7 @@ final class PaymentSettlement {
                             0,
                             payment.transactions().get(i).txid());
                     hurry(payment, states, open);
-                    return Optional.empty();
+                    return;
                 }
                 case UNKNOWN, CONFLICTED -> {
                     // perhaps another one of the payment's
@@ -135,10 +131,10 @@ final class PaymentSettlement {
         for (int i = states.size() - 1; i >= 0; i--) {
             if (states.get(i).status() == TransactionState.Status.UNKNOWN) {
                 unsent.add(new Unsent(payment, payment.transactions().get(i)));
-                return Optional.empty();
+                return;
             }
         }
-        return conflict(payment, states);
+        conflict(payment, states);
     }
 
     /**
@@ -189,31 +185,31 @@ final class PaymentSettlement {
         }
     }
 
-    private Optional<Found> send(Payment payment, Transaction transaction, List<Payment> open) {
+    private void send(Payment payment, Transaction transaction, List<Payment> open) {
         BroadcastResult result;
         try {
             if (context.isAbandoned(payment)) {
                 broadcasts.check(); // perhaps it was paid by hand, and the wallet tells how
-                return hold(Obstacle.ABANDONED, explainAbandoned(payment));
+                hold(Obstacle.ABANDONED, explainAbandoned(payment));
+                return;
             }
             result = broadcasts.open().send(transaction.raw(), transaction.txid());
         } catch (PaymentsHeldException e) {
             String given = context.isAbandoned(payment) ? explainAbandoned(payment) + "; " : "";
-            return hold(e.obstacle(), given + e.getMessage());
+            hold(e.obstacle(), given + e.getMessage());
+            return;
         }
         if (result.isSuccess()) {
             ledger.mark(payment, Status.BROADCAST, 0, transaction.txid());
-            return Optional.empty();
+        } else if (result.outcome() == Outcome.CONFLICT) {
+            conflict(payment, context.states(payment));
+        } else {
+            versions.raiseByItself(payment, open)
+                    .ifPresent(why -> trouble(
+                            Obstacle.UNCONFIRMED,
+                            "payment " + payment.id() + ", transaction " + transaction.txid()
+                                    + ", is refused by the node: " + result.reason() + "; " + why));
         }
-        if (result.outcome() == Outcome.CONFLICT) {
-            return conflict(payment, context.states(payment));
-        }
-        versions.raiseByItself(payment, open)
-                .ifPresent(why -> trouble(
-                        Obstacle.UNCONFIRMED,
-                        "payment " + payment.id() + ", transaction " + transaction.txid() + ", is refused by the node: "
-                                + result.reason() + "; " + why));
-        return Optional.empty();
     }
 
     private static String explainAbandoned(Payment payment) {
@@ -225,32 +221,36 @@ final class PaymentSettlement {
                 + " owes them their amounts again, payout raise " + payment.id() + " sends it anew";
     }
 
-    private Optional<Found> conflict(Payment payment, List<TransactionState> states) {
+    private void conflict(Payment payment, List<TransactionState> states) {
         Optional<Hash256> rival = foreign(payment, states);
         if (rival.isEmpty() && states.stream().anyMatch(s -> s.conflict() != null)) {
-            return hold(Obstacle.WALLET_BUSY, "payment " + payment.id() + " is between two of its own transactions");
+            hold(Obstacle.WALLET_BUSY, "payment " + payment.id() + " is between two of its own transactions");
+        } else if (rival.isEmpty()
+                || !versions.adopt(payment, rival.get())) { // the next look follows one that is adopted
+            ledger.mark(
+                    payment,
+                    Status.CONFLICTED,
+                    0,
+                    PaymentTransactions.newest(payment).txid());
+            holds.add(explain(payment, states, rival));
         }
-        if (rival.isPresent() && versions.adopt(payment, rival.get())) {
-            return Optional.empty(); // the next look follows it
-        }
+    }
+
+    private Found explain(Payment payment, List<TransactionState> states, Optional<Hash256> rival) {
         Transaction newest = PaymentTransactions.newest(payment);
-        ledger.mark(payment, Status.CONFLICTED, 0, newest.txid());
         if (rival.isEmpty() && !wallet.owns(PaymentTransactions.inputs(newest))) {
-            return hold(
-                    Obstacle.OTHER_WALLET,
+            return Obstacle.OTHER_WALLET.found(
                     "payment " + payment.id() + " was made out of another wallet, and this one cannot tell"
                             + " what became of it: name the wallet of before until the payment is final, then this one again");
         }
         int depth =
                 states.stream().mapToInt(TransactionState::confirmations).max().orElse(0);
         if (rival.isEmpty() && depth > 0) {
-            return hold(
-                    Obstacle.COIN_GONE,
-                    "a coin of payment " + payment.id() + ", transaction " + newest.txid()
-                            + ", no longer exists: a reorganisation took what paid it out of the chain, " + depth
-                            + " blocks ago. With " + context.policy().confirmations() + " blocks payout cancel "
-                            + payment.id()
-                            + " owes its miners their amounts again");
+            return Obstacle.COIN_GONE.found("a coin of payment " + payment.id() + ", transaction " + newest.txid()
+                    + ", no longer exists: a reorganisation took what paid it out of the chain, " + depth
+                    + " blocks ago. With " + context.policy().confirmations() + " blocks payout cancel "
+                    + payment.id()
+                    + " owes its miners their amounts again");
         }
         String by = rival.map(t -> " by " + t).orElse("");
         boolean pays = rival.isPresent() && context.paidBy(payment, rival.get()) > 0;
@@ -258,10 +258,8 @@ final class PaymentSettlement {
                 ? "that pays some of the same payees; book it when it is "
                         + context.policy().confirmations() + " deep, or cancel the payment if it is booked already"
                 : "find out who has the wallet's keys, then cancel the payment";
-        return hold(
-                Obstacle.SPENT_ELSEWHERE,
-                "a coin of payment " + payment.id() + ", transaction " + newest.txid() + ", was spent elsewhere" + by
-                        + "; " + remedy);
+        return Obstacle.SPENT_ELSEWHERE.found("a coin of payment " + payment.id() + ", transaction " + newest.txid()
+                + ", was spent elsewhere" + by + "; " + remedy);
     }
 
     private static Optional<Hash256> foreign(Payment payment, List<TransactionState> states) {
