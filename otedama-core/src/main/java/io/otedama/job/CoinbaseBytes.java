@@ -21,11 +21,6 @@ final class CoinbaseBytes extends ByteArrayOutputStream {
         return Long.BYTES + CompactSize.size(script.length) + script.length;
     }
 
-    /** Bytes of these outputs, without their number. */
-    static int size(List<Output> outputs) {
-        return outputs.stream().mapToInt(output -> outputSize(output.script())).sum();
-    }
-
     /**
      * Reads their number, then each.
      *

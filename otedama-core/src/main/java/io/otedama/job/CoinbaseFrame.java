@@ -25,7 +25,11 @@ record CoinbaseFrame(
     /** Bytes of a whole coinbase without witness but for the outputs that pay; at most. */
     int fixedBytes() {
         int ends = prefix.length + extranonceBytes + scriptTail.length + 4 + MAX_COUNT_BYTES + end.length;
-        return ends + CoinbaseBytes.size(demanded);
+        return ends
+                + demanded.stream()
+                        .map(Output::script)
+                        .mapToInt(CoinbaseBytes::outputSize)
+                        .sum();
     }
 
     /** Bytes of a whole coinbase that pays nobody but those that it must, and the rest by an output of that size. */

@@ -7,9 +7,7 @@ import io.otedama.spi.CoinbaseSplitSource.Output;
 import io.otedama.spi.JobVariant;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * A job's coinbase for one client class, complete but for who gets the rest: the pool, or an owner of work. Immutable, so
@@ -24,7 +22,11 @@ final class CoinbasePlan {
     private final ClientClass clientClass;
     private final CoinbaseFrame frame;
     private final long splitId;
-    private final List<Output> outputs;
+    private final int count;
+
+    /** So many outputs of the split, as they stand in a coinbase. */
+    private final byte[] outputs;
+
     private final long rest;
 
     /**
@@ -37,6 +39,7 @@ final class CoinbasePlan {
         this.frame = frame;
         this.splitId = split.splitId();
         CoinbaseRoom room = new CoinbaseRoom(budgetBytes);
+        CoinbaseBytes out = new CoinbaseBytes(256);
         int fitting = 0;
         long paid = 0;
         for (Output output : split.outputs()) {
@@ -45,9 +48,11 @@ final class CoinbasePlan {
             }
             check(output);
             paid = Math.addExact(paid, output.value());
+            out.writeOutput(output.value(), output.script());
             fitting++;
         }
-        this.outputs = split.outputs().subList(0, fitting);
+        this.count = fitting;
+        this.outputs = out.toByteArray();
         this.rest = frame.value() - paid;
         if (rest < 0) {
             throw new IllegalArgumentException(
@@ -66,17 +71,7 @@ final class CoinbasePlan {
 
     /** True when both pay the same outputs of the same split. */
     boolean paysLike(CoinbasePlan other) {
-        if (splitId != other.splitId || outputs.size() != other.outputs.size()) {
-            return false;
-        }
-        for (int i = 0; i < outputs.size(); i++) {
-            Output mine = outputs.get(i);
-            Output its = other.outputs.get(i);
-            if (mine.value() != its.value() || !Arrays.equals(mine.script(), its.script())) {
-                return false;
-            }
-        }
-        return true;
+        return splitId == other.splitId && Arrays.equals(outputs, other.outputs);
     }
 
     /**
@@ -86,17 +81,16 @@ final class CoinbasePlan {
      */
     JobVariant payRestTo(String owner, byte[] script) {
 
-        List<Output> all = new ArrayList<>();
-        if (rest > 0 || outputs.isEmpty()) {
-            all.add(new Output(script, rest));
-        }
-        all.addAll(outputs);
-        all.addAll(frame.demanded());
-        CoinbaseBytes out = new CoinbaseBytes(256);
+        boolean isRestPaid = rest > 0 || count == 0;
+        CoinbaseBytes out = new CoinbaseBytes(256 + outputs.length);
         out.writeBytes(frame.scriptTail());
         out.writeInt(CoinbaseFrame.SEQUENCE);
-        CompactSize.write(out, all.size());
-        all.forEach(output -> out.writeOutput(output.value(), output.script()));
+        CompactSize.write(out, (isRestPaid ? 1L : 0L) + count + frame.demanded().size());
+        if (isRestPaid) {
+            out.writeOutput(rest, script);
+        }
+        out.writeBytes(outputs);
+        frame.demanded().forEach(output -> out.writeOutput(output.value(), output.script()));
         out.writeBytes(frame.end());
         JobVariant variant = new JobVariant(clientClass, owner, splitId, frame.prefix(), out.toByteArray());
         CoinbaseAudit.assertSum(

@@ -95,18 +95,13 @@ public record FoundBlock(
     /** The block as nodes take it. */
     public byte[] toBytes() {
         byte[] front = front();
-        int at = front.length;
-        byte[] block = Arrays.copyOf(front, at + bytesOf(transactions) + (mweb.length == 0 ? 0 : 1 + mweb.length));
+        int extension = mweb.length == 0 ? 0 : 1 + mweb.length;
+        ByteBuffer block = ByteBuffer.allocate(front.length + bytesOf(transactions) + extension);
+        block.put(front);
         for (TemplateTransaction transaction : transactions) {
-            byte[] data = transaction.data();
-            System.arraycopy(data, 0, block, at, data.length);
-            at += data.length;
+            block.put(transaction.data());
         }
-        if (mweb.length > 0) {
-            block[at] = 1;
-            System.arraycopy(mweb, 0, block, at + 1, mweb.length);
-        }
-        return block;
+        return (extension == 0 ? block : block.put((byte) 1).put(mweb)).array();
     }
 
     /** What {@link #toBytes} begins with: all in which blocks with the same transactions differ. */
