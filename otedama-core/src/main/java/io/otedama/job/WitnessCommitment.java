@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class WitnessCommitment {
     private static final byte[] PREFIX = Hex.decode("6a24aa21a9ed");
 
+    /** Of the script; nodes allow more bytes behind them. */
+    public static final int BYTES = PREFIX.length + Hash256.BYTES;
+
     private WitnessCommitment() {}
 
     /**
@@ -46,8 +49,8 @@ public final class WitnessCommitment {
     }
 
     /** True when nodes read an output with this script as a commitment. */
-    private static boolean isOne(byte[] script) {
-        return script.length >= PREFIX.length + Hash256.BYTES && begins(script);
+    public static boolean isOne(byte[] script) {
+        return script.length >= BYTES && begins(script);
     }
 
     static boolean begins(byte[] script) {

@@ -71,9 +71,6 @@ final class TemplateParser {
     static final int WEIGHT_OF_BYTE = 4;
 
     /** OP_RETURN, push 36, the commitment header of BIP 141; 32 bytes of hash follow. */
-    private static final byte[] COMMITMENT_PREFIX = Hex.decode("6a24aa21a9ed");
-
-    private static final int COMMITMENT_BYTES = COMMITMENT_PREFIX.length + Hash256.BYTES;
 
     /** Position of the flags in a transaction's extended serialisation; the byte before is zero. */
     private static final int FLAG_OFFSET = 5;
@@ -209,12 +206,10 @@ final class TemplateParser {
             }
             return;
         }
-        if (script.length < COMMITMENT_BYTES
-                || !Arrays.equals(
-                        script, 0, COMMITMENT_PREFIX.length, COMMITMENT_PREFIX, 0, COMMITMENT_PREFIX.length)) {
+        if (!WitnessCommitment.isOne(script)) {
             throw fields.wrong(name, "is not a witness commitment script");
         }
-        if (!Arrays.equals(Arrays.copyOf(script, COMMITMENT_BYTES), WitnessCommitment.of(transactions))) {
+        if (!Arrays.equals(Arrays.copyOf(script, WitnessCommitment.BYTES), WitnessCommitment.of(transactions))) {
             throw fields.wrong(name, "does not commit to the transactions listed");
         }
     }

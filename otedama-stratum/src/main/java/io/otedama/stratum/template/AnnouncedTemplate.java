@@ -43,9 +43,6 @@ record AnnouncedTemplate(
      */
     private static final long EARLIER_SECONDS = 60;
 
-    private static final byte[] COMMITMENT = Hex.decode("6a24aa21a9ed");
-    private static final int COMMITMENT_BYTES = COMMITMENT.length + Hash256.BYTES;
-
     /** @throws RefusedTemplateException when a coinbase of this pool cannot be what the template demands */
     static AnnouncedTemplate read(NewTemplate message) throws RefusedTemplateException {
         byte[] prefix = message.coinbasePrefix();
@@ -126,7 +123,7 @@ record AnnouncedTemplate(
             }
             byte[] script = new byte[in.remaining()];
             in.get(script);
-            if (value != 0 || !isCommitment(script)) {
+            if (value != 0 || script.length != WitnessCommitment.BYTES || !WitnessCommitment.isOne(script)) {
                 throw new RefusedTemplateException("coinbase_tx_outputs demands an output of "
                         + Long.toUnsignedString(value) + " base units to " + Hex.encode(script)
                         + ", which is no witness commitment; a coinbase of this pool cannot hold it");
@@ -137,11 +134,6 @@ record AnnouncedTemplate(
         } catch (IllegalArgumentException e) {
             throw new RefusedTemplateException("coinbase_tx_outputs: " + e.getMessage(), e);
         }
-    }
-
-    private static boolean isCommitment(byte[] script) {
-        return script.length == COMMITMENT_BYTES
-                && Arrays.equals(script, 0, COMMITMENT.length, COMMITMENT, 0, COMMITMENT.length);
     }
 
     /** The commitment must be to exactly these transactions, and there when one of them has a witness. */
