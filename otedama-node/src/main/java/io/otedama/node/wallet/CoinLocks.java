@@ -1,12 +1,21 @@
 package io.otedama.node.wallet;
 
+import io.otedama.chain.Hash256;
+import io.otedama.error.WalletException;
+import io.otedama.error.WalletException.Reason;
 import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.TxOutPoint;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Locks and unlocks coins so that it may be repeated. The daemon itself refuses what is done already; an older one refuses
@@ -22,9 +31,9 @@ final class CoinLocks {
     /** Coins that we locked, and perhaps some that are spent by now. */
     private final Set<TxOutPoint> ours = new HashSet<>();
 
-    CoinLocks(WalletRpc rpc, LockNotes notes) {
+    CoinLocks(WalletRpc rpc, @Nullable Path notes) {
         this.rpc = rpc;
-        this.notes = notes;
+        this.notes = new LockNotes(notes);
     }
 
     void lock(List<TxOutPoint> coins) {
@@ -139,5 +148,83 @@ final class CoinLocks {
     private boolean tryChange(boolean unlock, List<TxOutPoint> coins) {
         return WalletRpc.unless(RpcException.BAD_PARAMETER, () -> rpc.lockUnspent(unlock, coins))
                 .isPresent();
+    }
+
+    /**
+     * Coins that are locked for a payment in the making, in a file: the daemon keeps their locks when this process is killed, and the next
+     * start in the same directory frees them. A copy of the file belongs to nobody: whoever locked them may still run.
+     *
+     * <pre>
+     *   identity of the directory
+     *   TXID INDEX
+     *   …
+     * </pre>
+     */
+    private static final class LockNotes {
+        private final @Nullable Path file;
+        private boolean isTaken;
+
+        /**
+         * @param file null: nothing is remembered
+         */
+        LockNotes(@Nullable Path file) {
+            this.file = file;
+        }
+
+        /** Before they are locked. Those of an earlier payment are in the pool's journal by now. */
+        void write(List<TxOutPoint> coins) {
+            if (file == null) {
+                return;
+            }
+            try {
+                List<String> lines = new ArrayList<>(List.of(place(file)));
+                coins.forEach(coin -> lines.add(coin.txid() + " " + Integer.toUnsignedString(coin.index())));
+                Files.write(file, lines);
+            } catch (IOException e) {
+                throw new WalletException(
+                        Reason.NOT_ASKED, "nothing was sent: " + file + " cannot be written, " + e.getMessage(), e);
+            }
+        }
+
+        /** The file's directory: a copy has another one. */
+        private static String place(Path file) throws IOException {
+            Path directory = file.toAbsolutePath().resolveSibling("").toRealPath();
+            return Files.readAttributes(directory, BasicFileAttributes.class).fileKey() + " " + directory;
+        }
+
+        /** They are free again, or never were ours. */
+        void clear() {
+            try {
+                if (file != null) {
+                    Files.deleteIfExists(file);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        /** What an earlier process left; nothing from the second time on. */
+        List<TxOutPoint> take() {
+            List<TxOutPoint> left = new ArrayList<>();
+            try {
+                if (file == null || isTaken || !Files.exists(file)) {
+                    return left;
+                }
+                List<String> lines = Files.readAllLines(file);
+                if (!lines.isEmpty() && lines.get(0).equals(place(file))) {
+                    for (String line : lines.subList(1, lines.size())) {
+                        String[] words = line.split(" ", 2);
+                        left.add(new TxOutPoint(Hash256.ofDisplay(words[0]), Integer.parseUnsignedInt(words[1])));
+                    }
+                }
+                return left;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+                return left; // it was cut by a power failure, which has ended the daemon's locks too
+            } finally {
+                isTaken = true;
+            }
+        }
     }
 }

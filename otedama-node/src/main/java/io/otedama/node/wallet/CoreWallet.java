@@ -75,7 +75,7 @@ public final class CoreWallet implements Wallet, AutoCloseable {
         this.clock = clock;
         this.network = network;
         this.rpc = new WalletRpc(client, network.rules());
-        this.locks = new CoinLocks(rpc, new LockNotes(lockNotes));
+        this.locks = new CoinLocks(rpc, lockNotes);
         this.maker = new TransactionMaker(rpc, locks, passphrase);
         this.history = new SendHistory(rpc, network);
         this.lag = new WalletLag(rpc);

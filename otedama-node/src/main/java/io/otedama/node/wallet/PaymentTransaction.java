@@ -28,11 +28,6 @@ record PaymentTransaction(Hash256 txid, List<TxOutPoint> inputs, List<PaymentOut
     private static final int VERSION = 2;
     private static final int BASE_WEIGHT = 3;
 
-    PaymentTransaction {
-        inputs = List.copyOf(inputs);
-        outputs = List.copyOf(outputs);
-    }
-
     /**
      * @throws IllegalArgumentException when it is no transaction, or one with parts outside the base chain
      */

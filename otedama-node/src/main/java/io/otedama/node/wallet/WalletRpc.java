@@ -141,11 +141,7 @@ final class WalletRpc {
     }
 
     byte[] bytes(String method, JsonNode hex) {
-        try {
-            return Hex.decode(hex.asText());
-        } catch (IllegalArgumentException e) {
-            throw nonsense(method, "something that is not hexadecimal");
-        }
+        return read(method, "not hexadecimal", () -> Hex.decode(hex.asText()));
     }
 
     PaymentTransaction transaction(String method, byte[] raw) {
@@ -250,18 +246,21 @@ final class WalletRpc {
     }
 
     Hash256 hash(String method, JsonNode text) {
-        try {
-            return Hash256.ofDisplay(text.asText());
-        } catch (IllegalArgumentException e) {
-            throw nonsense(method, "something that is no hash");
-        }
+        return read(method, "no hash", () -> Hash256.ofDisplay(text.asText()));
     }
 
     long units(String method, JsonNode coins) {
+        return read(
+                method,
+                "no amount",
+                () -> new BigDecimal(coins.asText()).movePointRight(decimals).longValueExact());
+    }
+
+    private <T> T read(String method, String otherwise, Supplier<T> value) {
         try {
-            return new BigDecimal(coins.asText()).movePointRight(decimals).longValueExact();
-        } catch (NumberFormatException | ArithmeticException e) {
-            throw nonsense(method, "something that is no amount");
+            return value.get();
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw nonsense(method, "something that is " + otherwise);
         }
     }
 
