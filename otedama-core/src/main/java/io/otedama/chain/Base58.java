@@ -1,5 +1,6 @@
 package io.otedama.chain;
 
+import io.otedama.internal.ByteArrays;
 import java.math.BigInteger;
 import java.util.Arrays;
 
@@ -9,6 +10,7 @@ import java.util.Arrays;
  */
 public final class Base58 {
     private static final String ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+    private static final BigInteger BASE = BigInteger.valueOf(ALPHABET.length());
     private static final int CHECKSUM_BYTES = 4;
 
     private Base58() {}
@@ -38,9 +40,9 @@ public final class Base58 {
         byte[] all = Arrays.copyOf(payload, payload.length + CHECKSUM_BYTES);
         System.arraycopy(Sha256d.of(payload).toBytes(), 0, all, payload.length, CHECKSUM_BYTES);
         StringBuilder text = new StringBuilder();
-        BigInteger base = BigInteger.valueOf(ALPHABET.length());
-        for (BigInteger rest = new BigInteger(1, all); rest.signum() > 0; rest = rest.divide(base)) {
-            text.append(ALPHABET.charAt(rest.mod(base).intValue()));
+
+        for (BigInteger rest = new BigInteger(1, all); rest.signum() > 0; rest = rest.divide(BASE)) {
+            text.append(ALPHABET.charAt(rest.mod(BASE).intValue()));
         }
         for (int i = 0; i < all.length && all[i] == 0; i++) {
             text.append(ALPHABET.charAt(0));
@@ -49,29 +51,20 @@ public final class Base58 {
     }
 
     private static byte[] decode(String text) {
-        byte[] number = new byte[text.length()]; // base 256, most significant first; never longer than its base 58
-        int used = 0;
+        BigInteger number = BigInteger.ZERO;
         for (int i = 0; i < text.length(); i++) {
-            int carry = ALPHABET.indexOf(text.charAt(i));
-            if (carry < 0) {
+            int digit = ALPHABET.indexOf(text.charAt(i));
+            if (digit < 0) {
                 throw new IllegalArgumentException(
                         "character " + (i + 1) + ", '" + text.charAt(i) + "', does not occur in base58");
             }
-            int digits = 0;
-            for (int at = number.length - 1; carry != 0 || digits < used; at--) {
-                carry += 58 * (number[at] & 0xff);
-                number[at] = (byte) carry;
-                carry >>>= 8;
-                digits++;
-            }
-            used = digits;
+            number = number.multiply(BASE).add(BigInteger.valueOf(digit));
         }
         int zeros = 0;
         while (zeros < text.length() && text.charAt(zeros) == '1') {
             zeros++;
         }
-        byte[] out = new byte[zeros + used];
-        System.arraycopy(number, number.length - used, out, zeros, used);
-        return out;
+        byte[] signed = number.toByteArray();
+        return ByteArrays.concat(new byte[zeros], Arrays.copyOfRange(signed, signed[0] == 0 ? 1 : 0, signed.length));
     }
 }

@@ -204,7 +204,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
         String text = value("daemon");
         DaemonVersion version = DaemonVersion.of(text).orElse(null);
         if (version == null && !text.isEmpty()) {
-            problems.accept("daemon is '" + text + "'", "Write it as getnetworkinfo does: LitecoinCore:0.21.5.7");
+            wrong("daemon", text, "Write it as getnetworkinfo does: LitecoinCore:0.21.5.7");
         }
         return version;
     }
@@ -226,7 +226,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
         }
         LocalDate checked = day(value("checked"));
         if (checked == null && !value("checked").isEmpty()) {
-            problems.accept("checked is '" + value("checked") + "'", "Write year, month and day: 2026-12-22");
+            wrong("checked", value("checked"), "Write year, month and day: 2026-12-22");
         }
         return new DaemonNeeds(checked, coming, value("leftBy"));
     }
@@ -264,7 +264,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
         } catch (ArithmeticException | NumberFormatException e) {
             // said below
         }
-        problems.accept(key + " is '" + coins + "'", "Write whole coins, or up to 8 decimals, above 0");
+        wrong(key, coins, "Write whole coins, or up to 8 decimals, above 0");
         return usual;
     }
 
@@ -272,9 +272,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
         int mask = bits("versionMask", usual);
         int above = mask + Integer.lowestOneBit(mask);
         if ((mask & ~WIDEST_MASK) != 0 || (above & mask) != 0) {
-            problems.accept(
-                    "versionMask is '" + value("versionMask") + "'",
-                    "Use neighbouring bits within 1fffffe0, or 00000000");
+            wrong("versionMask", value("versionMask"), "Use neighbouring bits within 1fffffe0, or 00000000");
         }
         return mask;
     }
@@ -302,9 +300,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
         } catch (NumberFormatException e) {
             // said below
         }
-        problems.accept(
-                text.isEmpty() ? key + " is missing" : key + " is '" + text + "'",
-                "Write a number from " + min + " to " + max);
+        wrong(key, text, "Write a number from " + min + " to " + max);
         return min;
     }
 
@@ -322,10 +318,14 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
     private @Nullable String text(String key, String pattern, String remedy) {
         String text = value(key);
         if (!text.matches(pattern)) {
-            problems.accept(text.isEmpty() ? key + " is missing" : key + " is '" + text + "'", remedy);
+            wrong(key, text, remedy);
             return null;
         }
         return text;
+    }
+
+    private void wrong(String key, String text, String remedy) {
+        problems.accept(text.isEmpty() ? key + " is missing" : key + " is '" + text + "'", remedy);
     }
 
     private String optional(String key, String pattern, String remedy) {

@@ -14,7 +14,6 @@ import java.util.function.ObjIntConsumer;
  * with thousands of accounts each may wait for the chain.
  */
 public final class BlockWeights {
-    private static final int[] NOBODY = {};
 
     /** Ascending. */
     private final int[] accounts;
@@ -35,15 +34,15 @@ public final class BlockWeights {
     /**
      * @param accounts ascending; changed here
      * @param weights in the same order; changed here
-     * @param count how many of them there are
+     *
      */
-    private static BlockWeights of(int[] accounts, BigInteger[] weights, int count, BigInteger retained) {
+    private static BlockWeights of(int[] accounts, BigInteger[] weights, BigInteger retained) {
         if (retained.signum() < 0) {
             throw new IllegalArgumentException("retained weight is negative: " + retained);
         }
         int positive = 0;
         int bits = 0;
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < accounts.length; i++) {
             BigInteger weight = weights[i];
             if (weight.signum() < 0) {
                 throw new IllegalArgumentException("weight of account " + accounts[i] + " is negative: " + weight);
@@ -78,17 +77,17 @@ public final class BlockWeights {
             accounts[count] = entry.getKey();
             weights[count++] = entry.getValue();
         }
-        return of(accounts, weights, count, retained);
+        return of(accounts, weights, retained);
     }
 
     /** All to one. */
     public static BlockWeights single(int account) {
-        return of(new int[] {account}, new BigInteger[] {BigInteger.ONE}, 1, BigInteger.ZERO);
+        return of(new int[] {account}, new BigInteger[] {BigInteger.ONE}, BigInteger.ZERO);
     }
 
     /** All to the reserve. */
     public static BlockWeights reserve() {
-        return of(NOBODY, new BigInteger[0], 0, BigInteger.ONE);
+        return of(Map.of(), BigInteger.ONE);
     }
 
     /** The sums as they are. */
@@ -108,7 +107,7 @@ public final class BlockWeights {
             accounts[i] = i;
             weights[i] = i == account ? sums.get(i).subtract(cut) : sums.get(i);
         }
-        return of(accounts, weights, accounts.length, retained);
+        return of(accounts, weights, retained);
     }
 
     /** Both together, weight by weight. */
@@ -172,6 +171,6 @@ public final class BlockWeights {
             accounts[i] = in.getInt();
             weights[i] = in.getBigInteger();
         }
-        return of(accounts, weights, accounts.length, retained);
+        return of(accounts, weights, retained);
     }
 }

@@ -1,5 +1,7 @@
 package io.otedama.pow;
 
+import java.util.Arrays;
+
 /** The cipher of {@link OdoProofOfWork} for one key: tables and masks come out of a random generator that the key starts. Immutable. */
 final class OdoCipher {
     static final int WORDS = 10;
@@ -84,9 +86,7 @@ final class OdoCipher {
 
         int[] order(int count) {
             int[] order = new int[count];
-            for (int i = 0; i < count; i++) {
-                order[i] = i;
-            }
+            Arrays.setAll(order, i -> i);
             for (int i = 1; i < count; i++) {
                 int other = below(i + 1);
                 int value = order[i];
