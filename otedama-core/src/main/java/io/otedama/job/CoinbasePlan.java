@@ -18,7 +18,6 @@ import java.util.Arrays;
  * </pre>
  */
 final class CoinbasePlan {
-
     private final ClientClass clientClass;
     private final CoinbaseFrame frame;
     private final long splitId;
@@ -80,7 +79,6 @@ final class CoinbasePlan {
      * @param owner account, empty for the pool
      */
     JobVariant payRestTo(String owner, byte[] script) {
-
         boolean isRestPaid = rest > 0 || count == 0;
         CoinbaseBytes out = new CoinbaseBytes(256 + outputs.length);
         out.writeBytes(frame.scriptTail());

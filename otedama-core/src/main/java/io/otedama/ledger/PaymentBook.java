@@ -228,6 +228,11 @@ public final class PaymentBook {
             return transactions.get(0).inputs.isEmpty();
         }
 
+        /** The version that was made last. */
+        public Transaction newest() {
+            return transactions.get(transactions.size() - 1);
+        }
+
         static Payment of(PaymentIntentRecord r) {
             List<Input> inputs =
                     IntStream.range(0, r.inputs()).mapToObj(r::input).toList();

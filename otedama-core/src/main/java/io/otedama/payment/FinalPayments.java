@@ -54,7 +54,7 @@ final class FinalPayments {
     List<WrongBooking> look() {
         for (Payment payment : ledger.open()) {
             if (payment.isByHand() && payment.status() == Status.UNDONE) { // a correction broke off: it is found again
-                Hash256 txid = PaymentTransactions.newest(payment).txid();
+                Hash256 txid = payment.newest().txid();
                 ledger.mark(payment, Status.CONFIRMED, 0, txid);
             }
         }

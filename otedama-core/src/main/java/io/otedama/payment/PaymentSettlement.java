@@ -165,7 +165,7 @@ final class PaymentSettlement {
 
     /** One version waits for a block: perhaps a dearer one was never sent, perhaps it is time to make one. */
     private void hurry(Payment payment, List<TransactionState> states, List<Payment> open) {
-        Transaction newest = PaymentTransactions.newest(payment);
+        Transaction newest = payment.newest();
         boolean waits = states.get(states.size() - 1).status() == TransactionState.Status.IN_MEMPOOL;
         if (!waits && !offered.contains(newest.txid())) {
             offer(newest);
@@ -214,7 +214,7 @@ final class PaymentSettlement {
 
     private static String explainAbandoned(Payment payment) {
         return "payment " + payment.id() + ", transaction "
-                + PaymentTransactions.newest(payment).txid()
+                + payment.newest().txid()
                 + ", was abandoned in the wallet and is not sent again; nothing is paid until you decide: if you have"
                 + " paid its miners by hand, payout book and the id of that transaction; if not, payout"
                 + " cancel " + payment.id()
@@ -225,19 +225,17 @@ final class PaymentSettlement {
         Optional<Hash256> rival = foreign(payment, states);
         if (rival.isEmpty() && states.stream().anyMatch(s -> s.conflict() != null)) {
             hold(Obstacle.WALLET_BUSY, "payment " + payment.id() + " is between two of its own transactions");
-        } else if (rival.isEmpty()
-                || !versions.adopt(payment, rival.get())) { // the next look follows one that is adopted
-            ledger.mark(
-                    payment,
-                    Status.CONFLICTED,
-                    0,
-                    PaymentTransactions.newest(payment).txid());
+            return;
+        }
+        boolean isAdopted = rival.isPresent() && versions.adopt(payment, rival.get()); // the next look follows it
+        if (!isAdopted) {
+            ledger.mark(payment, Status.CONFLICTED, 0, payment.newest().txid());
             holds.add(explain(payment, states, rival));
         }
     }
 
     private Found explain(Payment payment, List<TransactionState> states, Optional<Hash256> rival) {
-        Transaction newest = PaymentTransactions.newest(payment);
+        Transaction newest = payment.newest();
         if (rival.isEmpty() && !wallet.owns(PaymentTransactions.inputs(newest))) {
             return Obstacle.OTHER_WALLET.found(
                     "payment " + payment.id() + " was made out of another wallet, and this one cannot tell"

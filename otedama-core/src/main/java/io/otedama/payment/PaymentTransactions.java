@@ -26,11 +26,6 @@ final class PaymentTransactions {
                 .collect(Collectors.toSet());
     }
 
-    /** The version that was made last. */
-    static Transaction newest(Payment payment) {
-        return payment.transactions().get(payment.transactions().size() - 1);
-    }
-
     static boolean has(Payment payment, Hash256 txid) {
         return payment.transactions().stream().anyMatch(t -> t.txid().equals(txid));
     }

@@ -138,7 +138,7 @@ final class PaymentVersions {
      * @throws PoolException when that is not possible; then the older versions go on as they were
      */
     void raise(Payment payment, List<Payment> others) {
-        Transaction last = PaymentTransactions.newest(payment);
+        Transaction last = payment.newest();
         TransactionPlan plan = plan(payment);
         checkOutputs(last.txid(), plan.outputs());
         PreparedTransaction dearer = wallet.raise(plan, last.raw().clone(), last.fee());

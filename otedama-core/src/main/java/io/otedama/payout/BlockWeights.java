@@ -14,7 +14,6 @@ import java.util.function.ObjIntConsumer;
  * with thousands of accounts each may wait for the chain.
  */
 public final class BlockWeights {
-
     /** Ascending. */
     private final int[] accounts;
 
@@ -34,7 +33,6 @@ public final class BlockWeights {
     /**
      * @param accounts ascending; changed here
      * @param weights in the same order; changed here
-     *
      */
     private static BlockWeights of(int[] accounts, BigInteger[] weights, BigInteger retained) {
         if (retained.signum() < 0) {

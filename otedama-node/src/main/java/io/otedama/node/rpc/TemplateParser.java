@@ -70,8 +70,6 @@ final class TemplateParser {
     /** Where there are no witnesses, and nodes count bytes. */
     static final int WEIGHT_OF_BYTE = 4;
 
-    /** OP_RETURN, push 36, the commitment header of BIP 141; 32 bytes of hash follow. */
-
     /** Position of the flags in a transaction's extended serialisation; the byte before is zero. */
     private static final int FLAG_OFFSET = 5;
 

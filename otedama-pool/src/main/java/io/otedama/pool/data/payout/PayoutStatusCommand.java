@@ -49,9 +49,7 @@ public final class PayoutStatusCommand extends LedgerDataCommand {
             String status = payment.status() == null
                     ? "intent"
                     : payment.status().name().toLowerCase(Locale.ROOT);
-            Hash256 txid = payment.transactions()
-                    .get(payment.transactions().size() - 1)
-                    .txid();
+            Hash256 txid = payment.newest().txid();
             return new Open(
                     payment.id(), status, txid.toString(), payment.outputs().size(), debited(payment));
         }
