@@ -54,7 +54,6 @@ public record ChainRules(
         int extraHalving,
         DaemonNeeds needs,
         Fees fees) {
-
     /** Of nearly all chains, whatever their proof of work is. */
     static final String USUAL_NAMES = "sha256d";
 

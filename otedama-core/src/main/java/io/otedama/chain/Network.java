@@ -26,7 +26,6 @@ public record Network(
         int subsidyHalvingInterval,
         boolean test,
         ChainRules rules) {
-
     /** Confirmations after which a coinbase may be spent on Bitcoin and Litecoin; {@link ChainRules#coinbaseMaturity} knows others. */
     public static final int COINBASE_MATURITY = 100;
 

@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
  * compare on the share path neither allocates nor branches more than it must.
  */
 public final class Target implements Comparable<Target> {
-
     private static final BigInteger TWO_256 = BigInteger.ONE.shiftLeft(256);
 
     /** 2^256 - 1: every hash meets it. */

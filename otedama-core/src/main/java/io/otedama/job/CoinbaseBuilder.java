@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("removal")
 final class CoinbaseBuilder {
-
     /** Longest tag that always fits, but for merged chains: beside them it may be cut. */
     static final int MAX_TAG_BYTES = 40;
 

@@ -11,7 +11,6 @@ import java.util.List;
 
 /** Writes the parts of a transaction: integers little-endian, lengths as compact sizes. One thread. */
 final class CoinbaseBytes extends ByteArrayOutputStream {
-
     CoinbaseBytes(int expectedBytes) {
         super(expectedBytes);
     }

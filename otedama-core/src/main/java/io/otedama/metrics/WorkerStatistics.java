@@ -112,7 +112,6 @@ public final class WorkerStatistics {
      * <p>One thread adds; any thread reads at any time and never makes the writer wait. Adding allocates nothing.
      */
     private static final class ExpectedBlocks extends SeqLocked {
-
         private long sumHi;
         private long sumLo;
         private long markHi;

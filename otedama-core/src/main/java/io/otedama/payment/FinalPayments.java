@@ -225,7 +225,6 @@ final class FinalPayments {
      * @param problem what is wrong, for the operator
      */
     record WrongBooking(Place place, Map<Payment, List<Output>> wrong, String problem) {
-
         Hash256 txid() {
             return place.txid;
         }

@@ -165,7 +165,6 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
 
         /** Writes what is to be mixed to one lane of {@code words}. */
         void expand(byte[] header, int headerOffset, int[] words, int lane, int lanes) {
-
             prepareKey(header, headerOffset);
             System.arraycopy(header, headerOffset, inner, PAD_BYTES, BlockHeader.BYTES);
             for (int block = 0; block < MIXED_BYTES / HASH_BYTES; block++) {
@@ -179,7 +178,6 @@ public final class ScryptProofOfWork extends BuiltInProofOfWork {
 
         /** Makes the hash of the header that was expanded last from what its lane has become. */
         void reduce(int[] words, int lane, int lanes, byte[] out, int outOffset) {
-
             for (int i = 0; i < ScryptMixer.BLOCK_WORDS; i++) {
                 LittleEndian.INTS.set(last, PAD_BYTES + 4 * i, words[i * lanes + lane]);
             }

@@ -26,7 +26,6 @@ public record Firmware(
         boolean reconnectsWhenAsked,
         String source,
         boolean takesAnyExtranonce2) {
-
     /** Whatever the table does not know. */
     public static final Firmware UNKNOWN =
             new Firmware("", ClientClass.UNKNOWN, null, null, Rolling.ASKS, 1, true, "not in the table");

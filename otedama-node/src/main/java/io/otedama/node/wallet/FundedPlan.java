@@ -21,7 +21,6 @@ import java.util.List;
  * @param fee base units
  */
 record FundedPlan(List<TxOutPoint> inputs, List<PaymentOutput> payments, List<PaymentOutput> change, long fee) {
-
     /**
      * @param funded what the daemon made of the plan
      * @throws WalletException when that is not what was asked for, or the outputs cannot bear the fee

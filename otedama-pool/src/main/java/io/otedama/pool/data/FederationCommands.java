@@ -97,7 +97,6 @@ public final class FederationCommands extends CommandGroup {
         }
 
         private void show(JsonNode notes) {
-
             output().contract("listens: " + notes.path("listen").asText("nowhere"));
             TextTable table = new TextTable("member", "address", "linked", ">height", "state");
             for (JsonNode member : notes.path("members")) {

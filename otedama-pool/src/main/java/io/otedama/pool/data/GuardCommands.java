@@ -36,10 +36,8 @@ import picocli.CommandLine.Parameters;
 public final class GuardCommands extends CommandGroup {
     /** A command that reads what the guard of a data directory remembers. */
     abstract static class OfRecords extends DataCommand {
-
         @Override
         protected final int read(JournalReader journal) {
-
             try {
                 return read(journal, FileGuardStore.read(DataDirectory.GUARD.in(data())));
             } catch (GuardStoreException e) {

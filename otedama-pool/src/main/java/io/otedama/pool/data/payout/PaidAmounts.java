@@ -168,7 +168,6 @@ public final class PaidAmounts {
 
     /** Finds the miner and the amount in each line of a list or a table, by what the cells hold and what their columns are called. */
     private final class PaymentTable {
-
         private static final String COMMA = ",";
 
         /** The first that gives a name and a number is that of the line. */

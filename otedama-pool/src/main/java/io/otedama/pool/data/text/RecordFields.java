@@ -119,7 +119,6 @@ public final class RecordFields {
     }
 
     private static void share(Map<String, Object> fields, ShareRecord share) {
-
         fields.put("job", share.jobNumber());
         fields.put("worker", share.workerId());
         fields.put("block", share.isBlock());
