@@ -2,6 +2,7 @@ package io.otedama.storage.replica;
 
 import io.otedama.error.JournalException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.HostPorts;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
@@ -10,6 +11,7 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.replica.GroupTrouble.Case;
 import io.otedama.storage.replica.Membership.Role;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.util.List;
@@ -112,6 +114,7 @@ final class ReplicaServer implements AutoCloseable {
         files.requireBegin(journal, start);
         report = new LeaderReport(config, formats, journal, this);
         try {
+            requireFreePort(); // before a join takes this member out of the group
             WholeFile.makeDirectory(config.directory());
             this.life = switch (start) {
                 case FOUND -> begin(start);
@@ -140,6 +143,7 @@ final class ReplicaServer implements AutoCloseable {
         JournalStateMachine machine =
                 new JournalStateMachine(config, journal, files.mark(), formats, leadership, health);
         machine.completeJournal();
+        requireFreePort();
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.self()))
                 .setGroup(RaftGroup.valueOf(group, start == Start.JOIN ? List.of() : RaftSettings.peers(config)))
@@ -150,6 +154,17 @@ final class ReplicaServer implements AutoCloseable {
                 .build();
         server.start();
         return new Life(server, machine);
+    }
+
+    /** Ratis ends the process when it cannot listen. */
+    private void requireFreePort() throws IOException {
+        ReplicaConfig.Member own = config.own();
+        try {
+            HostPorts.requireFree(new InetSocketAddress(own.host(), own.port()));
+        } catch (IOException e) {
+            String remedy = "; stop the program that has it, or name a free port at an address of this machine";
+            throw new IOException(own.address() + " cannot be taken: " + e.getMessage() + remedy, e);
+        }
     }
 
     private Life goOn() throws IOException {

@@ -10,6 +10,7 @@ import io.otedama.ShareFeed.Position;
 import io.otedama.ShareFeed.Share;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.ShareTarget;
+import io.otedama.error.PoolException;
 import io.otedama.internal.LittleEndian;
 import io.otedama.security.TlsFiles;
 import io.otedama.spi.ShareRecord;
@@ -23,6 +24,8 @@ import io.otedama.storage.replica.ReplicaConfig.Kind;
 import io.otedama.storage.replica.ReplicaConfig.Member;
 import io.otedama.testkit.FreePort;
 import io.otedama.testkit.TestCertificate;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,6 +128,19 @@ class ReplicaGroupTest {
         assertThat(pool.ended()).isDone();
         write(other.awaitLeadership(), 1);
         assertThat(b.durableSequence()).isEqualTo(112);
+    }
+
+    /** Ratis would end the process. */
+    @Test
+    void aPortThatIsTakenIsSaidAndLeavesNothingBehind() throws Exception {
+        ReplicaConfig config = config("a", 1);
+        FileJournal journal = journal("a");
+        try (ServerSocket other = new ServerSocket(config.own().port(), 1, InetAddress.getLoopbackAddress())) {
+            assertThatThrownBy(() -> Replica.found(config, journal))
+                    .isInstanceOf(PoolException.class)
+                    .hasMessageContaining("127.0.0.1:" + other.getLocalPort() + " cannot be taken");
+        }
+        assertThat(Replica.isMember(config)).isFalse();
     }
 
     @Test
