@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.Driver;
 
 /**
  * Where a store is on a PostgreSQL server. Its text has no password.
@@ -32,9 +33,14 @@ record PostgresAddress(String url, String schema) {
     private static final String DRIVER = "jdbc:postgresql://";
     private static final String DEFAULT_SCHEMA = "otedama";
 
-    /** As the driver takes it, and as other programs do, with user and password before the host. */
+    /** User and password before the host, as other programs have them: up to the last @ before {@code /DATABASE?NAME=}. */
+    private static final String LOGIN = "([^:/?]*)(?::((?:(?!/[^/?]+\\?\\w+=).)*))?@";
+
     private static final Pattern URL =
-            Pattern.compile("(?i:(?:jdbc:)?postgres(?:ql)?://)(?:([^:/?@]*)(?::([^@]*))?@)?([^/?]+/[^/?]+(?:\\?.*)?)");
+            Pattern.compile("(?i:(?:jdbc:)?postgres(?:ql)?://)(?:" + LOGIN + ")?([^/?@]+/[^/?]+(?:\\?.*)?)");
+
+    /** A percent sign that encodes nothing stands for itself. */
+    private static final Pattern LONE_PERCENT = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
     private static final Pattern SCHEMA = Pattern.compile("([?&])currentSchema=([^&]*)(&|$)");
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]{0,39}");
@@ -43,8 +49,8 @@ record PostgresAddress(String url, String schema) {
      * @throws ConfigurationException when this is no such address, with what is missing
      */
     static PostgresAddress parse(String text) {
-        Matcher url = URL.matcher(text);
-        if (!url.matches()) {
+        Matcher url = URL.matcher(LONE_PERCENT.matcher(text).replaceAll("%25"));
+        if (!url.matches() || Driver.parseURL(DRIVER + url.group(3), null) == null) {
             throw new ConfigurationException(
                     KEY,
                     "is no address of a database",
@@ -71,7 +77,10 @@ record PostgresAddress(String url, String schema) {
     private static String parameter(String before, String name, @Nullable String value) {
         return value == null || value.isEmpty()
                 ? ""
-                : (before.indexOf('?') < 0 ? '?' : '&') + name + '=' + value.replace("+", "%2B");
+                : (before.indexOf('?') < 0 ? '?' : '&')
+                        + name
+                        + '='
+                        + value.replace("+", "%2B").replace("&", "%26");
     }
 
     /** Such as {@code otedama_dogecoin}. */

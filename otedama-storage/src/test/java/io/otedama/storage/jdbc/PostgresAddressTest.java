@@ -26,8 +26,34 @@ class PostgresAddressTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "postgres://a:b&c=d@db:5433/pool, a, b&c=d",
+        "postgres://a:b@c@db:5433/pool, a, b@c",
+        "postgres://a@server:b/c?d@db:5433/pool?ApplicationName=e@f/g, a@server, b/c?d",
+        "postgres://a:50%off@db:5433/pool, a, 50%off",
+        "postgres://a:b%40c@db:5433/pool, a, b@c",
+        "jdbc:postgresql://db:5433/pool?user=a&password=50%off, a, 50%off",
+        "jdbc:postgresql://db:5433/pool?user=a&password=b@c/d, a, b@c/d"
+    })
+    void aPasswordReachesTheDriverWholeAndIsNotShown(String written, String user, String password) {
+        PostgresAddress address = PostgresAddress.parse(written);
+        assertThat(address).hasToString("schema otedama of jdbc:postgresql://db:5433/pool");
+        assertThat(Driver.parseURL(address.url(), address.session()))
+                .containsEntry("user", user)
+                .containsEntry("password", password);
+    }
+
+    @ParameterizedTest
     @ValueSource(
-            strings = {"store.db", "jdbc:postgresql://db", "jdbc:mysql://db/pool", "postgres://db/p?currentSchema=a-b"})
+            strings = {
+                "store.db",
+                "postgres://db:port/pool",
+                "postgres://db:65536/pool",
+                "postgres://db/p?currentSchema=a%",
+                "jdbc:postgresql://db",
+                "jdbc:mysql://db/pool",
+                "postgres://db/p?currentSchema=a-b"
+            })
     void whatIsNoneIsRefusedWithARemedy(String written) {
         assertThatThrownBy(() -> PostgresAddress.parse(written)).isInstanceOf(ConfigurationException.class);
     }
