@@ -181,7 +181,19 @@ public class NioDisk implements JournalDisk {
 
     @Override
     public void forceDirectory() throws IOException {
-        WholeFile.forceNames(directory);
+        boolean interrupted = Thread.interrupted();
+        try {
+            WholeFile.forceNames(directory);
+        } finally {
+            restore(interrupted);
+        }
+    }
+
+    /** A channel closes when its thread is interrupted inside an operation; before one, the interrupt waits. */
+    private static void restore(boolean interrupted) {
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
@@ -237,7 +249,6 @@ public class NioDisk implements JournalDisk {
         return (name.isEmpty() ? directory : directory.resolve(name)).toString();
     }
 
-    /** A channel closes when its thread is interrupted inside an operation; before one, the interrupt waits. */
     private record NioFile(FileChannel channel) implements JournalFile {
 
         @Override
@@ -281,12 +292,6 @@ public class NioDisk implements JournalDisk {
             }
         }
 
-        private static void restore(boolean interrupted) {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
-
         @Override
         public void truncate(long size) throws IOException {
             channel.truncate(size);
@@ -294,7 +299,12 @@ public class NioDisk implements JournalDisk {
 
         @Override
         public long size() throws IOException {
-            return channel.size();
+            boolean interrupted = Thread.interrupted();
+            try {
+                return channel.size();
+            } finally {
+                restore(interrupted);
+            }
         }
 
         @Override

@@ -258,6 +258,22 @@ class JournalUpkeepTest {
     }
 
     @Test
+    void anInterruptedThreadBeginsTheNextSegment() throws IOException {
+        try (FileJournal journal = FileJournal.open(directory, SMALL)) {
+            Thread.currentThread().interrupt();
+            try {
+                while (journal.durableSequence() * 200 < 2 * SMALL.segmentBytes()) {
+                    batch(journal);
+                }
+            } finally {
+                assertThat(Thread.interrupted()).as("still says so").isTrue();
+            }
+            assertThat(journal.disk().list()).filteredOn(Segment::isName).hasSizeGreaterThan(1);
+            assertThat(JournalWorkload.read(journal)).hasSize((int) journal.durableSequence());
+        }
+    }
+
+    @Test
     void anInterruptedThreadLosesNothing() {
         try (FileJournal journal = FileJournal.open(directory, SMALL)) {
             Thread.currentThread().interrupt();
