@@ -3,7 +3,7 @@
  * the node. Sees {@code rpc} only.
  *
  * <pre>
- *   node --zmqpubhashblock--> ZmqBlockSubscriber (ZmqBlockFeed, SequenceCheck) --+
+ *   node --zmqpubhashblock--> ZmqBlockSubscriber (a Feed for each address) ------+
  *                                                                                +--> TipListener.onTipHint(TipHint)
  *   node --long poll--------> LongPoll (LongPollTarget) -------------------------+
  * </pre>

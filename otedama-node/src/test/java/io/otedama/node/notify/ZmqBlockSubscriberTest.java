@@ -50,7 +50,8 @@ class ZmqBlockSubscriberTest {
 
     private void awaitSubscription() {
         publisher.setReceiveTimeOut(40_000);
-        assertThat(publisher.recv()).isEqualTo(("\1" + ZmqBlockFeed.TOPIC).getBytes(StandardCharsets.US_ASCII));
+        assertThat(publisher.recv())
+                .isEqualTo(("\1" + ZmqBlockSubscriber.Feed.TOPIC).getBytes(StandardCharsets.US_ASCII));
     }
 
     private void publish(Hash256 hash, int sequence) {
@@ -62,7 +63,7 @@ class ZmqBlockSubscriberTest {
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(sequence)
                 .array();
-        publisher.sendMore(ZmqBlockFeed.TOPIC);
+        publisher.sendMore(ZmqBlockSubscriber.Feed.TOPIC);
         publisher.sendMore(Hex.decode(hash.toString()));
         publisher.send(number);
     }
@@ -98,10 +99,10 @@ class ZmqBlockSubscriberTest {
     @Test
     void messagesOfAnotherFormAreIgnored() {
         startAndAwaitSubscription();
-        publisher.sendMore(ZmqBlockFeed.TOPIC);
+        publisher.sendMore(ZmqBlockSubscriber.Feed.TOPIC);
         publisher.send(new byte[5]);
-        publisher.send(ZmqBlockFeed.TOPIC);
-        publisher.sendMore(ZmqBlockFeed.TOPIC + "extended");
+        publisher.send(ZmqBlockSubscriber.Feed.TOPIC);
+        publisher.sendMore(ZmqBlockSubscriber.Feed.TOPIC + "extended");
         publisher.sendMore(NOISE.toBytes());
         publisher.send(new byte[4]);
 
@@ -171,8 +172,9 @@ class ZmqBlockSubscriberTest {
     void anAddressThatCannotBeUsedLeavesNoSocket() {
         try (ZContext own = new ZContext(1)) {
             List<Throwable> told = new CopyOnWriteArrayList<>();
-            new ZmqBlockFeed(own, own.createPoller(1), UNUSABLE, hints::add, (where, error, fatal) -> told.add(error))
-                    .look();
+            ZmqBlockSubscriber lone =
+                    new ZmqBlockSubscriber(List.of(), hints::add, (where, error, fatal) -> told.add(error));
+            lone.new Feed(own, own.createPoller(1), UNUSABLE).look();
 
             assertThat(told).hasSize(1);
             assertThat(own.getSockets()).isEmpty();
@@ -183,7 +185,7 @@ class ZmqBlockSubscriberTest {
     @ParameterizedTest
     @CsvSource({"tcp://localhost:28332, false", "tcp://127.0.0.1:28332, false", "tcp://[::1]:28332, true"})
     void version6IsForAddressesThatHaveNoOther(String where, boolean expected) {
-        assertThat(ZmqBlockFeed.needsIPv6(where)).isEqualTo(expected);
+        assertThat(ZmqBlockSubscriber.Feed.needsIPv6(where)).isEqualTo(expected);
     }
 
     private static boolean bindsTo(ZMQ.Socket socket, String where) {
