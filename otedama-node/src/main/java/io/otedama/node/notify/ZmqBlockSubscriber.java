@@ -194,17 +194,9 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
             }
         }
 
-        /** Takes every message that waits; of several only the newest matters. */
         private void receiveAll(ZMQ.Socket socket) {
-            TipHint hint = null;
             for (byte[] frame = socket.recv(ZMQ.DONTWAIT); frame != null; frame = socket.recv(ZMQ.DONTWAIT)) {
-                TipHint next = decode(frame, rest(socket));
-                if (next != null && (hint == null || hint.tip() != null)) { // a loss is not hidden by what follows it
-                    hint = next;
-                }
-            }
-            if (hint != null) {
-                listener.onTipHint(hint);
+                take(frame, rest(socket));
             }
         }
 
@@ -220,7 +212,7 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
             return frames;
         }
 
-        private @Nullable TipHint decode(byte[] topic, List<byte[]> rest) {
+        private void take(byte[] topic, List<byte[]> rest) {
             if (!Arrays.equals(topic, TOPIC_BYTES)
                     || rest.size() != 2
                     || rest.get(0).length != Hash256.BYTES
@@ -229,13 +221,12 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
                     LOG.warn("{} publishes {} messages that are not of the known form; ignored", address, TOPIC);
                     warned = true;
                 }
-                return null;
-            }
-            if (sequence.isGap((int) LittleEndian.INTS.get(rest.get(1), 0))) {
+            } else if (sequence.isGap((int) LittleEndian.INTS.get(rest.get(1), 0))) {
                 LOG.info("{} lost block notifications or the node restarted; asking the node", address);
-                return TipHint.resync(address);
+                listener.onTipHint(TipHint.resync(address));
+            } else {
+                listener.onTipHint(TipHint.ofTip(address, Hash256.ofInternal(Hex.reversed(rest.get(0)))));
             }
-            return TipHint.ofTip(address, Hash256.ofInternal(Hex.reversed(rest.get(0))));
         }
 
         /**
