@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
 import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.ContentTooLongException;
 import org.apache.hc.core5.http.HttpEntity;
 
 /**
@@ -25,7 +26,7 @@ record Answer(int status, byte[] body) {
             return new Answer(response.getCode(), new byte[0]);
         }
         if (entity.getContentLength() > maxBytes) {
-            throw new ResponseTooLargeException(maxBytes);
+            throw new ContentTooLongException("more than " + maxBytes + " bytes");
         }
         // of the size that is announced, or a full block would be copied again and again while the room doubles
         byte[] body = new byte[entity.getContentLength() < 0 ? CHUNK_BYTES : (int) entity.getContentLength()];
@@ -34,7 +35,7 @@ record Answer(int status, byte[] body) {
         byte[] chunk = new byte[CHUNK_BYTES];
         for (int n = in.read(chunk); n >= 0; n = in.read(chunk)) {
             if (size + n > maxBytes) {
-                throw new ResponseTooLargeException(maxBytes);
+                throw new ContentTooLongException("more than " + maxBytes + " bytes");
             }
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new SocketTimeoutException("answer trickles");
@@ -44,14 +45,5 @@ record Answer(int status, byte[] body) {
             size += n;
         }
         return new Answer(response.getCode(), size == body.length ? body : Arrays.copyOf(body, size));
-    }
-
-    /** An answer larger than we are ready to hold. */
-    static final class ResponseTooLargeException extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        ResponseTooLargeException(int maxBytes) {
-            super("more than " + maxBytes + " bytes");
-        }
     }
 }

@@ -7,7 +7,6 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig.SlidingWindowT
 import io.github.resilience4j.core.IntervalFunction;
 import io.otedama.error.NodeException;
 import io.otedama.error.PoolException;
-import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -56,6 +55,7 @@ public final class CallCircuit implements CallGate {
      */
     public CallCircuit(String name, CircuitLimits limits, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        InstantSource time = () -> Instant.EPOCH.plusNanos(nanoTime.getAsLong());
         this.breaker = CircuitBreaker.of(
                 name,
                 CircuitBreakerConfig.custom()
@@ -64,7 +64,7 @@ public final class CallCircuit implements CallGate {
                         .permittedNumberOfCallsInHalfOpenState(PROBES)
                         .waitIntervalFunctionInOpenState(IntervalFunction.ofExponentialBackoff(
                                 limits.openFirst(), CircuitLimits.OPEN_FACTOR, limits.openMax()))
-                        .clock(clock(nanoTime))
+                        .clock(time.withZone(ZoneOffset.UTC))
                         .build());
         breaker.getEventPublisher().onStateTransition(event -> {
             switch (event.getStateTransition()) {
@@ -74,11 +74,6 @@ public final class CallCircuit implements CallGate {
                 default -> LOG.debug("{}: {}", name, event.getStateTransition());
             }
         });
-    }
-
-    private static Clock clock(LongSupplier nanoTime) {
-        InstantSource source = () -> Instant.EPOCH.plusNanos(nanoTime.getAsLong());
-        return source.withZone(ZoneOffset.UTC);
     }
 
     @Override

@@ -160,10 +160,6 @@ final class DemandReader {
     }
 
     private static JsonNode at(JsonNode object, String path) {
-        JsonNode found = object;
-        for (String name : path.split("\\.", -1)) {
-            found = found.path(name);
-        }
-        return found;
+        return object.at('/' + path.replace('.', '/'));
     }
 }

@@ -1,8 +1,5 @@
 package io.otedama.node.rpc;
 
-import java.io.IOException;
-import java.net.Socket;
-import javax.net.ssl.SSLSocket;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
@@ -10,7 +7,6 @@ import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
-import org.apache.hc.core5.http.protocol.HttpContext;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
@@ -28,23 +24,7 @@ final class HttpConnections {
     private final PoolingHttpClientConnectionManager kept;
     private final CloseableHttpClient client;
 
-    /** Made for the first connection to a daemon behind TLS: it reads every certificate that Java trusts, and most daemons need none. */
-    private static final class LateTls implements TlsSocketStrategy {
-        private @Nullable TlsSocketStrategy made;
-
-        @Override
-        public SSLSocket upgrade(Socket socket, String target, int port, Object attachment, HttpContext context)
-                throws IOException {
-            return made().upgrade(socket, target, port, attachment, context);
-        }
-
-        private synchronized TlsSocketStrategy made() {
-            if (made == null) {
-                made = DefaultClientTlsStrategy.createDefault();
-            }
-            return made;
-        }
-    }
+    private @Nullable TlsSocketStrategy tls;
 
     /**
      * @param warm one is used every few seconds, and nobody looks first whether it still stands: that takes a millisecond
@@ -58,7 +38,8 @@ final class HttpConnections {
                 .build();
         this.kept = PoolingHttpClientConnectionManagerBuilder.create()
                 .setDefaultConnectionConfig(connection)
-                .setTlsSocketStrategy(new LateTls())
+                .setTlsSocketStrategy((socket, host, port, attachment, context) ->
+                        tls().upgrade(socket, host, port, attachment, context))
                 .setMaxConnTotal(JsonRpcClient.MAX_CONNECTIONS)
                 .setMaxConnPerRoute(JsonRpcClient.MAX_CONNECTIONS)
                 .build();
@@ -70,6 +51,14 @@ final class HttpConnections {
                 .setDefaultCookieSpecRegistry(name -> null) // else it reads the list of all public domains
                 .disableContentCompression()
                 .build();
+    }
+
+    /** Made for the first connection to a daemon behind TLS: it reads every certificate that Java trusts, and most daemons need none. */
+    private synchronized TlsSocketStrategy tls() {
+        if (tls == null) {
+            tls = DefaultClientTlsStrategy.createDefault();
+        }
+        return tls;
     }
 
     CloseableHttpClient client() {

@@ -15,6 +15,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.apache.hc.client5.http.impl.classic.RequestFailedException;
 import org.apache.hc.core5.http.ConnectionRequestTimeoutException;
+import org.apache.hc.core5.http.ContentTooLongException;
 import org.apache.hc.core5.http.NoHttpResponseException;
 
 /** Says why a call got no answer, and what to do about it. */
@@ -77,7 +78,7 @@ final class Outage {
         if (e instanceof SocketTimeoutException) {
             return new Diagnosis("did not answer " + method + " within " + timeout.toMillis() + " ms", "", RUNNING);
         }
-        if (e instanceof Answer.ResponseTooLargeException) {
+        if (e instanceof ContentTooLongException) {
             return new Diagnosis("answers " + method + " with " + e.getMessage(), "", RPC_PORT);
         }
         String said = RpcMessage.excerpt(String.valueOf(e.getMessage()));
