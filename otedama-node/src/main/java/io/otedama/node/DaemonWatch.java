@@ -204,8 +204,7 @@ final class DaemonWatch {
         String problem(ChainState state, CoinDaemon best, Network network) {
 
             try {
-                boolean suspect =
-                        state.headers() > state.height() || daemon.probe().behind();
+                boolean suspect = !knowsOfNoMore(state) || daemon.probe().behind();
                 long pauseNs = (suspect ? OFTEN : SELDOM).toNanos();
                 if (!looked || clock.nanoTime() - lookedNs >= pauseNs) {
                     looked = true;
@@ -220,10 +219,8 @@ final class DaemonWatch {
                     tip = state.tip();
                 }
             } catch (NodeException e) {
-                LOG.debug(
-                        "branches of {}: {}",
-                        daemon,
-                        e.getMessage()); // what was known stays; its health tells the rest
+                // what was known stays; its health tells the rest
+                LOG.debug("branches of {}: {}", daemon, e.getMessage());
             }
             String problem = List.of(refused, split, oldTip(network)).stream()
                     .filter(text -> !text.isEmpty())

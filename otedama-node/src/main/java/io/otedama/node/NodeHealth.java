@@ -55,17 +55,17 @@ final class NodeHealth {
                 .map(NodeHealth::trouble)
                 .filter(t -> !t.isEmpty())
                 .collect(Collectors.joining("; "));
+        long idleNs = nowNs - feed.fetchedNs();
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(idleNs);
         if (active == null) {
             String known = joined(feed.trouble(), troubles);
             String why = known.isEmpty() ? "the first answer is not there yet" : known;
-            long idleNs = nowNs - feed.fetchedNs();
+
             if (feed.height() == 0 || idleNs > GRACE_NS) {
                 return withoutWork(ComponentHealth.down(NAME, "no node gives work: " + why));
             }
-            return withoutWork(ComponentHealth.degraded(
-                    NAME,
-                    "no node has given work for " + TimeUnit.NANOSECONDS.toSeconds(idleNs)
-                            + " s, miners go on with height " + feed.height() + ": " + why));
+            String idle = "no node has given work for " + seconds + " s, miners go on with height " + feed.height();
+            return withoutWork(ComponentHealth.degraded(NAME, idle + ": " + why));
         }
         String work = "work for height " + feed.height() + " comes from " + active.name();
         if (!feed.trouble().isEmpty() || !troubles.isEmpty()) {
@@ -74,8 +74,7 @@ final class NodeHealth {
                     ? late(health)
                     : withCause(health, daemons.stream().map(CoinDaemon::probe).toList());
         }
-        if (nowNs - feed.fetchedNs() > MAX_AGE_NS) {
-            long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNs - feed.fetchedNs());
+        if (idleNs > MAX_AGE_NS) {
             return late(ComponentHealth.degraded(NAME, work + ", but the last template is " + seconds + " s old"));
         }
         CoinDaemon preferred = daemons.get(0);
@@ -135,9 +134,7 @@ final class NodeHealth {
 
     private static String trouble(CoinDaemon daemon) {
         Probe probe = daemon.probe();
-        String doubt =
-                probe.branch().isEmpty() && probe.age() != null ? probe.age().problem() : probe.branch();
-        return doubt.isEmpty() ? probe.trouble() : daemon.name() + " " + doubt;
+        return probe.doubt().isEmpty() ? probe.trouble() : daemon.name() + " " + probe.doubt();
     }
 
     private static String joined(String first, String second) {
@@ -178,12 +175,8 @@ final class NodeHealth {
         if (!failure.isEmpty()) {
             return ComponentHealth.degraded(daemon.name(), height + ", left alone for the moment: " + failure);
         }
-        if (!probe.branch().isEmpty()) {
-            return ComponentHealth.degraded(daemon.name(), height + ", " + probe.branch());
-        }
-        if (probe.age() != null) {
-            return ComponentHealth.degraded(
-                    daemon.name(), height + ", " + probe.age().problem());
+        if (!probe.doubt().isEmpty()) {
+            return ComponentHealth.degraded(daemon.name(), height + ", " + probe.doubt());
         }
         if (probe.behind()) {
             return ComponentHealth.degraded(daemon.name(), height + ", another node is higher");

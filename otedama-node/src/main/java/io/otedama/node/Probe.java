@@ -35,6 +35,11 @@ record Probe(
         return state == null ? -1 : state.height();
     }
 
+    /** What speaks against its branch, else against its version; empty when nothing does. */
+    String doubt() {
+        return branch.isEmpty() && age != null ? age.problem() : branch;
+    }
+
     /** The node could not be asked or is of no use. */
     static Probe failed(@Nullable ChainState seen, String why) {
         return new Probe(seen, why, 0, 0, false, 0, "", null);

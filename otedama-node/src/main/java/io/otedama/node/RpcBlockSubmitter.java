@@ -70,10 +70,8 @@ final class RpcBlockSubmitter implements BlockSubmitter {
             }
             result = new SubmitResult(Outcome.REJECTED, e.nodeMessage());
         } catch (NodeException e) {
-            LOG.debug(
-                    "block {} could not be submitted: {}",
-                    blockHash,
-                    e.getMessage()); // whoever asked tries again, and says so
+            // whoever asked tries again, and says so
+            LOG.debug("block {} could not be submitted: {}", blockHash, e.getMessage());
             throw e;
         }
         LOG.debug("block {} submitted to {}: {} {}", blockHash, daemon, result.outcome(), result.reason());

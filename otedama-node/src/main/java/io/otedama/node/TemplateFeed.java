@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   hints (ZMQ, long poll, watch, refresh) -> PendingHint --+
- *   nothing for poll -> getbestblockhash differs ---------+-> DaemonSelector -> getblocktemplate -> WorkTip
+ *   nothing for poll -> getbestblockhash differs ---------+-> choose a node  -> getblocktemplate -> WorkTip
  *   template older than refresh --------------------------+        ^                |                  |
  *                                                                  +--- failed: next node              v
  *                                                                             listeners <- TemplateUpdate, or nothing
@@ -50,7 +50,7 @@ final class TemplateFeed implements TemplateSource {
 
     private final List<CoinDaemon> daemons;
     private final ChainGuard guard;
-    private final DaemonSelector selector = new DaemonSelector();
+
     private final LongPoll longPoll;
     private final NodeTiming timing;
     private final PoolClock clock;
@@ -124,11 +124,11 @@ final class TemplateFeed implements TemplateSource {
         }
     }
 
-    /** Tries the nodes in the selector's order until one is done with what is pending. */
+    /** Tries the nodes in the order of {@link #choose} until one is done with what is pending. */
     private void step(PendingHint.Pending pending) {
         NodeException last = null;
         for (int attempt = 0; attempt < daemons.size() && !inbox.isClosed(); attempt++) {
-            CoinDaemon daemon = selector.choose(active, present.isContested());
+            CoinDaemon daemon = choose();
             if (daemon == null) {
                 break;
             }
@@ -312,41 +312,33 @@ final class TemplateFeed implements TemplateSource {
      *     unless one that is preferred to it has been good for returnAfter and is not behind;
      *   otherwise the first usable that is not behind, else not stuck, else any usable; else nobody
      * </pre>
-     *
-     * <p>Feed thread.
      */
-    private final class DaemonSelector {
-
-        /**
-         * @param offersOldWork the last template of the present one was older than the work we have
-         */
-        @Nullable
-        CoinDaemon choose(@Nullable CoinDaemon active, boolean offersOldWork) {
-            long now = clock.nanoTime();
-            long returnAfterNs = timing.returnAfter().toNanos();
-            boolean leave = offersOldWork && active != null && active.probe().behind();
-            if (active != null && isUsable(active, now) && !isStuck(active, now) && !leave) {
-                return daemons.stream()
-                        .takeWhile(d -> d != active)
-                        .filter(d -> isUsable(d, now) && !d.probe().behind() && d.isGoodFor(returnAfterNs, now))
-                        .findFirst()
-                        .orElse(active);
-            }
-            CoinDaemon chosen = first(d -> isUsable(d, now) && !d.probe().behind());
-            chosen = chosen != null ? chosen : first(d -> isUsable(d, now) && !isStuck(d, now));
-            return chosen != null ? chosen : first(d -> isUsable(d, now));
+    private @Nullable CoinDaemon choose() {
+        long now = clock.nanoTime();
+        long returnAfterNs = timing.returnAfter().toNanos();
+        boolean leave =
+                present.isContested() && active != null && active.probe().behind();
+        if (active != null && isUsable(active, now) && !isStuck(active, now) && !leave) {
+            return daemons.stream()
+                    .takeWhile(d -> d != active)
+                    .filter(d -> isUsable(d, now) && !d.probe().behind() && d.isGoodFor(returnAfterNs, now))
+                    .findFirst()
+                    .orElse(active);
         }
+        CoinDaemon chosen = first(d -> isUsable(d, now) && !d.probe().behind());
+        chosen = chosen != null ? chosen : first(d -> isUsable(d, now) && !isStuck(d, now));
+        return chosen != null ? chosen : first(d -> isUsable(d, now));
+    }
 
-        private @Nullable CoinDaemon first(Predicate<CoinDaemon> condition) {
-            return daemons.stream().filter(condition).findFirst().orElse(null);
-        }
+    private @Nullable CoinDaemon first(Predicate<CoinDaemon> condition) {
+        return daemons.stream().filter(condition).findFirst().orElse(null);
+    }
 
-        private static boolean isUsable(CoinDaemon daemon, long now) {
-            return daemon.probe().isUsable() && daemon.mayBeAsked(now);
-        }
+    private static boolean isUsable(CoinDaemon daemon, long now) {
+        return daemon.probe().isUsable() && daemon.mayBeAsked(now);
+    }
 
-        private boolean isStuck(CoinDaemon daemon, long now) {
-            return daemon.probe().isStuck(now, timing.stuckAfter().toNanos());
-        }
+    private boolean isStuck(CoinDaemon daemon, long now) {
+        return daemon.probe().isStuck(now, timing.stuckAfter().toNanos());
     }
 }

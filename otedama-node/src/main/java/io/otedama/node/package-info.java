@@ -8,7 +8,7 @@
  *   TemplateSource        BlockSubmitter          ChainView              health
  *   TemplateFeed          RpcBlockSubmitter       RpcChainView           NodeHealth
  *    | PendingHint &lt;- notify |                        |                     |
- *    | DaemonSelector        | never held back        |                     |
+ *    | CurrentTemplate       | never held back        |                     |
  *    | WorkTip               |                        |                     |
  *    +---------------+-------+------------------------+                     |
  *                CoinDaemon, one per node  &lt;---- DaemonWatch (Probe) -------+

@@ -162,9 +162,8 @@ public final class CoinRpc {
 
     /** The 80 bytes of a header; empty when the node does not have it. */
     public Optional<byte[]> rawHeader(Hash256 hash) {
-        return bytes(HEADER, hash, false)
-                .map(header -> Arrays.copyOf(
-                        header, Math.min(header.length, BlockHeader.BYTES))); // of a merged block more follows
+        return bytes(HEADER, hash, false) // of a merged block more follows
+                .map(header -> Arrays.copyOf(header, Math.min(header.length, BlockHeader.BYTES)));
     }
 
     private Optional<byte[]> bytes(String method, Hash256 hash, Object raw) {
