@@ -34,13 +34,6 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
         return bytes.putInt(CRC, CheckedFile.crc(bytes.slice(0, CRC))).rewind();
     }
 
-    /** Of an archive of which only the name is known. */
-    static ArchiveHeader of(JournalDisk disk, Segment archive) throws IOException {
-        try (JournalFile file = disk.open(archive.name(), false)) {
-            return read(file, disk.describe(archive.name()));
-        }
-    }
-
     /**
      * @param name as messages have it
      * @throws JournalDamagedException when it is not what was written; a file gets its name after all of it is on disk

@@ -179,11 +179,6 @@ final class ArchiveReader implements RecordFile {
     }
 
     @Override
-    public void forgetAhead() {
-        // an archive never changes
-    }
-
-    @Override
     public void close() throws IOException {
         file.close();
     }

@@ -47,11 +47,6 @@ final class FrameReader implements RecordFile {
     }
 
     @Override
-    public long passShares() {
-        return 0;
-    }
-
-    @Override
     public boolean next() throws IOException {
         do {
             if (!nextFrame()) {

@@ -200,24 +200,23 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         SegmentCatalog now = current();
         List<JournalSegment> all = new ArrayList<>();
         for (Segment segment : now.segments()) {
-            long end = Math.min(now.lastOf(segment), damage == null ? last : segment.first() - 1);
-            all.add(describe(segment, now.lastOf(segment) == Long.MAX_VALUE ? end : now.lastOf(segment)));
+            long open = damage == null ? last : segment.first() - 1;
+            all.add(describe(segment, now.lastOf(segment) == Long.MAX_VALUE ? open : now.lastOf(segment)));
         }
         return all;
     }
 
     private JournalSegment describe(Segment segment, long last) {
         try {
-            Segment file = present(segment);
-            Segment known = file.isArchive() ? ArchiveHeader.of(disk, file).segment() : file;
+            Segment file = present(segment).withHeader(disk);
             return new JournalSegment(
                     disk.describe(file.name()),
                     file.isArchive() ? ArchiveHeader.FORMAT : file.version(),
                     file.first(),
                     last,
                     sizeOf(file),
-                    known.voidFrom(),
-                    Instant.ofEpochMilli(known.createdMillis()));
+                    file.voidFrom(),
+                    Instant.ofEpochMilli(file.createdMillis()));
         } catch (IOException e) {
             throw unreadable(disk, e);
         }

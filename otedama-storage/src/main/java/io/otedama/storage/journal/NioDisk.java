@@ -1,6 +1,7 @@
 package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.Directories;
 import io.otedama.internal.HeldFile;
 import io.otedama.internal.WholeFile;
 import java.io.IOException;
@@ -17,8 +18,6 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,12 +134,9 @@ public class NioDisk implements JournalDisk {
 
     @Override
     public List<String> list() throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString()).collect(Collectors.toList());
-        }
+        return Directories.list(directory, "*").stream()
+                .map(file -> file.getFileName().toString())
+                .toList();
     }
 
     @Override

@@ -41,7 +41,9 @@ interface RecordFile extends Closeable {
      *
      * @return how many
      */
-    long passShares() throws IOException;
+    default long passShares() throws IOException {
+        return 0;
+    }
 
     /** Moves to the next record; false when there is none, or none that can be read. */
     boolean next() throws IOException;
@@ -54,6 +56,6 @@ interface RecordFile extends Closeable {
     /** Where the current record begins, or what it is packed in, from the beginning of the file. */
     long offset();
 
-    /** What was read ahead may have changed on disk since. */
-    void forgetAhead();
+    /** What was read ahead may have changed on disk since; an archive never does. */
+    default void forgetAhead() {}
 }

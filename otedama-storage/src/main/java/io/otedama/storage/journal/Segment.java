@@ -1,5 +1,7 @@
 package io.otedama.storage.journal;
 
+import java.io.IOException;
+
 /**
  * A segment file and what its header says, or the archive that it has become. Two are equal only when they are the same file: the salt
  * differs otherwise.
@@ -25,6 +27,16 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
 
     static Segment archive(long first, long voidFrom, long createdMillis, boolean cutsHashes) {
         return new Segment(ARCHIVE, 0, first, voidFrom, createdMillis, cutsHashes);
+    }
+
+    /** With all that its header says: of an archive a catalog knows the name alone. */
+    Segment withHeader(JournalDisk disk) throws IOException {
+        if (!isArchive()) {
+            return this;
+        }
+        try (JournalFile file = disk.open(name(), false)) {
+            return ArchiveHeader.read(file, disk.describe(name())).segment();
+        }
     }
 
     boolean isArchive() {

@@ -14,13 +14,11 @@ import java.util.stream.Collectors;
  * The segments of a journal, oldest first; immutable. Each holds the sequences from its first one to the one before the next
  * segment's first; only the last is open-ended.
  */
-final class SegmentCatalog {
+record SegmentCatalog(List<Segment> segments) {
     private static final int READ_ATTEMPTS = 5;
 
-    private final List<Segment> segments;
-
-    SegmentCatalog(List<Segment> segments) {
-        this.segments = List.copyOf(segments);
+    SegmentCatalog {
+        segments = List.copyOf(segments);
     }
 
     /**
@@ -54,21 +52,15 @@ final class SegmentCatalog {
         List<String> names = disk.list();
         for (String name : names) {
             if (Segment.isArchiveName(name)) {
-                Segment archive = Segment.archive(Segment.firstOf(name));
-                segments.put(archive.first(), archive);
+                segments.put(Segment.firstOf(name), Segment.archive(Segment.firstOf(name)));
             }
         }
         for (String name : names) {
             if (Segment.isName(name) && !segments.containsKey(Segment.firstOf(name))) {
-                Segment segment = SegmentHeader.read(disk, name);
-                segments.put(segment.first(), segment);
+                segments.put(Segment.firstOf(name), SegmentHeader.read(disk, name));
             }
         }
         return new SegmentCatalog(List.copyOf(segments.values()));
-    }
-
-    List<Segment> segments() {
-        return segments;
     }
 
     boolean isEmpty() {

@@ -1,8 +1,8 @@
 package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
+import io.otedama.internal.SafeClose;
 import io.otedama.spi.PoolClock;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -82,7 +82,7 @@ final class SegmentChain {
             disk.rename(unfinished, segment.name());
             disk.forceDirectory();
         } catch (IOException e) {
-            closeQuietly(file);
+            SafeClose.close(file);
             deleteQuietly(unfinished);
             throw e;
         }
@@ -98,19 +98,8 @@ final class SegmentChain {
 
     /** The current segment is not written any more. */
     void end() {
-        SegmentWriter ended = writer;
+        SafeClose.close(writer);
         writer = null;
-        if (ended != null) {
-            closeQuietly(ended);
-        }
-    }
-
-    private static void closeQuietly(Closeable file) {
-        try {
-            file.close();
-        } catch (IOException e) {
-            LOG.debug("closing a journal segment: {}", e.getMessage());
-        }
     }
 
     private void deleteQuietly(String name) {
@@ -137,7 +126,7 @@ final class SegmentChain {
                     deleted < MOST_DELETED
                             && catalog.segments().size() - 1 > policy.newerSegments()
                             && oldestMayGo(sequence)
-                            && createdMillis(catalog.segments().get(1)) <= youngest;
+                            && catalog.segments().get(1).withHeader(disk).createdMillis() <= youngest;
                     deleted++) {
                 deleteOldest();
             }
@@ -180,12 +169,6 @@ final class SegmentChain {
 
     private boolean oldestMayGo(long sequence) {
         return catalog.segments().size() > 1 && catalog.segments().get(1).first() <= sequence;
-    }
-
-    private long createdMillis(Segment segment) throws IOException {
-        return segment.isArchive()
-                ? ArchiveHeader.of(disk, segment).segment().createdMillis()
-                : segment.createdMillis();
     }
 
     /** One at a time: a power loss must not leave a hole between those that are left. */
