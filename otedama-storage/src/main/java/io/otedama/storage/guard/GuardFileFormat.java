@@ -2,6 +2,7 @@ package io.otedama.storage.guard;
 
 import static io.otedama.internal.CheckedFile.require;
 
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.CheckedFile;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.GuardStore;
@@ -109,11 +110,7 @@ final class GuardFileFormat {
     private static String text(ByteBuffer in) throws CharacterCodingException {
         int length = Short.toUnsignedInt(in.getShort());
         require(length <= MAX_TEXT_BYTES, "a text claims " + length + " bytes");
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        return StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(bytes))
-                .toString();
+        ByteBuffer utf8 = ByteBuffer.wrap(ByteArrays.take(in, length));
+        return StandardCharsets.UTF_8.newDecoder().decode(utf8).toString();
     }
 }

@@ -3,6 +3,7 @@ package io.otedama.storage.session;
 import static io.otedama.internal.CheckedFile.require;
 
 import io.otedama.error.SessionStoreException;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.CheckedFile;
 import io.otedama.internal.HeldFile;
 import io.otedama.internal.WholeFile;
@@ -236,20 +237,14 @@ public final class FileSessionStore implements SessionStore {
             int count = bytes.getInt();
             Map<String, WorkerState> workers = new LinkedHashMap<>();
             while (bytes.hasRemaining()) {
-                readEntry(bytes, workers);
+                int length = bytes.get();
+                require(length > 0 && bytes.remaining() >= length + WorkerState.BYTES, "an entry is cut off");
+                String name = new String(ByteArrays.take(bytes, length), StandardCharsets.US_ASCII);
+                workers.put(name, WorkerState.decode(bytes, bytes.position()));
+                bytes.position(bytes.position() + WorkerState.BYTES);
             }
             require(workers.size() == count, "it announces " + count + " workers and has " + workers.size());
             return workers;
-        }
-
-        private static void readEntry(ByteBuffer bytes, Map<String, WorkerState> workers) {
-            int length = bytes.get();
-            require(length > 0 && bytes.remaining() >= length + WorkerState.BYTES, "an entry is cut off");
-            byte[] ascii = new byte[length];
-            bytes.get(ascii);
-            String name = new String(ascii, StandardCharsets.US_ASCII);
-            workers.put(name, WorkerState.decode(bytes, bytes.position()));
-            bytes.position(bytes.position() + WorkerState.BYTES);
         }
     }
 }

@@ -4,6 +4,7 @@ import static io.otedama.internal.CheckedFile.require;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.LedgerStoreException;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.CheckedFile;
 import io.otedama.ledger.StateReader;
 import io.otedama.ledger.StateWriter;
@@ -18,7 +19,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -160,12 +160,6 @@ public final class FileLedgerStore implements LedgerStore {
         /** Of the content before the name. */
         private static final int FIXED_BYTES = 100;
 
-        private static final int GENESIS = 40;
-        private static final int DIGEST = 72;
-        private static final int NAME_LENGTH = 104;
-        private static final int STATE_LENGTH = 108;
-        private static final int NAME = 112;
-
         private static final CheckedFile FILE = new CheckedFile("OTEDBOOK", VERSION_WITH_COINS, FIXED_BYTES);
 
         private SnapshotFileFormat() {}
@@ -216,28 +210,23 @@ public final class FileLedgerStore implements LedgerStore {
          */
         static LedgerSnapshot decode(byte[] file, long sequence) {
             ByteBuffer bytes = FILE.open(file);
-            int end = bytes.limit();
-            int nameLength = bytes.getInt(NAME_LENGTH);
-            int stateLength = bytes.getInt(STATE_LENGTH);
-            long coins = (long) NAME + nameLength + stateLength;
-            require(
-                    nameLength >= 0
-                            && stateLength >= 0
-                            && (CheckedFile.format(bytes) == VERSION ? coins == end : coins < end),
-                    "its lengths do not add up");
-            require(bytes.getLong(16) == sequence, "it is of record " + bytes.getLong(16));
-            byte[] state = new byte[stateLength];
-            bytes.position(NAME + nameLength).get(state);
-            LedgerSnapshot snapshot = new LedgerSnapshot(
-                    sequence,
-                    bytes.getInt(12),
-                    new String(file, NAME, nameLength, StandardCharsets.US_ASCII),
-                    Hash256.ofInternal(file, GENESIS),
-                    Hash256.ofInternal(file, DIGEST),
-                    bytes.getLong(24),
-                    bytes.getLong(32),
-                    state,
-                    coins(Arrays.copyOfRange(file, (int) coins, end)));
+            int format = bytes.getInt();
+            long ofRecord = bytes.getLong();
+            long replayFrom = bytes.getLong();
+            long retainFrom = bytes.getLong();
+            Hash256 genesis = Hash256.ofInternal(ByteArrays.take(bytes, Hash256.BYTES));
+            Hash256 digest = Hash256.ofInternal(ByteArrays.take(bytes, Hash256.BYTES));
+            int nameLength = bytes.getInt();
+            int stateLength = bytes.getInt();
+            long coinsLength = (long) bytes.remaining() - nameLength - stateLength;
+            boolean coinsFit = CheckedFile.format(bytes) == VERSION ? coinsLength == 0 : coinsLength > 0;
+            require(nameLength >= 0 && stateLength >= 0 && coinsFit, "its lengths do not add up");
+            require(ofRecord == sequence, "it is of record " + ofRecord);
+            String name = new String(ByteArrays.take(bytes, nameLength), StandardCharsets.US_ASCII);
+            byte[] state = ByteArrays.take(bytes, stateLength);
+            List<CoinState> coins = coins(ByteArrays.take(bytes, coinsLength));
+            LedgerSnapshot snapshot =
+                    new LedgerSnapshot(sequence, format, name, genesis, digest, replayFrom, retainFrom, state, coins);
             require(snapshot.isIntact(), "its books do not have the digest that it names");
             return snapshot;
         }
