@@ -1,7 +1,10 @@
 package io.otedama.storage.replica;
 
+import io.otedama.error.JournalException;
 import io.otedama.internal.LittleEndian;
+import io.otedama.spi.JournalCursor;
 import io.otedama.spi.RecordView;
+import io.otedama.spi.ShareJournal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -114,9 +117,45 @@ final class BatchEntry {
         }
     }
 
+    /**
+     * A journal is continued with these records of another member only when they have its last one: else it is of another pool.
+     *
+     * @param last of the journal; 0 when it has none, which goes with everything
+     * @throws JournalException when they differ there, or there is no such record here
+     */
+    void requireCommon(ShareJournal journal, long last) {
+        if (last > 0 && !isCommon(journal, last)) {
+            throw new JournalException("record " + last
+                    + " of this machine's journal is not that of the group: move the journal away, and join again");
+        }
+    }
+
+    /**
+     * Of another member's records from this sequence on: whether they begin with another one than the journal has, or end before. False
+     * when either has dropped it.
+     */
+    boolean lacks(ShareJournal journal, long sequence) {
+        return sequence >= Math.max(1, journal.firstSequence())
+                && (isBegin() || (find(sequence) != null && !isCommon(journal, sequence)));
+    }
+
+    private boolean isCommon(ShareJournal journal, long sequence) {
+        RecordView other = find(sequence);
+        try (JournalCursor own = journal.readFrom(sequence)) {
+            return own.next() && other != null && isSame(own.record(), other);
+        }
+    }
+
+    /** An archive may have cut a hash. */
+    private static boolean isSame(RecordView one, RecordView other) {
+        return one.sequence() == other.sequence()
+                && one.type() == other.type()
+                && one.length() == other.length()
+                && one.epochMillis() == other.epochMillis();
+    }
+
     /** The record with this sequence; null when it is not here. */
-    @Nullable
-    RecordView find(long sequence) {
+    private @Nullable RecordView find(long sequence) {
         RecordView record = new RecordView();
         for (int at = HEADER_BYTES; at < bytes.limit(); at += record.length()) {
             if (record.wrap(bytes, at).sequence() == sequence) {

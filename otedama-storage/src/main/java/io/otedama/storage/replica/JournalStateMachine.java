@@ -252,7 +252,7 @@ final class JournalStateMachine extends BaseStateMachine {
                 long last = journal == null ? Long.MAX_VALUE : journal.durableSequence();
                 ReplicaClient.Records theirs = client.records(other.getId().toString(), Math.max(1, last));
                 if (journal != null) {
-                    CommonRecord.require(journal, last, theirs.entry());
+                    theirs.entry().requireCommon(journal, last);
                     entries.write(theirs.entry());
                 }
                 if (journal == null || journal.durableSequence() == last) {

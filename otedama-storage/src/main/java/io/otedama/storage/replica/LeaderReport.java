@@ -116,8 +116,7 @@ final class LeaderReport implements AutoCloseable {
             return;
         }
         try {
-            if (CommonRecord.isLost(
-                    journal, uncompared, open.records(leader, uncompared).entry())) {
+            if (open.records(leader, uncompared).entry().lacks(journal, uncompared)) {
                 server.endSoon(GroupTrouble.OTHER_JOURNAL.with(leader + " leads without record " + uncompared + " of "
                         + config.self() + ", as after a restore from an older copy"));
             }

@@ -241,14 +241,15 @@ public final class Membership {
 
     /** As {@link Replica#copyJournal}. A machine that follows has more time than the one that leads. */
     void copyJournal(Path directory, LongConsumer progress) {
-        String source = members().stream()
+        List<MemberState> members = members();
+        String source = members.stream()
                 .filter(one -> !one.member().isWitness() && !one.member().name().equals(config.self()))
                 .filter(one -> one.role() != Role.AWAY)
                 .max(Comparator.comparing(one -> one.role() == Role.FOLLOWS))
                 .map(one -> one.member().name())
                 .orElseThrow(() -> new PoolException("no member that has the journal answers"));
         LOG.info("the journal of {} is copied to {}", source, directory);
-        try (ReplicaClient client = new ReplicaClient(config, peers(members()), null)) {
+        try (ReplicaClient client = new ReplicaClient(config, peers(members), null)) {
             JournalCopy copy = new JournalCopy(
                     new RemoteJournal(source, question -> client.ask(source, question)), new NioDisk(directory), null);
             copy.copyClosed(progress);

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replica implements AutoCloseable {
     private static final long PAUSE_MS = 100;
+    private static final String OTHER_LEADS = "another member leads, or none";
 
     private final FileJournal journal;
     private final ReplicaServer server;
@@ -126,7 +127,7 @@ public final class Replica implements AutoCloseable {
                     leading = begun;
                 }
                 if (!server.leads()) { // it ended before this could be told
-                    endLeadership();
+                    endLeadership(OTHER_LEADS);
                 }
                 return begun;
             } catch (JournalException e) {
@@ -137,9 +138,9 @@ public final class Replica implements AutoCloseable {
         }
     }
 
-    private synchronized void endLeadership() {
+    private synchronized void endLeadership(String why) {
         if (leading != null) {
-            leading.end("another member leads, or none");
+            leading.end(why);
             leading = null;
         }
         notifyAll();
@@ -188,10 +189,7 @@ public final class Replica implements AutoCloseable {
     public void close() {
         synchronized (this) {
             closed = true;
-            if (leading != null) {
-                leading.end("the member is closed");
-            }
-            notifyAll();
+            endLeadership("the member is closed");
         }
         server.close();
     }
@@ -206,7 +204,7 @@ public final class Replica implements AutoCloseable {
 
         @Override
         public void ends() {
-            endLeadership();
+            endLeadership(OTHER_LEADS);
         }
 
         @Override

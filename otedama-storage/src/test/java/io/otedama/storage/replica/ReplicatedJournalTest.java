@@ -132,15 +132,15 @@ class ReplicatedJournalTest extends ShareJournalContract {
         journal.flush();
         BatchEntry theirs = new BatchEntry(agreed.get(agreed.size() - 1));
         ShareJournal own = new InMemoryJournal();
-        CommonRecord.require(own, 0, theirs);
+        theirs.requireCommon(own, 0);
         own.append(record(50, 1));
         own.flush();
-        CommonRecord.require(own, 1, theirs);
+        theirs.requireCommon(own, 1);
         own.append(record(70, 2));
         own.append(record(70, 3));
         own.flush();
-        assertThatThrownBy(() -> CommonRecord.require(own, 2, theirs)).hasMessageContaining("not that of the group");
-        assertThatThrownBy(() -> CommonRecord.require(own, 3, theirs)).hasMessageContaining("not that of the group");
+        assertThatThrownBy(() -> theirs.requireCommon(own, 2)).hasMessageContaining("not that of the group");
+        assertThatThrownBy(() -> theirs.requireCommon(own, 3)).hasMessageContaining("not that of the group");
     }
 
     private void boot(int format) {
