@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.otedama.internal.CheckedFile;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.GuardStoreContract;
+import io.otedama.storage.guard.FileGuardStore.GuardFileFormat;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
