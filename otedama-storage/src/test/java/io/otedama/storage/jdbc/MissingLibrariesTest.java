@@ -1,0 +1,78 @@
+package io.otedama.storage.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.error.PoolException;
+import io.otedama.storage.chronicle.ChronicleSessionStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A store whose optional libraries are missing says what it needs: its class must load without them. */
+class MissingLibrariesTest {
+    private final ClassLoader loader = new WithoutLibraries();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void sqlite() throws Exception {
+        assertSays(SqliteStore.class, "at", Path.class, directory.resolve("store.db"), "org.xerial:sqlite-jdbc");
+    }
+
+    @Test
+    void postgres() throws Exception {
+        assertSays(PostgresStore.class, "at", String.class, "postgres://db/pool", "org.postgresql:postgresql");
+    }
+
+    /** Its flags or its library, whichever this Java lacks first. */
+    @Test
+    void chronicle() throws Exception {
+        assertSays(ChronicleSessionStore.class, "open", Path.class, directory.resolve("map"), "use FileSessionStore");
+    }
+
+    private <T> void assertSays(Class<?> store, String factory, Class<T> type, T where, String remedy)
+            throws Exception {
+        Class<?> anew = loader.loadClass(store.getName());
+        MethodHandle open = MethodHandles.publicLookup().findStatic(anew, factory, MethodType.methodType(anew, type));
+        assertThatThrownBy(() -> open.invoke(where))
+                .isInstanceOf(PoolException.class)
+                .hasMessageContaining(remedy);
+    }
+
+    /** Loads this module anew, and has none of its optional libraries. */
+    private static final class WithoutLibraries extends ClassLoader {
+        WithoutLibraries() {
+            super(MissingLibrariesTest.class.getClassLoader());
+        }
+
+        @Override
+        protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (Stream.of("org.sqlite.", "org.postgresql.", "com.zaxxer.", "com.github.benmanes.", "net.openhft.")
+                    .anyMatch(name::startsWith)) {
+                throw new ClassNotFoundException(name);
+            }
+            if (!name.startsWith("io.otedama.storage.")) {
+                return super.loadClass(name, resolve);
+            }
+            Class<?> loaded = findLoadedClass(name);
+            return loaded == null ? define(name) : loaded;
+        }
+
+        private Class<?> define(String name) {
+            try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
+                byte[] code = in.readAllBytes();
+                return defineClass(name, code, 0, code.length);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}
