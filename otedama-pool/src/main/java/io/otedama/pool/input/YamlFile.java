@@ -63,8 +63,10 @@ public final class YamlFile {
     /** Of a token that the scanner gave up: a text that stands where a key belongs, with all its quotes. */
     private static final Pattern NO_KEY = Pattern.compile("[^*&!|>%\"']|\"[^\"\\\\]*\"|'[^']*'(?!')");
 
-    /** The same of one that begins with a sign of YAML's own, or ends in an escape. */
-    private static final Pattern SPECIAL = Pattern.compile("(?s)[*&!|>]|\".*\\\\[xuU]?\\z");
+    /** The same of a text in double quotes, up to a backslash that YAML does not understand. */
+    private static final Pattern ESCAPE = Pattern.compile("(?s)\".*\\\\[xuU]?");
+
+    private static final Pattern OPEN_QUOTE = Pattern.compile("\"[^\"]*|'[^']*");
 
     private static final Pattern ALIAS = Pattern.compile("(?m)^(?:[^#\n]*[\\h,\\[])?\\*\\S");
 
@@ -142,13 +144,9 @@ public final class YamlFile {
         int end = text.offsetByCodePoints(0, mark.getIndex());
         Mark begin = e instanceof ScannerException && e.getContextMark() != null ? e.getContextMark() : mark;
         String token = text.substring(text.offsetByCodePoints(0, begin.getIndex()), end);
-        boolean isNoKey = NO_KEY.matcher(token).lookingAt();
-        Mark shown = isNoKey
-                ? begin
-                : mark; // of a line without a blank behind its colon the parser complains at the next one
-        String advice = isNoKey
-                ? "write key: value, with a blank after the colon"
-                : advice(e, token, end < text.length() ? text.charAt(end) : ' ');
+        // a missing colon or quote shows in a later line
+        Mark shown = begin.getLine() < mark.getLine() || NO_KEY.matcher(token).lookingAt() ? begin : mark;
+        String advice = advice(e, token, end < text.length() ? text.charAt(end) : ' ');
         return problem(
                 file,
                 "is not valid YAML in line " + (shown.getLine() + 1) + ", column " + (shown.getColumn() + 1),
@@ -165,7 +163,16 @@ public final class YamlFile {
         if (e instanceof CurlyQuotes || e instanceof DuplicateKeyException) {
             return e.getProblem();
         }
-        if (SPECIAL.matcher(token).lookingAt() || "*&!".indexOf(next) >= 0) {
+        if (NO_KEY.matcher(token).lookingAt()) {
+            return "write key: value, with a blank after the colon";
+        }
+        if (ESCAPE.matcher(token).matches()) {
+            return "write the text in 'single quotes': in double quotes \\ begins a special sign";
+        }
+        if (OPEN_QUOTE.matcher(token).matches()) {
+            return "close the quote that begins there, or put the whole text in 'single quotes'";
+        }
+        if (token.matches("(?s)[*&!|>].*") || "*&!".indexOf(next) >= 0) {
             return SECRET_SIGNS;
         }
         if (next == '\t') {
@@ -207,7 +214,10 @@ public final class YamlFile {
     }
 
     private static String plain(String head) {
-        return ODD_BLANK.matcher(ZERO_WIDTH.matcher(head).replaceAll("")).replaceAll(" ");
+        return ODD_BLANK
+                .matcher(ZERO_WIDTH.matcher(head).replaceAll(""))
+                .replaceAll(" ")
+                .replaceFirst(":\\h*\t\\h*$", ": ");
     }
 
     static ConfigurationException problem(Path file, String problem, String remedy) {

@@ -352,6 +352,7 @@ class WrittenSettingsTest {
         for (String other : new String[] {
             sample.replace("\n", "\r\n"),
             sample.replace("\n", " \t\n"),
+            sample.replace(": ", ":\t"),
             sample.replace(": ", ":\u00a0"),
             sample.replace("    user", "\u00a0\u00a0\u00a0\u00a0user"),
             sample.replace(": 90", ": \"90\" # quoted"),
@@ -382,6 +383,26 @@ class WrittenSettingsTest {
         assertThat(problem("walletPassphrase: " + password).toString())
                 .contains("is not valid YAML", "single quotes")
                 .doesNotContain("geheim");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"C:\\Users\\me\"", "\"C:\\pool\"", "\"C:\\users\""})
+    void ofAPathInDoubleQuotesItsBackslashIsNamed(String path) {
+        assertThat(problem("data: " + path).remedy()).contains("single quotes", "\\ begins a special sign");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '#',
+            value = {
+                "coinbaseTag: \"ours|close the quote",
+                "coinbaseTag: 'ours|close the quote",
+                "!remark|single quotes"
+            })
+    void aMistakeThatShowsLaterIsNamedWhereItBegins(String line, String advice) {
+        assertThat(problem(line + "\nemptyBlocks: false\nlisten: 127.0.0.1:0\n").toString())
+                .contains("line 3", advice);
     }
 
     @Test
