@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,6 +48,11 @@ public final class StaticPages {
             "webmanifest", "application/manifest+json",
             "woff2", "font/woff2",
             "txt", "text/plain; charset=utf-8");
+
+    /** Only the two forms that the dashboard uses are known: named imports, and exported declarations. */
+    private static final Pattern IMPORT = Pattern.compile("(?m)^import (\\{[\\w, ]+}) from \"\\./(\\w+)\\.js\";$");
+
+    private static final Pattern EXPORT = Pattern.compile("(?m)^export ((?:async )?(?:function|class|const) (\\w+))");
 
     private final Map<String, StaticFile> files = new ConcurrentHashMap<>();
 
@@ -92,10 +96,11 @@ public final class StaticPages {
         return bytes == null ? null : StaticFile.of(bytes, type);
     }
 
-    /** All scripts of the page as one. */
+    /** All scripts of the page as one: over a slow line each further request costs more than its bytes. */
     public static byte[] script() {
-        return JoinedModules.of("app", module -> text(ROOT + "assets/" + module + ".js"))
-                .getBytes(StandardCharsets.UTF_8);
+        Map<String, String> scopes = new LinkedHashMap<>();
+        join("app", new HashSet<>(), scopes);
+        return String.join("", scopes.values()).getBytes(StandardCharsets.UTF_8);
     }
 
     /** A file that the jar has to have. */
@@ -127,48 +132,25 @@ public final class StaticPages {
     }
 
     /**
-     * A script with all that it imports as one file: over a slow line each further request costs more than its bytes. Each module keeps a
-     * scope of its own. Only the two forms that the dashboard uses are known: named imports, and exported declarations.
+     * Adds a module behind all that it imports, each in a scope of its own.
+     *
+     * @param module without {@code .js}
+     * @throws IllegalStateException when modules import each other
      */
-    private static final class JoinedModules {
-        private static final Pattern IMPORT = Pattern.compile("(?m)^import (\\{[\\w, ]+}) from \"\\./(\\w+)\\.js\";$");
-        private static final Pattern EXPORT =
-                Pattern.compile("(?m)^export ((?:async )?(?:function|class|const) (\\w+))");
-
-        private final UnaryOperator<String> source;
-        private final Set<String> begun = new HashSet<>();
-        private final Map<String, String> done = new LinkedHashMap<>();
-
-        private JoinedModules(UnaryOperator<String> source) {
-            this.source = source;
+    private static void join(String module, Set<String> begun, Map<String, String> done) {
+        if (done.containsKey(module)) {
+            return;
         }
-
-        /**
-         * @param module without {@code .js}
-         * @param source gives the text of a module by such a name
-         * @throws IllegalStateException when modules import each other
-         */
-        static String of(String module, UnaryOperator<String> source) {
-            JoinedModules all = new JoinedModules(source);
-            all.add(module);
-            return String.join("", all.done.values());
+        if (!begun.add(module)) {
+            throw new IllegalStateException(module + ".js imports what imports it");
         }
-
-        private void add(String module) {
-            if (done.containsKey(module)) {
-                return;
-            }
-            if (!begun.add(module)) {
-                throw new IllegalStateException(module + ".js imports what imports it");
-            }
-            String text = source.apply(module);
-            IMPORT.matcher(text).results().forEach(needed -> add(needed.group(2)));
-            Matcher exports = EXPORT.matcher(IMPORT.matcher(text).replaceAll("const $1 = $2Module;"));
-            String names = exports.results().map(export -> export.group(2)).collect(Collectors.joining(", "));
-            done.put(
-                    module,
-                    "const " + module + "Module = (() => {\n" + exports.replaceAll("$1") + "return { " + names
-                            + " };\n})();\n");
-        }
+        String text = text(ROOT + "assets/" + module + ".js");
+        IMPORT.matcher(text).results().forEach(needed -> join(needed.group(2), begun, done));
+        Matcher exports = EXPORT.matcher(IMPORT.matcher(text).replaceAll("const $1 = $2Module;"));
+        String names = exports.results().map(export -> export.group(2)).collect(Collectors.joining(", "));
+        done.put(
+                module,
+                "const " + module + "Module = (() => {\n" + exports.replaceAll("$1") + "return { " + names
+                        + " };\n})();\n");
     }
 }

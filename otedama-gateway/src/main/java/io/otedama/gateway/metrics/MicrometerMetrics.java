@@ -62,7 +62,7 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public Counter counter(String name, String description) {
-        MetricNaming.Named named = admit(name);
+        MeterName named = admit(name);
         io.micrometer.core.instrument.Counter counter = io.micrometer.core.instrument.Counter.builder(named.name())
                 .description(description)
                 .tags(named.tags())
@@ -81,7 +81,7 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public LatencyRecorder latency(String name, String description) {
-        MetricNaming.Named named = admit(name);
+        MeterName named = admit(name);
         Timer timer = Timer.builder(named.name())
                 .description(description)
                 .tags(named.tags())
@@ -97,7 +97,7 @@ public final class MicrometerMetrics implements MetricsSink {
      */
     @Override
     public Gauge gauge(String name, String description, DoubleSupplier value) {
-        MetricNaming.Named named = admit(name);
+        MeterName named = admit(name);
         synchronized (gauges) {
             ShownGauge shown = gauges.computeIfAbsent(name, n -> new ShownGauge(named, description));
             Gauge part = shown.sum.add(value);
@@ -107,7 +107,7 @@ public final class MicrometerMetrics implements MetricsSink {
     }
 
     /** Returns its name in the registry, with all its tags. */
-    private MetricNaming.Named admit(String name) {
+    private MeterName admit(String name) {
         synchronized (names) {
             if (names.size() >= MAX_INSTRUMENTS && !names.contains(name)) {
                 throw new IllegalStateException("no instrument for '" + name + "': there are " + MAX_INSTRUMENTS
@@ -115,18 +115,17 @@ public final class MicrometerMetrics implements MetricsSink {
             }
             names.add(name);
         }
-        MetricNaming.Named named = MetricNaming.of(name);
-        return new MetricNaming.Named(named.name(), named.tags().and(tags));
+        return MeterName.of(name, tags);
     }
 
     /** A gauge leaves the registry with its last part. Guarded by {@link #gauges}. */
     private final class ShownGauge {
-        private final MetricNaming.Named named;
+        private final MeterName named;
         private final String description;
         private final GaugeSum sum = new GaugeSum();
         private @Nullable Meter meter;
 
-        private ShownGauge(MetricNaming.Named named, String description) {
+        private ShownGauge(MeterName named, String description) {
             this.named = named;
             this.description = description;
         }
@@ -153,7 +152,7 @@ public final class MicrometerMetrics implements MetricsSink {
     }
 
     /**
-     * From the pool's dotted names to families with one label.
+     * A name as Micrometer wants it: the pool's dotted names become families with one label.
      *
      * <pre>
      *   stratum.shares.low_difficulty    otedama.stratum.shares     verdict="low_difficulty"
@@ -163,38 +162,32 @@ public final class MicrometerMetrics implements MetricsSink {
      * <p>The registry adds the unit and the ending of its system: {@code otedama_stratum_shares_total}, {@code
      * otedama_share_latency_seconds}. What is in no family keeps its name, without a label.
      */
-    static final class MetricNaming {
-        /** Before every name. */
-        static final String PREFIX = "otedama.";
+    record MeterName(String name, Tags tags) {
+        private static final String PREFIX = "otedama.";
 
-        private static final List<Family> FAMILIES = List.of(
-                new Family("stratum.shares.", "verdict"),
-                new Family("shares.", "verdict"),
-                new Family("stratum.connections.open.", "protocol"),
-                new Family("stratum.connections.", "event"),
-                new Family("sessions.firmware.", "firmware"),
-                new Family("block.submissions.", "outcome"));
+        /** By family: the label that tells its names apart. */
+        private static final Map<String, String> LABELS = Map.of(
+                "stratum.shares",
+                "verdict",
+                "shares",
+                "verdict",
+                "stratum.connections.open",
+                "protocol",
+                "stratum.connections",
+                "event",
+                "sessions.firmware",
+                "firmware",
+                "block.submissions",
+                "outcome");
 
-        private MetricNaming() {}
-
-        /** Names that begin so differ in what becomes the label's value; the longer beginning stands first. */
-        private record Family(String beginning, String label) {
-            private boolean holds(String name) {
-                return name.startsWith(beginning) && name.indexOf('.', beginning.length()) < 0;
-            }
-        }
-
-        /** A name as Micrometer wants it. */
-        record Named(String name, Tags tags) {}
-
-        static Named of(String name) {
-            for (Family family : FAMILIES) {
-                if (family.holds(name)) {
-                    int end = family.beginning().length();
-                    return new Named(PREFIX + name.substring(0, end - 1), Tags.of(family.label(), name.substring(end)));
-                }
-            }
-            return new Named(PREFIX + name, Tags.empty());
+        static MeterName of(String name, Tags common) {
+            String family = name.substring(0, Math.max(name.lastIndexOf('.'), 0));
+            String label = LABELS.get(family);
+            return label == null
+                    ? new MeterName(PREFIX + name, common)
+                    : new MeterName(
+                            PREFIX + family,
+                            Tags.of(label, name.substring(family.length() + 1)).and(common));
         }
     }
 }

@@ -41,10 +41,23 @@ public final class PrometheusExposition implements AutoCloseable {
     /** Of what {@link #scrape()} returns. */
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
+    /** Components and parts that are shown; only parts of the component with the most of them are ever more. */
+    static final int MAX_COMPONENTS = 64;
+
+    /** Numeric facts of one component that are shown. */
+    private static final int MAX_FACTS = 16;
+
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final MicrometerMetrics metrics = new MicrometerMetrics(registry);
     private final JvmGcMetrics collections = new JvmGcMetrics();
-    private final HealthMeters health = new HealthMeters(registry);
+    private final MultiGauge probes = rows(
+            "otedama.pool.health",
+            "1 when the pool is live, ready, started, as an orchestrator understands it; else 0");
+    private final MultiGauge status = rows("otedama.component.status", "1 up, 0.5 degraded, 0 down");
+    private final MultiGauge facts =
+            rows("otedama.component.fact", "numbers that components tell of themselves; the unit ends the fact's name");
+    private final MultiGauge troubles =
+            rows("otedama.trouble", "what is wrong, and what to do: 1 down, 0.5 degraded, 0 nothing");
     private volatile @Nullable Supplier<PoolHealth> watched;
 
     /**
@@ -63,6 +76,10 @@ public final class PrometheusExposition implements AutoCloseable {
         new ProcessorMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
+    }
+
+    private MultiGauge rows(String name, String description) {
+        return MultiGauge.builder(name).description(description).register(registry);
     }
 
     /** Where the pool puts its numbers. */
@@ -86,7 +103,7 @@ public final class PrometheusExposition implements AutoCloseable {
 
     /** All numbers of this moment, in Prometheus' text format. Takes some milliseconds: not on an event loop. */
     public String scrape() {
-        Optional.ofNullable(watched).ifPresent(health::refresh);
+        Optional.ofNullable(watched).ifPresent(this::showHealth);
         return registry.scrape();
     }
 
@@ -108,99 +125,65 @@ public final class PrometheusExposition implements AutoCloseable {
      *   otedama_trouble{component,cause,remedy}    1 down, 0.5 degraded; one row of 0 without labels when nothing is wrong
      * </pre>
      */
-    static final class HealthMeters {
-        /** Components and parts that are shown; only parts of the component with the most of them are ever more. */
-        static final int MAX_COMPONENTS = 64;
+    private synchronized void showHealth(Supplier<PoolHealth> source) {
+        PoolHealth health = source.get();
+        probes.register(
+                List.of(row("live", health.live()), row("ready", health.ready()), row("started", health.started())),
+                true);
+        List<MultiGauge.Row<?>> statuses = new ArrayList<>();
+        List<MultiGauge.Row<?>> numbers = new ArrayList<>();
+        health.components().stream()
+                .sorted(Comparator.comparingInt(component -> component.parts().size())) // the largest hides no other
+                .forEach(component -> add(component.component(), component, statuses, numbers));
+        status.register(statuses, true);
+        facts.register(numbers, true);
+        List<MultiGauge.Row<?>> wrong = new ArrayList<>();
+        health.troubles().stream()
+                .limit(MAX_COMPONENTS)
+                .forEach(one -> wrong.add(row(one.component(), one.cause(), one.remedy(), 1 - value(one.status()))));
+        troubles.register(wrong.isEmpty() ? List.of(row("", "", "", 0)) : wrong, true);
+    }
 
-        /** Numeric facts of one component that are shown. */
-        static final int MAX_FACTS = 16;
+    private static MultiGauge.Row<?> row(String component, String cause, String remedy, double weight) {
+        return MultiGauge.Row.of(
+                Tags.of("component", component.toLowerCase(Locale.ROOT), "cause", cause, "remedy", remedy), weight);
+    }
 
-        private final MultiGauge pool;
-        private final MultiGauge status;
-        private final MultiGauge facts;
-        private final MultiGauge troubles;
+    private static MultiGauge.Row<?> row(String probe, boolean holds) {
+        return MultiGauge.Row.of(Tags.of("probe", probe), holds ? 1 : 0);
+    }
 
-        /** One for each registry: a second one's rows would not replace those of the first. */
-        HealthMeters(MeterRegistry registry) {
-            this.pool = MultiGauge.builder("otedama.pool.health")
-                    .description("1 when the pool is live, ready, started, as an orchestrator understands it; else 0")
-                    .register(registry);
-            this.status = MultiGauge.builder("otedama.component.status")
-                    .description("1 up, 0.5 degraded, 0 down")
-                    .register(registry);
-            this.facts = MultiGauge.builder("otedama.component.fact")
-                    .description("numbers that components tell of themselves; the unit ends the fact's name")
-                    .register(registry);
-            this.troubles = MultiGauge.builder("otedama.trouble")
-                    .description("what is wrong, and what to do: 1 down, 0.5 degraded, 0 nothing")
-                    .register(registry);
+    private static void add(
+            String name, ComponentHealth health, List<MultiGauge.Row<?>> statuses, List<MultiGauge.Row<?>> numbers) {
+        if (statuses.size() >= MAX_COMPONENTS) {
+            return;
         }
-
-        synchronized void refresh(Supplier<PoolHealth> source) {
-            PoolHealth health = source.get();
-            pool.register(
-                    List.of(row("live", health.live()), row("ready", health.ready()), row("started", health.started())),
-                    true);
-            List<MultiGauge.Row<?>> statuses = new ArrayList<>();
-            List<MultiGauge.Row<?>> numbers = new ArrayList<>();
-            health.components().stream()
-                    .sorted(Comparator.comparingInt(
-                            component -> component.parts().size())) // the largest hides no other
-                    .forEach(component -> add(component.component(), component, statuses, numbers));
-            status.register(statuses, true);
-            facts.register(numbers, true);
-            List<MultiGauge.Row<?>> wrong = new ArrayList<>();
-            health.troubles().stream()
-                    .limit(MAX_COMPONENTS)
-                    .forEach(
-                            one -> wrong.add(row(one.component(), one.cause(), one.remedy(), 1 - value(one.status()))));
-            troubles.register(wrong.isEmpty() ? List.of(row("", "", "", 0)) : wrong, true);
-        }
-
-        private static MultiGauge.Row<?> row(String component, String cause, String remedy, double weight) {
-            return MultiGauge.Row.of(
-                    Tags.of("component", component.toLowerCase(Locale.ROOT), "cause", cause, "remedy", remedy), weight);
-        }
-
-        private static MultiGauge.Row<?> row(String probe, boolean holds) {
-            return MultiGauge.Row.of(Tags.of("probe", probe), holds ? 1 : 0);
-        }
-
-        private static void add(
-                String name,
-                ComponentHealth health,
-                List<MultiGauge.Row<?>> statuses,
-                List<MultiGauge.Row<?>> numbers) {
-            if (statuses.size() >= MAX_COMPONENTS) {
-                return;
+        String component = name.toLowerCase(Locale.ROOT);
+        statuses.add(MultiGauge.Row.of(Tags.of("component", component), value(health.status())));
+        int shown = 0;
+        for (var fact : health.facts().entrySet()) {
+            double number = number(fact.getValue());
+            if (!Double.isNaN(number) && shown++ < MAX_FACTS) {
+                numbers.add(MultiGauge.Row.of(Tags.of("component", component, "fact", fact.getKey()), number));
             }
-            String component = name.toLowerCase(Locale.ROOT);
-            statuses.add(MultiGauge.Row.of(Tags.of("component", component), value(health.status())));
-            int shown = 0;
-            for (var fact : health.facts().entrySet()) {
-                double number = number(fact.getValue());
-                if (!Double.isNaN(number) && shown++ < MAX_FACTS) {
-                    numbers.add(MultiGauge.Row.of(Tags.of("component", component, "fact", fact.getKey()), number));
-                }
-            }
-            health.parts().forEach(part -> add(name + "/" + part.component(), part, statuses, numbers));
         }
+        health.parts().forEach(part -> add(name + "/" + part.component(), part, statuses, numbers));
+    }
 
-        private static double value(ComponentHealth.Status status) {
-            return switch (status) {
-                case UP -> 1;
-                case DEGRADED -> 0.5;
-                case DOWN -> 0;
-            };
-        }
+    private static double value(ComponentHealth.Status status) {
+        return switch (status) {
+            case UP -> 1;
+            case DEGRADED -> 0.5;
+            case DOWN -> 0;
+        };
+    }
 
-        /** NaN for words. */
-        private static double number(String text) {
-            try {
-                return Double.parseDouble(text);
-            } catch (NumberFormatException e) {
-                return Double.NaN;
-            }
+    /** NaN for words. */
+    private static double number(String text) {
+        try {
+            return Double.parseDouble(text);
+        } catch (NumberFormatException e) {
+            return Double.NaN;
         }
     }
 }

@@ -2,9 +2,9 @@
  * A pool's numbers for monitoring systems, over Micrometer. Needs no HTTP server: whoever serves it asks for the text.
  *
  * <pre>
- *   pool --dotted name--> MicrometerMetrics --MetricNaming: family + one label--> any MeterRegistry
+ *   pool --dotted name--> MicrometerMetrics --MeterName: family + one label--> any MeterRegistry
  *
- *   PrometheusExposition = a Prometheus registry + MicrometerMetrics + the JVM's own meters + HealthMeters
+ *   PrometheusExposition = a Prometheus registry + MicrometerMetrics + the JVM's own meters + the pool's health
  *                          scrape() --text--> /metrics
  * </pre>
  *

@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.otedama.gateway.metrics.MicrometerMetrics.MetricNaming;
+import io.otedama.gateway.metrics.MicrometerMetrics.MeterName;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MetricsSinkContract;
 import java.lang.management.ManagementFactory;
@@ -36,7 +36,7 @@ class MicrometerMetricsTest extends MetricsSinkContract {
 
     @Override
     protected long countOf(String name) {
-        MetricNaming.Named named = MetricNaming.of(name);
+        MeterName named = MeterName.of(name, Tags.empty());
         return (long) exposition
                 .registry()
                 .get(named.name())
@@ -46,7 +46,10 @@ class MicrometerMetricsTest extends MetricsSinkContract {
     }
 
     private Timer timer(String name) {
-        return exposition.registry().get(MetricNaming.of(name).name()).timer();
+        return exposition
+                .registry()
+                .get(MeterName.of(name, Tags.empty()).name())
+                .timer();
     }
 
     @Override
@@ -61,7 +64,10 @@ class MicrometerMetricsTest extends MetricsSinkContract {
 
     @Override
     protected double valueOf(String name) {
-        Gauge gauge = exposition.registry().find(MetricNaming.of(name).name()).gauge();
+        Gauge gauge = exposition
+                .registry()
+                .find(MeterName.of(name, Tags.empty()).name())
+                .gauge();
         return gauge == null ? Double.NaN : gauge.value();
     }
 
@@ -76,9 +82,10 @@ class MicrometerMetricsTest extends MetricsSinkContract {
                         .counter()
                         .count())
                 .isEqualTo(2);
-        assertThat(MetricNaming.of("stratum.connections.open.v1"))
-                .isEqualTo(new MetricNaming.Named("otedama.stratum.connections.open", Tags.of("protocol", "v1")));
-        assertThat(MetricNaming.of("block.first.answer.latency").tags()).isEmpty();
+        assertThat(MeterName.of("stratum.connections.open.v1", Tags.empty()))
+                .isEqualTo(new MeterName("otedama.stratum.connections.open", Tags.of("protocol", "v1")));
+        assertThat(MeterName.of("block.first.answer.latency", Tags.empty()).tags())
+                .isEmpty();
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.micrometer.core.instrument.Counter;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
-import io.otedama.gateway.metrics.PrometheusExposition.HealthMeters;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeMiner;
@@ -141,7 +140,7 @@ class PrometheusExpositionTest {
     @Test
     void manyPoolsOfAFederationHideNoOtherComponent() throws Exception {
         ComponentHealth federation = ComponentHealth.up("federation", "all linked");
-        for (int i = 0; i < HealthMeters.MAX_COMPONENTS; i++) {
+        for (int i = 0; i < PrometheusExposition.MAX_COMPONENTS; i++) {
             federation = federation.with(ComponentHealth.up("pool " + i, "linked"));
         }
         PoolHealth health = health(federation, ComponentHealth.down("payments", "held"));
