@@ -172,13 +172,9 @@ public final class Tokens {
             throw new PoolException("no token can be signed", e);
         }
         long until = now + life.toMillis();
-        store.add(new CredentialStore.Entry(listed(id, scopes, subject, now, until, maker), null), MAX_TOKENS);
+        ApiKey listed = new ApiKey(id, "", scopes, subject, now, until, null, maker);
+        store.add(new CredentialStore.Entry(listed, null), MAX_TOKENS);
         return new Made(id, token.serialize(), until);
-    }
-
-    private static ApiKey listed(
-            String id, Set<Scope> scopes, @Nullable String subject, long from, long until, @Nullable String maker) {
-        return new ApiKey(id, "", scopes, subject, from, until, null, maker);
     }
 
     /** No token that was ever made there is good from now on. Before they are opened. */
@@ -265,7 +261,7 @@ public final class Tokens {
         String words = claims.getStringClaim(SCOPE);
         Set<Scope> scopes = Scope.parse(words == null || words.isBlank() ? List.of() : List.of(words.split(" ", -1)));
         boolean known = claims.getClaim(MAKER) == null
-                ? store.adopt(listed(id, scopes, claims.getSubject(), now, expires.getTime(), null))
+                ? store.adopt(new ApiKey(id, "", scopes, claims.getSubject(), now, expires.getTime(), null, null))
                 : store.find(id).isPresent();
         if (!known) {
             throw RefusedException.outdated("the token has been revoked, or what made it has ended");
@@ -377,10 +373,6 @@ public final class Tokens {
                 }
                 throw new PoolException("the list of revoked tokens cannot be written", e);
             }
-        }
-
-        synchronized int size() {
-            return untilById.size();
         }
     }
 }

@@ -22,7 +22,7 @@ public record Addresses(List<AddressRange> proxies) {
     private static final String FORWARDED = "X-Forwarded-For";
 
     /** With a port some write {@code 192.0.2.1:443} or {@code [2001:db8::1]:443}. */
-    private static final Pattern ENTRY = Pattern.compile("\\[([^\\]]+)](?::\\d+)?|([0-9.]+):\\d+|([^\\[\\]]+)");
+    private static final Pattern ENTRY = Pattern.compile("^(?:\\[([^\\]]+)](?::\\d+)?|([0-9.]+):\\d+|([^\\[\\]]+))$");
 
     /** Whose request it is. */
     public InetAddress of(HttpServerRequest request) {
@@ -56,17 +56,12 @@ public record Addresses(List<AddressRange> proxies) {
         if (!matcher.matches() || entry.indexOf('/') >= 0) {
             return null;
         }
-        for (int i = 1; i <= matcher.groupCount(); i++) {
-            if (matcher.group(i) != null) {
-                try {
-                    return InetAddress.getByAddress(
-                            AddressRange.parse(matcher.group(i)).firstAddress());
-                } catch (IllegalArgumentException | UnknownHostException e) {
-                    return null;
-                }
-            }
+        try {
+            String host = matcher.replaceFirst("$1$2$3"); // one of them has matched
+            return InetAddress.getByAddress(AddressRange.parse(host).firstAddress());
+        } catch (IllegalArgumentException | UnknownHostException e) {
+            return null;
         }
-        return null;
     }
 
     /** Whether requests from there are others'. */
@@ -76,12 +71,8 @@ public record Addresses(List<AddressRange> proxies) {
 
     /** The peer's; loopback for one without, such as a Unix socket. */
     public static InetAddress of(@Nullable SocketAddress peer) {
-        String text = peer == null ? null : peer.hostAddress();
-        if (text == null) {
-            return InetAddress.getLoopbackAddress();
-        }
         try {
-            return InetAddress.getByName(text); // numbers, so nobody is asked
+            return InetAddress.getByName(peer == null ? null : peer.hostAddress()); // numbers, so nobody is asked
         } catch (UnknownHostException e) {
             return InetAddress.getLoopbackAddress();
         }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -51,11 +52,7 @@ public record ApiRequest(
 
     /** A parameter that the route's path has. */
     public String param(String name) {
-        String value = path.get(name);
-        if (value == null) {
-            throw new IllegalStateException("the route has no parameter " + name);
-        }
-        return value;
+        return Objects.requireNonNull(path.get(name), () -> "the route has no parameter " + name);
     }
 
     public Optional<String> text(String name) {
@@ -147,13 +144,15 @@ public record ApiRequest(
      */
     public <T> Page<T> rows(BiFunction<Long, Integer, List<T>> question, ToLongFunction<T> number) {
         String cursor = cursor();
-        long before = cursor == null ? PoolQuery.NEWEST : page(() -> Cursor.number(cursor));
+        long before = cursor == null
+                ? PoolQuery.NEWEST
+                : page(() -> Long.parseLong(Cursor.parts(cursor, 1).get(0)));
         int limit = limit();
         List<T> rows = question.apply(before, limit);
         // a full last page is followed by an empty one: asking for one row more would double the pages that are cached
         return rows.size() < limit
                 ? Page.whole(rows)
-                : new Page<>(rows, Cursor.ofNumber(number.applyAsLong(rows.get(rows.size() - 1))));
+                : new Page<>(rows, Cursor.of(Long.toString(number.applyAsLong(rows.get(rows.size() - 1)))));
     }
 
     /** The page of a list whose cursor may be of another one, or none at all. */

@@ -39,8 +39,8 @@ final class Outbox implements AutoCloseable {
     private final List<NotifyTarget> targets;
     private final List<TargetQueue> queues = new CopyOnWriteArrayList<>();
     private final Map<String, Map<Kind, Digest>> waiting = new HashMap<>();
-    private Set<String> sentPayments = Set.of();
-    private List<Told> toldTroubles = List.of();
+    private Set<String> sentPayments;
+    private List<Told> toldTroubles;
     private long sequence;
     private long savedSequence;
     private boolean changed;
@@ -64,21 +64,16 @@ final class Outbox implements AutoCloseable {
     Outbox(Path file, Collection<NotifyTarget> targets, long sequence) {
         this.file = file;
         this.targets = targets.stream().distinct().toList();
-        this.sequence = sequence;
-        Content content = read(file);
-        if (content != null) {
-            this.sequence = Math.min(sequence, content.sequence()); // an older journal may have been restored
-            this.sentPayments = content.sentPayments();
-            this.toldTroubles = content.toldTroubles();
-        }
+        Content saved = read(file);
+        Content content = saved == null ? new Content(sequence, Map.of(), Set.of(), List.of()) : saved;
+        this.sequence = Math.min(sequence, content.sequence()); // an older journal may have been restored
+        this.sentPayments = content.sentPayments();
+        this.toldTroubles = content.toldTroubles();
         for (NotifyTarget target : targets) {
-            Map<Kind, Digest> digests = new EnumMap<>(Kind.class);
-            if (content != null) {
-                content.waiting().getOrDefault(key(target), List.of()).forEach(d -> digests.put(d.kind(), d));
-            }
-            waiting.put(key(target), digests);
+            Map<Kind, Digest> digests = of(target);
+            content.waiting().getOrDefault(key(target), List.of()).forEach(d -> digests.put(d.kind(), d));
         }
-        if (content == null) {
+        if (saved == null) {
             save(); // the start after a kill goes on from here
         }
     }

@@ -187,8 +187,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
 
     @Override
     public List<OfflineCoin> mergedCoins() {
-        PoolReport report = now;
-        return report == null ? List.of() : report.coins();
+        return Optional.ofNullable(now).map(PoolReport::coins).orElse(List.of());
     }
 
     @Override
@@ -198,8 +197,7 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
 
     @Override
     public List<BackupPool> backupPools() {
-        PoolReport report = now;
-        return report == null ? List.of() : report.backups();
+        return Optional.ofNullable(now).map(PoolReport::backups).orElse(List.of());
     }
 
     @Override

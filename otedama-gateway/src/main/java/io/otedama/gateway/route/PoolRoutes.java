@@ -94,7 +94,7 @@ public record PoolRoutes(PoolSource pool, PoolViews views) {
     private Page<RoundView> rounds(ApiRequest request) {
         PoolPicture picture = request.coin().picture();
         return request.rows(request.store()::rounds, StoredRound::firstSequence)
-                .map(round -> RoundView.of(round, picture.heightOf(round.block())));
+                .map(round -> RoundView.of(round, picture));
     }
 
     private LuckView luck(ApiRequest request) {

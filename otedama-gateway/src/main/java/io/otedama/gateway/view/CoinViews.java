@@ -105,10 +105,7 @@ public final class CoinViews {
 
     public Optional<BlockView> block(Hash256 hash) {
         PoolPicture picture = picture();
-        int place = picture.placeOf(hash);
-        return place < 0
-                ? Optional.empty()
-                : Optional.of(view(picture, picture.blocks().get(place)));
+        return picture.block(hash).map(block -> view(picture, block));
     }
 
     private BlockView view(PoolPicture picture, BlockBook.Entry block) {
@@ -219,11 +216,7 @@ public final class CoinViews {
                 before = page.get(page.size() - 1).firstSequence();
             }
             Map<Hash256, StoredRound> byBlock = new HashMap<>();
-            for (StoredRound round : all) {
-                if (round.block() != null) {
-                    byBlock.put(round.block(), round);
-                }
-            }
+            all.stream().filter(round -> round.block() != null).forEach(round -> byBlock.put(round.block(), round));
             return new RoundBook(List.copyOf(all), byBlock);
         }
     }

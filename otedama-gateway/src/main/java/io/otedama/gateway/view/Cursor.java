@@ -48,15 +48,4 @@ public final class Cursor {
         }
         return parts.subList(order.length, parts.size());
     }
-
-    public static String ofNumber(long number) {
-        return of(Long.toString(number));
-    }
-
-    /**
-     * @throws IllegalArgumentException when it is not a cursor of {@link #ofNumber}
-     */
-    public static long number(String text) {
-        return Long.parseLong(parts(text, 1).get(0));
-    }
 }

@@ -3,8 +3,6 @@ package io.otedama.gateway.view;
 import io.otedama.WorkerSnapshot;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Work;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -30,18 +28,14 @@ final class DifficultyWords {
         double rate = worker.hashrate().fiveMinutes() > 0
                 ? worker.hashrate().fiveMinutes()
                 : worker.hashrate().oneHour();
-        BigDecimal work = new BigDecimal(expectedHashes(difficulty, multiplier));
-        String cost = "A share of difficulty " + difficulty + " takes " + siHashes(work.doubleValue()) + " on average";
+        double work = Work.of(difficulty.toTarget(multiplier)).toBigInteger().doubleValue();
+        String cost = "A share of difficulty " + difficulty + " takes " + siHashes(work) + " on average";
         return rate <= 0
                 ? cost + "; the worker has not sent enough shares to know its speed, so the difficulty stays until it"
                         + " does."
                 : cost + ". At " + siHashes(rate) + " per second that is one share every "
-                        + seconds(work.doubleValue() / rate)
+                        + seconds(work / rate)
                         + "; the pool moves the difficulty when shares come clearly faster or slower than it wants.";
-    }
-
-    private static BigInteger expectedHashes(Difficulty difficulty, long multiplier) {
-        return Work.of(difficulty.toTarget(multiplier)).toBigInteger();
     }
 
     static String siHashes(double hashes) {

@@ -5,7 +5,6 @@ import io.otedama.event.PoolListener;
 import io.otedama.spi.PoolControl;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -71,23 +70,12 @@ public final class EventRing implements PoolListener {
 
     private synchronized EventView add(LongFunction<EventView> maker) {
         EventView event = maker.apply(lastId + 1);
-        if (events.size() == CAPACITY) {
-            makeRoom();
+        if (events.size() == CAPACITY) { // jobs fill the ring within hours, and a block may be days old
+            events.remove(events.stream().filter(EventView::isJob).findFirst().orElse(events.getFirst()));
         }
         events.addLast(event);
         lastId++;
         return event;
-    }
-
-    /** Jobs fill the ring within hours, and a block may be days old. */
-    private void makeRoom() {
-        for (Iterator<EventView> i = events.iterator(); i.hasNext(); ) {
-            if (i.next().isJob()) {
-                i.remove();
-                return;
-            }
-        }
-        events.removeFirst();
     }
 
     /** Number of the newest event. */

@@ -5,6 +5,7 @@ import io.otedama.event.PoolEvent;
 import io.otedama.event.PoolListener;
 import io.otedama.internal.RecentMap;
 import io.otedama.spi.BlockRecord;
+import java.util.Collections;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ public final class EventTimes implements PoolListener {
     /** Newest blocks whose time is remembered. */
     public static final int MAX_BLOCKS = 1_024;
 
-    private final Map<Hash256, Long> foundAt = RecentMap.byAge(MAX_BLOCKS);
+    private final Map<Hash256, Long> foundAt = Collections.synchronizedMap(RecentMap.byAge(MAX_BLOCKS));
     private volatile long jobAt;
 
     @Override
@@ -21,16 +22,10 @@ public final class EventTimes implements PoolListener {
         if (event instanceof PoolEvent.JobIssued) {
             jobAt = event.epochMillis();
         } else if (event instanceof PoolEvent.BlockFound found) {
-            remember(found.hash(), found.epochMillis());
+            foundAt.putIfAbsent(found.hash(), found.epochMillis());
         } else if (event instanceof PoolEvent.MergedBlock merged
                 && merged.status().equals(BlockRecord.Status.FOUND.name())) {
-            remember(merged.hash(), merged.epochMillis());
-        }
-    }
-
-    private void remember(Hash256 block, long epochMillis) {
-        synchronized (foundAt) {
-            foundAt.putIfAbsent(block, epochMillis);
+            foundAt.putIfAbsent(merged.hash(), merged.epochMillis());
         }
     }
 
@@ -42,8 +37,6 @@ public final class EventTimes implements PoolListener {
 
     @Nullable
     Long foundAt(Hash256 block) {
-        synchronized (foundAt) {
-            return foundAt.get(block);
-        }
+        return foundAt.get(block);
     }
 }

@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ public final class HistoryViews {
     private final PoolSource pool;
     private final PoolClock clock;
     private final HashrateSamples samples = new HashrateSamples();
-    private final Map<List<Long>, Kept> kept = RecentMap.byAge(MAX_KEPT);
+    private final Map<List<Long>, Kept> kept = Collections.synchronizedMap(RecentMap.byAge(MAX_KEPT));
 
     private final ReentrantLock looking = new ReentrantLock();
 
@@ -79,15 +80,8 @@ public final class HistoryViews {
         }
         long from = StoredWork.bucketOf(fromMillis);
         long to = StoredWork.bucketOf(toMillis) + StoredWork.BUCKET_MILLIS;
-        Kept known = known(List.of(from, to));
-        return known == null ? lookUp(query, from, to) : known.series;
-    }
-
-    private @Nullable Kept known(List<Long> range) {
-        synchronized (kept) {
-            Kept known = kept.get(range);
-            return known == null || clock.nanoTime() - known.atNs >= KEPT_NS ? null : known;
-        }
+        Kept known = kept.get(List.of(from, to));
+        return known == null || clock.nanoTime() - known.atNs >= KEPT_NS ? lookUp(query, from, to) : known.series;
     }
 
     /** The buckets of every account: one such question at a time, so that whoever thinks up ranges keeps nobody else waiting. */
@@ -97,10 +91,8 @@ public final class HistoryViews {
         }
         try {
             Kept found = new Kept(series(null, query.work(from, to)), clock.nanoTime());
-            synchronized (kept) {
-                kept.remove(List.of(from, to));
-                kept.put(List.of(from, to), found);
-            }
+            kept.remove(List.of(from, to)); // else it would keep its age in the map
+            kept.put(List.of(from, to), found);
             return found.series;
         } finally {
             looking.unlock();

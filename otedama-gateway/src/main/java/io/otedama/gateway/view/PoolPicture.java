@@ -150,10 +150,10 @@ public final class PoolPicture {
         return blocks;
     }
 
-    /** Height of a block; null when it is not one of these. */
-    public @Nullable Integer heightOf(@Nullable Hash256 block) {
-        int place = block == null ? -1 : placeOf(block);
-        return place < 0 ? null : blocks.get(place).height();
+    /** Empty when it is not one of these. */
+    public Optional<BlockBook.Entry> block(@Nullable Hash256 hash) {
+        int place = hash == null ? -1 : placeOf(hash);
+        return place < 0 ? Optional.empty() : Optional.of(blocks.get(place));
     }
 
     /** Place of a block in {@link #blocks}, or -1. */

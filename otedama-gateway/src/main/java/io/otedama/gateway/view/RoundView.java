@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import io.otedama.ledger.BlockBook;
 import io.otedama.spi.StoredRound;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,13 +20,11 @@ public record RoundView(
         String work,
         String networkWork,
         @Nullable Double effortPercent) {
-    /**
-     * @param height of its block, null when it goes on or the block is not known
-     */
-    public static RoundView of(StoredRound round, @Nullable Integer height) {
+    /** Without a height when it goes on, or its block is not in the picture. */
+    public static RoundView of(StoredRound round, PoolPicture picture) {
         return new RoundView(
                 round.block() == null ? null : round.block().toString(),
-                height,
+                picture.block(round.block()).map(BlockBook.Entry::height).orElse(null),
                 round.startMillis(),
                 round.block() == null ? null : round.endMillis(),
                 round.shares(),

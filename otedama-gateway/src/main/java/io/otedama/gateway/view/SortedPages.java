@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +38,12 @@ public final class SortedPages {
             int limit) {
         String wanted = search.toLowerCase(Locale.ROOT);
         List<String> last = cursor == null ? null : Cursor.keyAndName(cursor, order.word(), String.valueOf(descending));
-        Predicate<WorkerSnapshot> follows =
-                last == null ? worker -> true : behind(order, descending, Long.parseLong(last.get(0)), last.get(1));
+        long key = last == null ? 0 : Long.parseLong(last.get(0));
+        int direction = descending ? -1 : 1;
         Stream<WorkerSnapshot> rows = IntStream.range(0, ascending.size())
                 .mapToObj(i -> ascending.get(descending ? ascending.size() - 1 - i : i))
-                .filter(worker -> follows.test(worker) && matches(worker, wanted));
+                .filter(worker -> last == null || direction * order.compare(worker, key, last.get(1)) > 0)
+                .filter(worker -> matches(worker, wanted));
         Function<WorkerSnapshot, String> cursorAfter =
                 row -> Cursor.of(order.word(), String.valueOf(descending), Long.toString(order.key(row)), row.name());
         return Page.first(rows, limit, cursorAfter).map(WorkerView::of);
@@ -53,15 +53,6 @@ public final class SortedPages {
         return wanted.isEmpty()
                 || worker.name().toLowerCase(Locale.ROOT).contains(wanted)
                 || worker.account().toLowerCase(Locale.ROOT).contains(wanted);
-    }
-
-    /** The workers that come after the one with that key and name. */
-    private static Predicate<WorkerSnapshot> behind(WorkerOrder order, boolean descending, long key, String name) {
-        return worker -> {
-            int byKey = Long.compare(order.key(worker), key);
-            int place = byKey != 0 ? byKey : worker.name().compareTo(name);
-            return descending ? place < 0 : place > 0;
-        };
     }
 
     /**

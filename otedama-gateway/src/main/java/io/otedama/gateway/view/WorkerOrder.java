@@ -52,7 +52,12 @@ public enum WorkerOrder implements Comparator<WorkerSnapshot> {
 
     @Override
     public int compare(WorkerSnapshot a, WorkerSnapshot b) {
-        int byKey = Long.compare(key(a), key(b));
-        return byKey != 0 ? byKey : a.name().compareTo(b.name());
+        return compare(a, key(b), b.name());
+    }
+
+    /** With the worker that has this key and name, or had them. */
+    int compare(WorkerSnapshot worker, long key, String name) {
+        int byKey = Long.compare(key(worker), key);
+        return byKey != 0 ? byKey : worker.name().compareTo(name);
     }
 }

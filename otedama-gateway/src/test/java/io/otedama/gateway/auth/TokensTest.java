@@ -217,7 +217,7 @@ class TokensTest {
         assertThat(two.contains("3")).isFalse();
         clock.advance(Duration.ofSeconds(2));
         two.add("3", clock.epochMillis() + 5_000);
-        assertThat(two.size()).isEqualTo(2);
+        assertThat(two.published()).hasSize(2);
     }
 
     private Tokens inDirectory() {
