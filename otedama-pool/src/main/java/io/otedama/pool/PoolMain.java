@@ -194,12 +194,12 @@ public final class PoolMain extends CommandGroup {
 
     /** Options are read as the settings are. */
     private static void registerConverters(CommandLine line) {
-        line.registerConverter(Path.class, TypedPath.converter());
-        line.registerConverter(LogFormat.class, LogFormat.converter());
-        line.registerConverter(int.class, WrittenNumber.ints());
-        line.registerConverter(Integer.class, WrittenNumber.ints());
-        line.registerConverter(long.class, WrittenNumber.longs());
-        line.registerConverter(Long.class, WrittenNumber.longs());
+        line.registerConverter(Path.class, TypedPath::ofOption);
+        line.registerConverter(LogFormat.class, LogFormat::ofOption);
+        line.registerConverter(int.class, text -> (int) WrittenNumber.upTo(Integer.MAX_VALUE, text));
+        line.registerConverter(Integer.class, text -> (int) WrittenNumber.upTo(Integer.MAX_VALUE, text));
+        line.registerConverter(long.class, text -> WrittenNumber.upTo(Long.MAX_VALUE, text));
+        line.registerConverter(Long.class, text -> WrittenNumber.upTo(Long.MAX_VALUE, text));
     }
 
     private int executeLogged(ParseResult parsed) {

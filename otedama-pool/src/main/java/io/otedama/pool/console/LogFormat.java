@@ -18,7 +18,6 @@ import net.logstash.logback.decorate.JsonFactoryDecorator;
 import net.logstash.logback.encoder.LogstashEncoder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** How log lines look. In both, one event is one line (and a stack trace, in text), and nothing a miner sends can forge another. */
@@ -33,17 +32,15 @@ public enum LogFormat {
     static final String APPENDER = "STDERR";
 
     /** For the option; an empty text, as of a variable that is set to nothing, is the default. */
-    public static ITypeConverter<LogFormat> converter() {
-        return text -> {
-            String word = text.isBlank() ? TEXT.name() : text.strip();
-            for (LogFormat format : values()) {
-                if (format.name().equalsIgnoreCase(word)) {
-                    return format;
-                }
+    public static LogFormat ofOption(String text) {
+        String word = text.isBlank() ? TEXT.name() : text.strip();
+        for (LogFormat format : values()) {
+            if (format.name().equalsIgnoreCase(word)) {
+                return format;
             }
-            throw new TypeConversionException(
-                    "'" + text + "' is neither text nor json. Without the option OTEDAMA_LOG_FORMAT counts");
-        };
+        }
+        throw new TypeConversionException(
+                "'" + text + "' is neither text nor json. Without the option OTEDAMA_LOG_FORMAT counts");
     }
 
     /** From now on. Harmless when there is another logging back end. */

@@ -15,7 +15,6 @@ import java.lang.reflect.Type;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param names how the file calls a component or constant, if otherwise: {@code a.b} stands in a section of its own, and what has an empty name cannot be written
  */
-record RecordReader(Section section, Problems problems, Map<String, String> names) {
+record RecordReader(Section section, Map<String, String> names) {
     /** How a value of one type is written. */
     private interface Form {
         /**
@@ -52,7 +51,9 @@ record RecordReader(Section section, Problems problems, Map<String, String> name
             entry(int.class, (section, name, unset) -> section.integer(name, (int) Objects.requireNonNull(unset))),
             entry(long.class, (section, name, unset) -> section.baseUnits(name, (long) Objects.requireNonNull(unset))),
             entry(boolean.class, (section, name, unset) -> section.has(name) ? section.flag(name) : unset),
-            entry(Duration.class, (section, name, unset) -> seconds(section, name, (Duration) unset)),
+            entry(
+                    Duration.class,
+                    (section, name, unset) -> section.seconds(name, (Duration) Objects.requireNonNull(unset))),
             entry(String.class, (section, name, unset) -> or(section.text(name), unset)),
             entry(Path.class, (section, name, unset) -> or(section.path(name), unset)),
             entry(
@@ -64,6 +65,7 @@ record RecordReader(Section section, Problems problems, Map<String, String> name
             entry(Durability.class, parsed(Section::word, Durability::parse)));
 
     private static final Pattern CONSTANT = Pattern.compile("[A-Z]+(_[A-Z]+)*");
+    private static final Pattern NEXT_WORD = Pattern.compile("_(.)");
 
     /**
      * @param known what was read otherwise, by component
@@ -75,7 +77,7 @@ record RecordReader(Section section, Problems problems, Map<String, String> name
                 values.put(component.getName(), value(component, RecordCopy.value(component, unset)));
             }
         }
-        T made = problems.attempt(this::written, () -> RecordCopy.with(unset, values));
+        T made = section.problems().attempt(this::written, () -> RecordCopy.with(unset, values));
         return made == null ? unset : made;
     }
 
@@ -118,12 +120,6 @@ record RecordReader(Section section, Problems problems, Map<String, String> name
             String text = written.apply(section, name);
             return text == null ? unset : or(section.attempt(name, () -> parser.apply(text)), unset);
         };
-    }
-
-    private static Duration seconds(Section section, String name, @Nullable Object unset) {
-        Duration usual = (Duration) Objects.requireNonNull(unset);
-        int seconds = section.seconds(name, usual);
-        return seconds == usual.toSeconds() ? usual : Duration.ofSeconds(seconds);
     }
 
     /** A token bucket's terms, or {@code unset} when there are none. */
@@ -176,11 +172,8 @@ record RecordReader(Section section, Problems problems, Map<String, String> name
     }
 
     private static String camelCase(String constant) {
-        String[] words = constant.toLowerCase(Locale.ROOT).split("_", -1);
-        return words[0]
-                + Arrays.stream(words)
-                        .skip(1)
-                        .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
-                        .reduce("", String::concat);
+        return NEXT_WORD
+                .matcher(constant.toLowerCase(Locale.ROOT))
+                .replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT));
     }
 }

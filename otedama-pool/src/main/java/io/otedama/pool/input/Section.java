@@ -69,6 +69,11 @@ public final class Section {
         this.environment = environment;
     }
 
+    /** Of all the settings. */
+    public Problems problems() {
+        return problems;
+    }
+
     /** The whole key of this section. */
     public String key() {
         return path.replaceFirst("\\.$", "");
@@ -256,8 +261,9 @@ public final class Section {
     }
 
     /** A whole number of seconds, or {@code unset} when there is none. */
-    public int seconds(String name, Duration unset) {
-        return Math.toIntExact(number(name, unset.toSeconds(), Integer.MAX_VALUE, "seconds in "));
+    Duration seconds(String name, Duration unset) {
+        long seconds = number(name, unset.toSeconds(), Integer.MAX_VALUE, "seconds in ");
+        return seconds == unset.toSeconds() ? unset : Duration.ofSeconds(seconds);
     }
 
     /** A whole number of base units, or {@code unset} when there is none. */
@@ -338,7 +344,7 @@ public final class Section {
      * @param known what was read otherwise, by component
      */
     public <T extends Record> T part(T unset, Map<String, String> names, Map<String, @Nullable Object> known) {
-        return new RecordReader(this, problems, names).read(unset, known);
+        return new RecordReader(this, names).read(unset, known);
     }
 
     /** Notes a mistake in what is written there. */

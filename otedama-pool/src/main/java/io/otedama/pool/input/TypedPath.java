@@ -4,7 +4,6 @@ import io.otedama.error.ConfigurationException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads the name of a file or directory as people type it: {@code ~/} is the home directory wherever no shell has seen it. */
@@ -48,15 +47,12 @@ public final class TypedPath {
     }
 
     /** For options. */
-    public static ITypeConverter<Path> converter() {
-        return text -> {
-            try {
-                return parse(text);
-            } catch (ConfigurationException e) {
-                throw new TypeConversionException(
-                        "'" + text + "' " + e.problems().get(0).problem() + ". "
-                                + e.problems().get(0).remedy());
-            }
-        };
+    public static Path ofOption(String text) {
+        try {
+            return parse(text);
+        } catch (ConfigurationException e) {
+            throw new TypeConversionException("'" + text + "' "
+                    + e.problems().get(0).problem() + ". " + e.problems().get(0).remedy());
+        }
     }
 }

@@ -2,7 +2,6 @@ package io.otedama.pool.input;
 
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads whole numbers as people write them: {@code 010} is ten, {@code 1_000_000} a million, in quotes or not. */
@@ -24,16 +23,7 @@ public final class WrittenNumber {
     }
 
     /** For options. */
-    public static ITypeConverter<Integer> ints() {
-        return text -> (int) upTo(Integer.MAX_VALUE, text);
-    }
-
-    /** For options. */
-    public static ITypeConverter<Long> longs() {
-        return text -> upTo(Long.MAX_VALUE, text);
-    }
-
-    private static long upTo(long most, String text) {
+    public static long upTo(long most, String text) {
         Long number = whole(text);
         if (number == null || Math.abs(number) > most) {
             throw new TypeConversionException("'" + text + "' is not a whole number. Write digits alone");

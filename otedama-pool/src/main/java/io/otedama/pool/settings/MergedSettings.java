@@ -5,7 +5,6 @@ import io.otedama.chain.Network;
 import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payment.PaymentPolicy;
-import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,21 +41,21 @@ public record MergedSettings(
     }
 
     /** Reads {@code merged}; a coin without a chain or an address is left out. */
-    static List<MergedSettings> read(Section root, Problems problems) {
+    static List<MergedSettings> read(Section root) {
         return root
                 .sections("merged", "chain", "Write chain, nodes and address of the coin below it, indented")
                 .stream()
-                .map(section -> coin(section, problems))
+                .map(MergedSettings::coin)
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    private static @Nullable MergedSettings coin(Section section, Problems problems) {
+    private static @Nullable MergedSettings coin(Section section) {
         Network chain = chain(section);
         List<NodeEndpoint> nodes = NodeReader.nodes(section);
         String address = section.text("address");
         PaymentPolicy usual = chain == null ? MergedCoin.defaultPayments() : MergedCoin.defaultPayments(chain);
-        PayingWallet wallet = PayingWallet.read(section, usual, true, problems);
+        PayingWallet wallet = PayingWallet.read(section, usual, true);
         section.require("address", "Give the address that this coin's rewards go to");
         section.end();
         return chain == null || address == null

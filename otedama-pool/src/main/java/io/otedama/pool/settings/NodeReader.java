@@ -86,7 +86,11 @@ public final class NodeReader {
             return null;
         }
         if (login && (user == null || password == null)) {
-            requireBoth(section);
+            String remedy =
+                    "Give both user and password, or a cookie file; a password that begins with # goes in 'single"
+                            + " quotes'";
+            section.require("user", remedy);
+            section.require("password", remedy);
             return null;
         }
         if (url == null || (section.has(COOKIE) && cookie == null)) {
@@ -106,13 +110,6 @@ public final class NodeReader {
     private static boolean hasLogin(Section section) {
         boolean hasUser = section.has("user");
         return section.has("password") || hasUser; // ask for both: what nobody asks for counts as misspelled
-    }
-
-    private static void requireBoth(Section section) {
-        String remedy = "Give both user and password, or a cookie file; a password that begins with # goes in 'single"
-                + " quotes'";
-        section.require("user", remedy);
-        section.require("password", remedy);
     }
 
     private static String withLogin(String url, String user, String password) {

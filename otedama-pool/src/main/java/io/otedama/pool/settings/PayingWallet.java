@@ -96,7 +96,7 @@ public record PayingWallet(
      * @param defaults how that coin is paid unless the section says otherwise
      * @param ofChain whether they are those of its chain already, which the daemons tell otherwise
      */
-    static @Nullable PayingWallet read(Section section, PaymentPolicy defaults, boolean ofChain, Problems problems) {
+    static @Nullable PayingWallet read(Section section, PaymentPolicy defaults, boolean ofChain) {
         Section payments = section.section(PAYMENTS);
         PaymentPolicy policy = payments.record(defaults, WORDS);
         policy.problems().forEach(p -> section.wrong(p.key(), p.problem(), p.remedy()));
@@ -106,17 +106,17 @@ public record PayingWallet(
             section.refuseWithout("a wallet", "Name it with wallet", PASSPHRASE, PAYMENTS);
             return null;
         }
-        checkMiners(section, policy, problems);
+        checkMiners(section, policy);
         boolean hasMaxFee = ofChain || payments.has("maxFee");
-        NodeEndpoint endpoint = endpoint(section.key(WALLET), url, problems);
+        NodeEndpoint endpoint = endpoint(section.key(WALLET), url, section.problems());
         return endpoint == null
                 ? null
                 : new PayingWallet(endpoint, policy, hasMaxFee, passphrase == null ? null : passphrase::toCharArray);
     }
 
     /** Miners must be of the chain that rewards are paid on. Some chains share a form of address: the one counts that fits best. */
-    private static void checkMiners(Section coin, PaymentPolicy policy, Problems problems) {
-        String address = problems.isEmpty() ? coin.text("address") : null; // its own mistake is told once
+    private static void checkMiners(Section coin, PaymentPolicy policy) {
+        String address = coin.problems().isEmpty() ? coin.text("address") : null; // its own mistake is told once
         Network.known().stream()
                 .filter(chain -> address == null || Address.isValid(address, chain))
                 .map(policy::thresholdProblems)

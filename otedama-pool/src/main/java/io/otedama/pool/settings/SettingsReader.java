@@ -69,8 +69,8 @@ public record SettingsReader(
         read.put("zmq", NodeReader.zmq(root, nodes));
         read.put("templateProvider", templateProvider());
         read.put("engine", engine());
-        read.put("wallet", PayingWallet.read(root, PaymentPolicy.defaults(), false, problems));
-        read.put("merged", MergedSettings.read(root, problems));
+        read.put("wallet", PayingWallet.read(root, PaymentPolicy.defaults(), false));
+        read.put("merged", MergedSettings.read(root));
 
         readPlaces(read);
         read.put("plugins", PluginSettings.read(root, problems, host));
@@ -173,7 +173,8 @@ public record SettingsReader(
         InetSocketAddress address = listen.equals(root.text("listen")) // whose mistake is told once
                 ? v1
                 : root.parsed("sv2", ListenAddress::parse);
-        return address == null ? null : new Sv2Port(address, Sv2Port.keyFile(key, data), acknowledged);
+        Path file = key == null && data != null ? data.resolve(Sv2Port.KEY_FILE) : key;
+        return address == null ? null : new Sv2Port(address, file, acknowledged);
     }
 
     private int sv2Acknowledge() {

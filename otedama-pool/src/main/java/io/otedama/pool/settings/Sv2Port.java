@@ -28,14 +28,6 @@ public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int ackn
 
     private static final Logger LOG = LoggerFactory.getLogger(Sv2Port.class);
 
-    /** The key file that was named, else one in the data directory, else none. */
-    public static @Nullable Path keyFile(@Nullable Path named, @Nullable Path data) {
-        if (named != null) {
-            return named;
-        }
-        return data == null ? null : data.resolve(KEY_FILE);
-    }
-
     /** False, and a line in the log, where the curve's native library does not run: on other systems than Linux. */
     public static boolean isPossible() {
         try {
