@@ -5,11 +5,9 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.HostPorts;
 import io.otedama.pipeline.HashTrial;
-import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.LiveLine;
 import io.otedama.pool.console.PoolCommand;
-import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.demo.DemoWaiting;
 import io.otedama.pool.demo.HashSpeed;
 import io.otedama.pool.input.Problems;
@@ -125,7 +123,7 @@ final class MineCommand extends PoolCommand {
         }
         StratumClientBuilder v1 = v2 ? null : problems.attempt(key -> key, this::v1);
         problems.throwIfAny();
-        MiningRun run = new MiningRun(pool.strip(), shares, output(), stop());
+        MiningRun run = new MiningRun();
         ProofOfWork quickest = HashTrial.quickest(Objects.requireNonNull(pow));
         long speed = HashSpeed.measure(quickest, threads);
         return upstream == null
@@ -155,7 +153,7 @@ final class MineCommand extends PoolCommand {
             settings.suggestedDifficulty(fitting); // else a pool for large machines waits for days for the first share
         }
         try (StratumClient client = settings.proofOfWork(pow).listener(run).build()) {
-            return run.mine(client::start, miner(client, pow));
+            return run.mine(client::start, client, pow);
         }
     }
 
@@ -168,16 +166,12 @@ final class MineCommand extends PoolCommand {
                 .nominalHashRate((float) speed)
                 .listener(run)
                 .build()) {
-            return run.mine(client::start, miner(client, pow));
+            return run.mine(client::start, client, pow);
         }
     }
 
-    private CpuMiner miner(MiningSource client, ProofOfWork pow) {
-        return CpuMiner.builder(client, pow).threads(threads).build();
-    }
-
     /** One run of a CPU miner at a pool, over either protocol, and what it tells a person meanwhile. */
-    private static final class MiningRun implements ClientListener, Sv2Listener {
+    private final class MiningRun implements ClientListener, Sv2Listener {
         private static final Logger LOG = LoggerFactory.getLogger(MineCommand.class);
         private static final Pattern TLS = Pattern.compile("(?i)(ssl|tls)://");
         private static final Duration LOOK = Duration.ofMillis(100);
@@ -193,23 +187,10 @@ final class MineCommand extends PoolCommand {
                 SubmitReply.LOW_DIFFICULTY, "low difficulty",
                 SubmitReply.UNAUTHORIZED_WORKER, "unauthorized");
 
-        private final String pool;
-        private final long shares;
-        private final CommandOutput output;
-        private final StopSignal stop;
+        private final String address = pool.strip();
         private final RepeatLog log = new RepeatLog(LOG);
         private final CompletableFuture<String> refused = new CompletableFuture<>();
         private volatile boolean welcome;
-
-        /**
-         * @param shares accepted ones after which it ends; 0: never
-         */
-        MiningRun(String pool, long shares, CommandOutput output, StopSignal stop) {
-            this.pool = pool;
-            this.shares = shares;
-            this.output = output;
-            this.stop = stop;
-        }
 
         /**
          * Mines until it is stopped.
@@ -217,7 +198,8 @@ final class MineCommand extends PoolCommand {
          * @return the exit code
          * @throws PoolException when the pool does not take this miner
          */
-        int mine(Supplier<CompletableFuture<?>> connect, CpuMiner miner) {
+        int mine(Supplier<CompletableFuture<?>> connect, MiningSource client, ProofOfWork pow) {
+            CpuMiner miner = CpuMiner.builder(client, pow).threads(threads).build();
             try (miner) {
                 connect.get().exceptionally(e -> null);
                 miner.start();
@@ -238,7 +220,7 @@ final class MineCommand extends PoolCommand {
             }
             DemoWaiting.await(ANSWERS, () -> miner.counts().outstanding() == 0);
             MinerCounts counts = miner.counts();
-            output.contract("mine: accepted=" + counts.accepted() + " refused=" + counts.rejectedTotal() + " hashes="
+            output().contract("mine: accepted=" + counts.accepted() + " refused=" + counts.rejectedTotal() + " hashes="
                     + counts.hashes());
             return ExitCode.OK;
         }
@@ -250,7 +232,9 @@ final class MineCommand extends PoolCommand {
                 log.warn("algorithm", "every share is too easy: name the algorithm of the pool with --algorithm");
             }
             try {
-                return refused.isDone() || (shares > 0 && counts.accepted() >= shares) || stop.isRequestedWithin(LOOK);
+                return refused.isDone()
+                        || (shares > 0 && counts.accepted() >= shares)
+                        || stop().isRequestedWithin(LOOK);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return true;
@@ -281,7 +265,7 @@ final class MineCommand extends PoolCommand {
 
         private void greet() {
             welcome = true;
-            LOG.info("mines at {}", pool);
+            LOG.info("mines at {}", address);
         }
 
         @Override
@@ -305,14 +289,15 @@ final class MineCommand extends PoolCommand {
             boolean no = reason == DisconnectReason.REFUSED || reason == DisconnectReason.UNTRUSTED;
             if (reason == DisconnectReason.UNTRUSTED
                     && !welcome
-                    && TLS.matcher(pool).find()) {
-                refused.complete(pool + ": " + RepeatLog.clean(detail) + ". Use a host name that the certificate has. A"
-                        + " self-signed one needs keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE"
-                        + " -Djavax.net.ssl.trustStorePassword=PASSWORD");
+                    && TLS.matcher(address).find()) {
+                refused.complete(
+                        address + ": " + RepeatLog.clean(detail) + ". Use a host name that the certificate has. A"
+                                + " self-signed one needs keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE"
+                                + " -Djavax.net.ssl.trustStorePassword=PASSWORD");
             } else if (no && !welcome) {
-                refused.complete(pool + " does not take this miner: " + RepeatLog.clean(detail));
+                refused.complete(address + " does not take this miner: " + RepeatLog.clean(detail));
             } else if (reason != DisconnectReason.CLOSED_BY_CALLER) {
-                log.warn("pool", "no connection to " + pool + ", tries again: " + RepeatLog.clean(detail));
+                log.warn("pool", "no connection to " + address + ", tries again: " + RepeatLog.clean(detail));
             }
         }
 

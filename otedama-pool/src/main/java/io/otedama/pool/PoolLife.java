@@ -16,7 +16,6 @@ import io.otedama.pool.run.PoolMember;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,12 +70,7 @@ public final class PoolLife {
 
     /** Runs the pool whenever this machine leads. One that fails here ends this life, and another machine leads. */
     private int lead(Runnable begun) throws InterruptedException {
-        try (PoolMember joined = PoolMember.open(
-                settings,
-                Objects.requireNonNull(settings.replica()),
-                Objects.requireNonNull(settings.data()),
-                output,
-                stop)) {
+        try (PoolMember joined = PoolMember.open(settings, output, stop)) {
             member = joined;
             while (joined != null) {
                 current = null;

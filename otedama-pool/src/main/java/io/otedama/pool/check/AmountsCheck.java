@@ -46,31 +46,23 @@ record AmountsCheck(PoolSettings settings, Problems hints) {
         long block = network == null || !network.hasSubsidyRule() ? 0 : blockValue(network);
         long reserve = terms.deposit();
         double fee = terms.feeBasisPoints() / (double) PayoutTerms.ALL_BASIS_POINTS;
+        String problem;
         if (reserve == 0) {
-            hints.add(
-                    "payout",
-                    "is " + terms.scheme()
-                            + " without a deposit: while the reserve is empty, as it is at first, every share is refused",
-                    remedy(terms, block));
+            problem = "without a deposit: while the reserve is empty, as it is at first, every share is refused";
         } else if (fee == 0) {
-            hints.add(
-                    "payout",
-                    "is " + terms.scheme()
-                            + " without a fee: however large the reserve is, it is spent some day, and every share refused",
-                    remedy(terms, block));
+            problem = "without a fee: however large the reserve is, it is spent some day, and every share refused";
         } else if (block > 0 && reserve < (double) block * blocks(terms.feeBasisPoints())) {
             double risk = Math.exp(-2 * fee * reserve / block);
-            hints.add(
-                    "payout",
-                    String.format(
-                            Locale.ROOT,
-                            "is %s with a deposit of %.1f blocks' worth: by itself it is spent some day with a"
-                                    + " probability of %.1f %%, and every share refused",
-                            terms.scheme(),
-                            (double) reserve / block,
-                            100 * risk),
-                    remedy(terms, block));
+            problem = String.format(
+                    Locale.ROOT,
+                    "with a deposit of %.1f blocks' worth: by itself it is spent some day with a"
+                            + " probability of %.1f %%, and every share refused",
+                    (double) reserve / block,
+                    100 * risk);
+        } else {
+            return;
         }
+        hints.add("payout", "is " + terms.scheme() + " " + problem, remedy(terms, block));
     }
 
     /** Blocks that the reserve must be worth. */

@@ -1,9 +1,16 @@
 package io.otedama.pool.check;
 
 import io.otedama.chain.Network;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
 import io.otedama.error.StoreException;
+import io.otedama.internal.ChainIds;
+import io.otedama.node.CoreMergedNode;
+import io.otedama.node.CoreNode;
+import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.DaemonAge;
+import io.otedama.node.rpc.CoinRpc;
+import io.otedama.node.rpc.ForbiddenException;
 import io.otedama.node.rpc.JsonRpcClient;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.node.rpc.RpcLimits;
@@ -13,8 +20,11 @@ import io.otedama.pool.replica.GroupKey;
 import io.otedama.pool.replica.ReplicaEngine;
 import io.otedama.pool.run.OpenPlugins;
 import io.otedama.pool.run.PoolAssembly;
+import io.otedama.pool.settings.MergedSettings;
+import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pow.ProofOfWorks;
+import io.otedama.spi.MergedWork;
 import io.otedama.storage.jdbc.SqliteStore;
 import io.otedama.stratum.template.TemplateProviderConfig;
 import java.io.IOException;
@@ -27,6 +37,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Looks whether a pool with these settings could start and pay: for {@code check}, before a running pool is replaced, and on a machine that
@@ -202,6 +214,75 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
             probe.connect(new InetSocketAddress(host, port), CONNECT_MS);
         } catch (IOException e) {
             hints.add(key, "nobody answers at " + host + ":" + port, remedy);
+        }
+    }
+
+    /**
+     * Asks the daemons of a coin that is mined along whether they could give work. For one thread; blocks up to their time-outs.
+     *
+     * @param problems that keep it from being mined
+     * @param hints at what may be over by itself
+     */
+    @SuppressWarnings("removal")
+    private record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
+        private static final Logger LOG = LoggerFactory.getLogger(MergedCheck.class);
+
+        void check() {
+            for (NodeEndpoint endpoint : coin.nodes()) {
+                ask(endpoint);
+            }
+            if (coin.wallet() != null) {
+                checkWallet(coin.wallet());
+            }
+        }
+
+        private void checkWallet(PayingWallet wallet) {
+            Problems itsProblems = new Problems(part -> coin.key() + "." + part);
+            Problems itsHints = new Problems(part -> coin.key() + "." + part);
+            new WalletCheck(wallet, itsProblems, itsHints).check(coin.chain(), coin.address(), List.of());
+            itsProblems.list().forEach(p -> problems.add(p.key(), p.problem(), p.remedy()));
+            itsHints.list().forEach(p -> hints.add(p.key(), p.problem(), p.remedy()));
+        }
+
+        private void ask(NodeEndpoint endpoint) {
+            try {
+                askForWork(endpoint);
+                checkRights(endpoint);
+            } catch (ConfigurationException e) {
+                problems.addAll(e, wrong -> coin.key());
+            } catch (NodeException e) {
+                (e.isTransient() ? hints : problems).add(coin.key(), e.problem(), e.remedy());
+            }
+        }
+
+        private void askForWork(NodeEndpoint endpoint) {
+            CoreNodeBuilder builder = CoreNode.builder().endpoint(endpoint).network(coin.chain());
+            try (CoreMergedNode node = builder.buildMerged()) {
+                MergedWork work = node.work(coin.address());
+                ChainIds.require(
+                        endpoint.name(),
+                        work.chainId(),
+                        coin.chain().name(),
+                        coin.chain().rules().chainId().orElseThrow());
+            } catch (ForbiddenException e) {
+                LOG.debug("{}", e.getMessage()); // whoever looks at the rights names all that are missing
+            }
+        }
+
+        private void checkRights(NodeEndpoint endpoint) {
+            try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
+                NodeReport.addAge(
+                        DaemonAge.doubt(new CoinRpc(client), coin.chain()),
+                        coin.key(),
+                        endpoint.name(),
+                        problems,
+                        hints);
+                List<String> forbidden = new RpcRights(client).forbiddenMergedMethods();
+                if (!forbidden.isEmpty()) {
+                    NodeException failure = NodeReport.lacking(forbidden, RpcRights.neededMergedMethods());
+                    problems.add(coin.key(), endpoint.name() + ": " + failure.problem(), failure.remedy());
+                }
+            }
         }
     }
 }

@@ -18,7 +18,6 @@ import io.otedama.pool.settings.PayingWallet;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -244,7 +243,7 @@ record WalletCheck(PayingWallet wallet, Problems problems, Problems hints) {
             String raw = client.ask("createrawtransaction", List.of(input), Map.of(address, 1))
                     .asText();
             JsonNode verdict = client.ask("testmempoolaccept", List.of(raw)).path(0);
-            return Objects.equals(verdict.path("reject-reason").asText(), "txn-mempool-conflict");
+            return verdict.path("reject-reason").asText().equals("txn-mempool-conflict");
         }
     }
 }

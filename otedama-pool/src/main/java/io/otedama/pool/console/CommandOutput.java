@@ -113,7 +113,8 @@ public final class CommandOutput {
         }
     }
 
-    void endLive() {
+    /** What is written next gets a line of its own. */
+    public void endLive() {
         if (live.getAndSet(false)) {
             err.println();
             err.flush();

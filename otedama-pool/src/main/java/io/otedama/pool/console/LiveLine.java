@@ -8,34 +8,13 @@ import io.otedama.spi.MiningJob;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** One line that is written over and over, for a person at a terminal; writes nothing elsewhere. For one thread. */
+/** What {@link CommandOutput#live} shows of a pool. */
 public final class LiveLine {
 
-    private final CommandOutput output;
-    private final long multiplier;
+    private LiveLine() {}
 
-    /**
-     * @param multiplier the algorithm's share multiplier
-     */
-    public LiveLine(CommandOutput output, long multiplier) {
-        this.output = output;
-        this.multiplier = multiplier;
-    }
-
-    public void show(PoolSnapshot pool, int blocks, long paid) {
-        show(text(pool, multiplier, blocks, paid));
-    }
-
-    public void show(String text) {
-        output.live(text);
-    }
-
-    /** What is written next gets a line of its own. */
-    public void end() {
-        output.endLive();
-    }
-
-    static String text(PoolSnapshot pool, long multiplier, int blocks, long paid) {
+    /** @param multiplier the algorithm's share multiplier */
+    public static String text(PoolSnapshot pool, long multiplier, int blocks, long paid) {
         return String.format(
                 Locale.ROOT,
                 "%s  shares %d (+%d refused)  block difficulty %s  blocks %d  reward %s",

@@ -106,7 +106,8 @@ final class Demo extends DemoRun {
             while (!end.isDone() && !Thread.currentThread().isInterrupted()) {
                 pace.look(chain.height());
                 if (output.isTerminal() && run.pool().state() == PoolState.RUNNING) {
-                    live.show(run.pool().snapshot(), chain.blocks(), chain.paid());
+                    long multiplier = settings.algorithm().shareMultiplier();
+                    output.live(LiveLine.text(run.pool().snapshot(), multiplier, chain.blocks(), chain.paid()));
                 }
                 DemoWaiting.await(REDRAW, end::isDone);
             }
@@ -114,7 +115,7 @@ final class Demo extends DemoRun {
             miners.finish();
             return settle(run.pool(), chain);
         } finally {
-            live.end();
+            output.endLive();
         }
     }
 

@@ -93,12 +93,12 @@ final class DemoFederation extends DemoRun {
                 pools.stream().map(pool -> pool.run().ending()).toArray(CompletableFuture[]::new));
         while (!end.isDone() && !Thread.currentThread().isInterrupted() && !(isLongEnough(first) && isSettled())) {
             pace.look(pools.get(0).chain().height());
-            live.show(pools.stream()
+            output.live(pools.stream()
                     .map(pool -> pool.name() + " at block " + pool.chain().height())
                     .collect(Collectors.joining("   ")));
             DemoWaiting.await(REDRAW, () -> end.isDone() || (isLongEnough(first) && isEqual()));
         }
-        live.end();
+        output.endLive();
         gate.close();
         miners.forEach(DemoMiners::finish);
         summary(first);

@@ -68,7 +68,7 @@ final class DemoMembers extends DemoRun {
             try {
                 mine(chain);
             } finally {
-                live.end();
+                output.endLive();
                 gate.close();
                 closeMiners();
             }
@@ -129,7 +129,7 @@ final class DemoMembers extends DemoRun {
                 }
             }
             pace.look(chain.height());
-            live.show("block " + chain.height() + ", miners at " + (known == null ? "nobody yet" : known));
+            output.live("block " + chain.height() + ", miners at " + (known == null ? "nobody yet" : known));
             DemoWaiting.await(REDRAW, stop::isRequested);
         }
     }

@@ -85,7 +85,7 @@ final class DemoPool implements AutoCloseable {
         output.contract(name() + ": "
                 + run.httpUrl().map(page -> page + " ").orElse("") + "stratum="
                 + ListenAddress.show(
-                        settings.pool().listen(), run.localAddress().getPort()));
+                        settings.pool().listen(), run.server().localAddress().getPort()));
         return true;
     }
 

@@ -23,7 +23,7 @@ abstract class DemoRun {
     final CommandOutput output;
     final StopSignal stop;
     final MiningGate gate;
-    final LiveLine live;
+
     final DemoPace pace;
 
     private final long millisPerBlock;
@@ -34,7 +34,7 @@ abstract class DemoRun {
         this.output = output;
         this.stop = stop;
         this.gate = new MiningGate(settings.algorithm());
-        this.live = new LiveLine(output, settings.algorithm().shareMultiplier());
+
         this.pace = new DemoPace(gate, millisPerBlock, System::nanoTime);
     }
 

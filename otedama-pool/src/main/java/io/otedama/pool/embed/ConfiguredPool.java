@@ -208,7 +208,7 @@ public final class ConfiguredPool implements AutoCloseable {
      * @throws IllegalStateException while no pool runs here
      */
     public InetSocketAddress stratumAddress() {
-        return run().localAddress();
+        return run().server().localAddress();
     }
 
     /** The dashboard; empty with {@code http: off}, and while no pool runs here. */

@@ -151,17 +151,14 @@ public final class GroupKey {
                 .orElseThrow()
                 .host();
         TlsFiles tls = new GroupAuthority(Hex.decode(text)).issue(files, name, host);
-        return new ReplicaConfig(group(), name, members, directory, tls, GroupAuthority.certificate(files));
+        // members of different groups do not talk to each other
+        UUID group = UUID.nameUUIDFromBytes(("otedama group " + text).getBytes(StandardCharsets.US_ASCII));
+        return new ReplicaConfig(group, name, members, directory, tls, GroupAuthority.certificate(files));
     }
 
     /** As {@link #config(String, List, Path, Path)}, with the places that these have in a data directory. */
     public ReplicaConfig config(String name, List<Member> members, Path data) {
         return config(name, members, DataDirectory.REPLICA_MEMBERS.in(data), DataDirectory.REPLICA.in(data));
-    }
-
-    /** Members of different groups do not talk to each other. */
-    private UUID group() {
-        return UUID.nameUUIDFromBytes(("otedama group " + text).getBytes(StandardCharsets.US_ASCII));
     }
 
     /** As the next machine needs it. */

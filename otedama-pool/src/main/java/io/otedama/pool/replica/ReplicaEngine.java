@@ -1,6 +1,7 @@
 package io.otedama.pool.replica;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Libraries;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -17,14 +18,12 @@ public final class ReplicaEngine {
      * @throws ConfigurationException when they are missing
      */
     public static void require() {
-        try {
-            Class.forName(SERVER, false, ReplicaEngine.class.getClassLoader());
-            LOG.setLevel(Level.WARNING);
-        } catch (ClassNotFoundException e) {
+        if (!Libraries.has(ReplicaEngine.class, SERVER)) {
             throw new ConfigurationException(
                     "replica",
                     "needs the folder otedama-replica beside otedama-pool.jar",
                     "Copy it from where the jar came from");
         }
+        LOG.setLevel(Level.WARNING);
     }
 }

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,9 +72,10 @@ public final class PoolMember implements AutoCloseable {
      * @throws io.otedama.error.ConfigurationException when this machine has no key of the group, or the program lacks what replicas need
      * @throws PoolException when journal, port or files cannot be used
      */
-    public static @Nullable PoolMember open(
-            PoolSettings settings, ReplicaSettings group, Path data, CommandOutput output, StopSignal stop)
+    public static @Nullable PoolMember open(PoolSettings settings, CommandOutput output, StopSignal stop)
             throws InterruptedException {
+        ReplicaSettings group = Objects.requireNonNull(settings.replica());
+        Path data = Objects.requireNonNull(settings.data());
         ReplicaEngine.require();
         boolean isFirst = Files.exists(DataDirectory.FOUNDS_GROUP.in(data));
         ReplicaConfig config =

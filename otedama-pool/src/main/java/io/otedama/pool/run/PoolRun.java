@@ -19,7 +19,6 @@ import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.Sv2Port;
 import io.otedama.storage.jdbc.PostgresStore;
 import io.otedama.stratum.StratumServer;
-import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -150,11 +149,6 @@ public final class PoolRun implements AutoCloseable {
     /** What miners connect to. */
     public StratumServer server() {
         return assembly.server();
-    }
-
-    /** Where miners connect, with the real port. */
-    public InetSocketAddress localAddress() {
-        return assembly.server().localAddress();
     }
 
     /** The dashboard; empty when HTTP is off. */

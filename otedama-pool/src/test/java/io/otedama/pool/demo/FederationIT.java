@@ -81,7 +81,7 @@ class FederationIT {
                 .until(() -> Objects.requireNonNull(pool.pool().snapshot().job())
                         .previousBlock()
                         .equals(tip));
-        try (StepMiner miner = new StepMiner(pool.run().localAddress().getPort(), new Sha256dProofOfWork())) {
+        try (StepMiner miner = new StepMiner(pool.run().server().localAddress().getPort(), new Sha256dProofOfWork())) {
             miner.mine(blocks);
         }
     }
