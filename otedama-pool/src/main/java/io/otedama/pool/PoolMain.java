@@ -135,12 +135,8 @@ public final class PoolMain extends CommandGroup {
         return commandLine(args.length == 0 ? "" : args[0]).execute(PaidAmounts.keepLists(args));
     }
 
-    /** Every command with its options. */
-    CommandLine commandLine() {
-        return commandLine("");
-    }
-
-    private CommandLine commandLine(String first) {
+    /** The command that is named first, with its options; every command when it is none. */
+    CommandLine commandLine(String first) {
         CommandLine line = new CommandLine(this);
         commands(first).forEach(line::addSubcommand);
         listSubcommands(line);

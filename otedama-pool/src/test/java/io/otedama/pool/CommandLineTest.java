@@ -63,7 +63,7 @@ class CommandLineTest {
     @Test
     void noHelpShowsAVariableOfTheEnvironment() {
         List<CommandLine> commands =
-                new ArrayList<>(List.of(new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine()));
+                new ArrayList<>(List.of(new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine("")));
         for (int i = 0; i < commands.size(); i++) {
             commands.addAll(commands.get(i).getSubcommands().values());
             assertThat(commands.get(i).getUsageMessage()).doesNotContain("null");

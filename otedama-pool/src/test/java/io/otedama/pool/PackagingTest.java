@@ -39,7 +39,7 @@ class PackagingTest {
                 .replaceFirst("^.*otedama-pool.jar ", "")
                 .split(" ");
         assertThat(new PoolMain(CommandOutput.ofProcess(), new StopSignal())
-                        .commandLine()
+                        .commandLine("")
                         .parseArgs(command)
                         .errors())
                 .isEmpty();
@@ -198,7 +198,7 @@ class PackagingTest {
         assertThat(commands)
                 .isNotEmpty()
                 .allSatisfy(command -> assertThat(new PoolMain(CommandOutput.ofProcess(), new StopSignal())
-                                .commandLine()
+                                .commandLine("")
                                 .parseArgs(command.split(", "))
                                 .errors())
                         .isEmpty());

@@ -34,7 +34,7 @@ class PromisedListsTest {
     void everyOptionIsUnderstood() {
         SortedSet<String> facts = new TreeSet<>();
         PoolMain main = new PoolMain(CommandOutput.ofProcess(), new StopSignal());
-        describe("", main.commandLine(), facts);
+        describe("", main.commandLine(""), facts);
         new PromisedList("options.txt", "Commands, their options and arguments").check(facts);
     }
 

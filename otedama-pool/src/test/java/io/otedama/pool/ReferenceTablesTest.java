@@ -32,7 +32,7 @@ class ReferenceTablesTest {
     @Test
     void everyCommandIsThere() {
         List<String> known = new ArrayList<>();
-        collect("", new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine(), known);
+        collect("", new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine(""), known);
 
         assertThat(names("commands.md", "command").stream().map(name -> name.replaceAll(" [A-Z\\[].*", "")))
                 .containsExactlyInAnyOrderElementsOf(known);

@@ -42,7 +42,7 @@ class SettingsPageTest {
 
     @BeforeAll
     static void readTables() {
-        collect("", new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine());
+        collect("", new PoolMain(CommandOutput.ofProcess(), new StopSignal()).commandLine(""));
         Stream.of("settings.md", "commands.md")
                 .map(ManualTables::new)
                 .forEach(page ->

@@ -47,10 +47,11 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
                 checkParts(data.toAbsolutePath());
             }
             if (settings.http() != null) {
-                checkHttpKeys(data);
+                problems.tryOut("data", () -> Authenticator.requireReadable(data), "Else the pool does not start");
             }
             if (settings.replica() == null) {
-                checkAlone(data);
+                String remedy = "Or name this machine and the others with replica";
+                problems.tryOut("data", () -> DataDirectory.requireAlone(data), remedy);
             }
         }
         Sv2Port sv2 = settings.sv2();
@@ -77,14 +78,6 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
         }
     }
 
-    private void checkAlone(Path data) {
-        try {
-            DataDirectory.requireAlone(data);
-        } catch (JournalException e) {
-            problems.add("data", String.valueOf(e.getMessage()), "Or name this machine and the others with replica");
-        }
-    }
-
     /** After one start by another user they may be that one's. */
     private void checkParts(Path data) {
         Stream.of(
@@ -94,14 +87,6 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
                         DataDirectory.BLOCKS.in(data))
                 .filter(Files::exists)
                 .forEach(part -> checkDirectory("data", part));
-    }
-
-    private void checkHttpKeys(Path data) {
-        try {
-            Authenticator.requireReadable(data);
-        } catch (PoolException e) {
-            problems.add("data", String.valueOf(e.getMessage()), "Else the pool does not start");
-        }
     }
 
     private void checkDirectory(String key, Path directory) {

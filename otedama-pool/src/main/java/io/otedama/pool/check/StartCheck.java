@@ -3,7 +3,6 @@ package io.otedama.pool.check;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.NodeException;
-import io.otedama.error.StoreException;
 import io.otedama.internal.ChainIds;
 import io.otedama.node.CoreMergedNode;
 import io.otedama.node.CoreNode;
@@ -138,7 +137,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
         new ListenCheck(settings).findLoopbackNames(hints);
         new CertificateCheck(settings, problems, hints).check(Instant.now());
         if (settings.data() != null) {
-            checkStore();
+            hints.tryOut("data", SqliteStore::requireLibrary, "Until then there is no history of miners and payments");
         }
         if (network != null) {
             checkAlgorithm(network);
@@ -177,14 +176,6 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
                     "algorithm",
                     network.name() + " is mined with " + network.algorithm() + ", not with " + algorithm,
                     "Leave it out, unless this test chain is built for it");
-        }
-    }
-
-    private void checkStore() {
-        try {
-            SqliteStore.requireLibrary();
-        } catch (StoreException e) {
-            hints.add("data", String.valueOf(e.getMessage()), "Until then there is no history of miners and payments");
         }
     }
 

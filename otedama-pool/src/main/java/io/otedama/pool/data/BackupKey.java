@@ -5,8 +5,6 @@ import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.input.EnvironmentSettings;
-import io.otedama.pool.input.EnvironmentText;
-import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.security.SecretFile;
 import io.otedama.storage.backup.EncryptedDisk;
@@ -72,13 +70,11 @@ final class BackupKey {
 
     /** The key in the environment; null when there is none. */
     static @Nullable String variable(Map<String, String> environment) {
-        EnvironmentSettings settings = new EnvironmentSettings(environment, Set.of());
-        Problems problems = new Problems(key -> settings.written(key).orElse(key));
-        String text = new Section("backup.", Map.of(), problems, new EnvironmentText(environment::get).with(settings))
-                .text("key");
-        problems.throwIfAny();
+        Section backup = EnvironmentSettings.section("backup.", Map.of(), environment, Set.of(), key -> key);
+        String text = backup.text("key");
+        backup.problems().throwIfAny();
         if (text != null && !TEXT.matcher(text).matches()) {
-            throw noKey(problems.written("backup.key"), "is no key");
+            throw noKey(backup.problems().written("backup.key"), "is no key");
         }
         return text;
     }

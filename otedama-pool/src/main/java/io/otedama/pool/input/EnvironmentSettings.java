@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,23 @@ public final class EnvironmentSettings {
             }
         });
         this.replaced = Set.copyOf(replaced);
+    }
+
+    /**
+     * A section whose keys may stand in variables as well. A mistake in such a variable is noted under its name.
+     *
+     * @param replaced keys at the root that no variable replaces
+     * @param names how the user wrote any other key
+     */
+    public static Section section(
+            String path,
+            Map<?, ?> values,
+            Map<String, String> variables,
+            Set<String> replaced,
+            UnaryOperator<String> names) {
+        EnvironmentSettings settings = new EnvironmentSettings(variables, replaced);
+        Problems problems = new Problems(key -> settings.written(key).orElse(names.apply(key)));
+        return new Section(path, values, problems, new EnvironmentText(variables::get).with(settings));
     }
 
     /** The variable for a key. Of a list of sections the first one has variables, for lists mostly have one. */

@@ -2,6 +2,7 @@ package io.otedama.pool.input;
 
 import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
+import io.otedama.error.PoolException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,6 +51,15 @@ public final class Problems {
         } catch (ConfigurationException e) {
             addAll(e, toKey);
             return null;
+        }
+    }
+
+    /** Notes why a step fails that the pool will have to take. */
+    public void tryOut(String key, Runnable step, String remedy) {
+        try {
+            step.run();
+        } catch (PoolException e) {
+            add(key, String.valueOf(e.getMessage()), remedy);
         }
     }
 

@@ -2,8 +2,6 @@ package io.otedama.pool.settings;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.pool.input.EnvironmentSettings;
-import io.otedama.pool.input.EnvironmentText;
-import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
 import java.nio.file.Path;
@@ -51,12 +49,10 @@ public final class GatewayOptions {
         if (http != null) {
             document.put(HTTP, http);
         }
-        Problems problems = new Problems(this::written);
-        EnvironmentSettings variables = new EnvironmentSettings(System.getenv(), document.keySet());
-        Section root = new Section("", document, problems, new EnvironmentText(System::getenv).with(variables));
+        Section root = EnvironmentSettings.section("", document, System.getenv(), document.keySet(), this::written);
         root.require(STORE, "Name the PostgreSQL database that the pool's store names");
         StoreServer server = StoreServer.read(root);
-        HttpPort port = HttpPort.read(root, problems, PortSettings.readTls(root));
+        HttpPort port = HttpPort.read(root, PortSettings.readTls(root));
         if (port == null && root.isOff(HTTP)) {
             root.wrong(HTTP, "is off", "Say where people find the gateway");
         }
@@ -64,7 +60,7 @@ public final class GatewayOptions {
             root.wrong(HttpPort.LINKS, "are the pool's to name", "Move them into the pool's settings");
         }
         root.end();
-        problems.throwIfAny();
+        root.problems().throwIfAny();
         if (server == null || port == null) {
             throw new IllegalStateException("a mistake was not told");
         }

@@ -66,13 +66,13 @@ public record HttpPort(
      *
      * @param certificate of the whole pool, if it has one
      */
-    static @Nullable HttpPort read(Section root, Problems problems, @Nullable TlsFiles certificate) {
+    static @Nullable HttpPort read(Section root, @Nullable TlsFiles certificate) {
         String word = ACCESS.get(Math.max(root.choice("httpAccess", ACCESS), 0));
         PublicAccess access = PublicAccess.valueOf(word.toUpperCase(Locale.ROOT));
         boolean tls = root.flag(TLS);
         if (root.isOff("http")) {
             for (String useless : List.of("httpAccess", TLS, ORIGINS, PROXIES, LINKS)) {
-                if (root.has(useless) && !isReplaced(useless, problems)) {
+                if (root.has(useless) && !isReplaced(useless, root.problems())) {
                     root.wrong(useless, "is of no use when http is off", "Leave one of them out");
                 }
             }
@@ -94,9 +94,10 @@ public record HttpPort(
         if (listen == null) {
             return null;
         }
-        var unused = problems.attempt(
-                PoolSettings::key,
-                () -> new GatewayConfig(listen, null, access, origins, null, HttpLimits.DEFAULT, proxies));
+        var unused = root.problems()
+                .attempt(
+                        PoolSettings::key,
+                        () -> new GatewayConfig(listen, null, access, origins, null, HttpLimits.DEFAULT, proxies));
         return new HttpPort(listen, text != null, access, tls ? certificate : null, origins, proxies, links);
     }
 

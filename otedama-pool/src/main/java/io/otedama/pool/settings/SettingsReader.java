@@ -102,7 +102,7 @@ public record SettingsReader(
                 : ListenAddress.parse(PoolSettings.DEFAULT_LISTEN);
         PortSettings ports = PortSettings.read(root, difficulty);
         Sv2Port sv2 = sv2(listen, data);
-        HttpPort http = HttpPort.read(root, problems, ports.tls());
+        HttpPort http = HttpPort.read(root, ports.tls());
         FederationSettings federation = FederationSettings.read(root, data);
         read.put("data", data);
         read.put("store", StoreServer.read(root, data));

@@ -1,8 +1,6 @@
 package io.otedama.pool.store;
 
 import io.otedama.pool.input.EnvironmentSettings;
-import io.otedama.pool.input.EnvironmentText;
-import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
 import io.otedama.pool.settings.StoreServer;
@@ -39,13 +37,11 @@ public final class StoreOption {
         if (store != null) {
             document.put(STORE, store);
         }
-        EnvironmentSettings variables =
-                new EnvironmentSettings(System.getenv(), store == null ? Set.of() : Set.of(STORE));
-        Problems problems = new Problems(
-                key -> store != null ? "--" + key : variables.written(key).orElse(key));
-        EnvironmentText environment = new EnvironmentText(System::getenv).with(variables);
-        StoreServer server = StoreServer.read(new Section("", document, problems, environment));
-        problems.throwIfAny();
+        Set<String> options = store == null ? Set.of() : Set.of(STORE);
+        Section root = EnvironmentSettings.section(
+                "", document, System.getenv(), options, key -> store == null ? key : "--" + key);
+        StoreServer server = StoreServer.read(root);
+        root.problems().throwIfAny();
         return CoinStore.ofPool(data, server);
     }
 }
