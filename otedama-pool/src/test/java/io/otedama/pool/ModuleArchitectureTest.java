@@ -98,7 +98,7 @@ class ModuleArchitectureTest {
 
     /** Classes that make a queue without a capacity, each with the reason why it stays short. */
     private static final Map<String, String> UNBOUNDED_ALLOWED =
-            Map.of("io.otedama.stratum.transport.EventLoops", "one entry per event-loop thread, all made at start");
+            Map.of("io.otedama.stratum.transport.LoopGroup", "one entry per event-loop thread, all made at start");
 
     static {
         // names are enough to judge the use of a library: its classes need not be read

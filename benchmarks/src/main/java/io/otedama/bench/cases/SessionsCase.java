@@ -5,7 +5,6 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.local.LocalAddress;
 import io.netty.channel.local.LocalChannel;
 import io.netty.channel.local.LocalIoHandler;
@@ -27,6 +26,8 @@ import io.otedama.session.PortDifficulty;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.stratum.loop.ServerTerms;
 import io.otedama.stratum.transport.ConnectionGate;
+import io.otedama.stratum.transport.EventLoops;
+import io.otedama.stratum.transport.LoopGroup;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v1.V1Service;
 import java.io.IOException;
@@ -134,7 +135,7 @@ public final class SessionsCase extends CaseCommand {
         private final int shares;
 
         private final Semaphore places = new Semaphore(AT_ONCE);
-        private final EventLoopGroup group = MinerLoops.group("local-miners", 1, LocalIoHandler.newFactory());
+        private final LoopGroup group = new LoopGroup("local-miners", 1, LocalIoHandler.newFactory());
         private volatile @Nullable String trouble;
 
         /**
@@ -170,7 +171,7 @@ public final class SessionsCase extends CaseCommand {
 
         @Override
         public void close() {
-            MinerLoops.end(group);
+            group.end(EventLoops.CLOSE_SECONDS);
         }
 
         /** The miner leaves its channel when its shares are answered: its memory is not the pool's. */
@@ -213,7 +214,7 @@ public final class SessionsCase extends CaseCommand {
 
         private final LocalAddress address = new LocalAddress(LocalV1FrontEnd.class);
         private final StratumLimits limits;
-        private final EventLoopGroup group;
+        private final LoopGroup group;
         private final ConnectionGate gate;
         private final AtomicInteger accepted = new AtomicInteger();
         private @Nullable MinerIngress ingress;
@@ -225,7 +226,7 @@ public final class SessionsCase extends CaseCommand {
         LocalV1FrontEnd(StratumLimits limits, int threads) {
             this.limits = limits;
             this.gate = new ConnectionGate(limits, List.of());
-            this.group = MinerLoops.group(NAME, threads, LocalIoHandler.newFactory());
+            this.group = new LoopGroup(NAME, threads, LocalIoHandler.newFactory());
         }
 
         @Override
@@ -274,7 +275,7 @@ public final class SessionsCase extends CaseCommand {
             if (service != null) {
                 service.close();
             }
-            MinerLoops.end(group);
+            group.end(EventLoops.CLOSE_SECONDS);
         }
 
         @Override

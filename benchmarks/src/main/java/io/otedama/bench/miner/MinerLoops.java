@@ -5,16 +5,14 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
+import io.otedama.stratum.transport.EventLoops;
+import io.otedama.stratum.transport.LoopGroup;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -23,18 +21,12 @@ import java.util.function.Consumer;
 public final class MinerLoops implements AutoCloseable {
     private static final boolean EPOLL = Epoll.isAvailable();
     private static final int CONNECT_MILLIS = 30_000;
-    private static final long CLOSE_SECONDS = 10;
     private static final long ANSWER_SECONDS = 600;
 
-    private final EventLoopGroup group;
+    private final LoopGroup group;
 
     public MinerLoops(String name, int threads) {
-        group = group(name, threads, EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-    }
-
-    /** Of any transport. Its threads keep no process alive. */
-    public static EventLoopGroup group(String name, int threads, IoHandlerFactory transport) {
-        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), transport);
+        group = new LoopGroup(name, threads, EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     }
 
     /** One loop after the other. */
@@ -79,14 +71,8 @@ public final class MinerLoops implements AutoCloseable {
         return task.syncUninterruptibly().getNow();
     }
 
-    /** Ends a group of any transport, and waits for it. */
-    public static void end(EventLoopGroup group) {
-        group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
-                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
-    }
-
     @Override
     public void close() {
-        end(group);
+        group.end(EventLoops.CLOSE_SECONDS);
     }
 }

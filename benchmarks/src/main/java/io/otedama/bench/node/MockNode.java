@@ -10,7 +10,6 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
@@ -29,6 +28,8 @@ import io.otedama.internal.NamedThreadFactory;
 import io.otedama.node.regtest.UncheckedChain;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcMethods;
+import io.otedama.stratum.transport.EventLoops;
+import io.otedama.stratum.transport.LoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -55,7 +56,7 @@ public final class MockNode implements AutoCloseable {
     private static final long SUBMISSION_SECONDS = 60;
 
     private final ExecutorService threads = Executors.newCachedThreadPool(new NamedThreadFactory("mock-node"));
-    private final EventLoopGroup serving = MinerLoops.group("mock-node-serve", 1, NioIoHandler.newFactory());
+    private final LoopGroup serving = new LoopGroup("mock-node-serve", 1, NioIoHandler.newFactory());
     private final BlockingQueue<Submission> submissions = new ArrayBlockingQueue<>(MAX_SUBMISSIONS);
     private final UncheckedChain chain;
     private final MockCalls calls;
@@ -123,7 +124,7 @@ public final class MockNode implements AutoCloseable {
     /** Closes every connection and ends the threads. */
     @Override
     public void close() {
-        MinerLoops.end(serving);
+        serving.end(EventLoops.CLOSE_SECONDS);
         threads.shutdownNow();
     }
 

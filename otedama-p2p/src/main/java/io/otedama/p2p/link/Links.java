@@ -71,7 +71,7 @@ public final class Links implements AutoCloseable {
 
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("otedama-federation-link", true), NioIoHandler.newFactory());
-    private final ChannelGroup channels = new DefaultChannelGroup(loops.next());
+    private final ChannelGroup channels = new DefaultChannelGroup(loops.next(), /* stayClosed= */ true);
 
     private final StrangerLinks strangers = new StrangerLinks(this);
 

@@ -2,29 +2,17 @@ package io.otedama.stratum.transport;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
-import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.concurrent.Future;
-import io.netty.util.concurrent.RejectedExecutionHandlers;
 import io.otedama.internal.Libraries;
-import io.otedama.internal.Threads;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The threads of one server: a few that accept, and one event loop per core that reads and writes. Uses epoll where the
@@ -39,14 +27,10 @@ public final class EventLoops implements AutoCloseable {
     /** How long {@link #close()} waits for tasks under way. */
     public static final long CLOSE_SECONDS = 10;
 
-    /** What an event loop does beside reading and writing, in one turn; a little more, as it looks at the clock now and then. */
-    private static final long MAX_TASKS_MS = 2;
-
     private final boolean epoll;
     private final int listeners;
-    private final EventLoopGroup acceptors;
-    private final EventLoopGroup workers;
-    private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+    private final LoopGroup acceptors;
+    private final LoopGroup workers;
 
     /**
      * @param name prefix of the thread names
@@ -60,32 +44,8 @@ public final class EventLoops implements AutoCloseable {
                 && Epoll.isAvailable();
         // without SO_REUSEPORT there is one listening socket, which one thread serves
         this.listeners = epoll ? acceptThreads : 1;
-        this.workers = new FairLoops(loops, threads(name + "-loop"), io());
-        this.acceptors = acceptThreads == 0
-                ? workers
-                : new MultiThreadIoEventLoopGroup(listeners, threads(name + "-accept"), io());
-    }
-
-    /** Unless told otherwise, a loop takes connections in for a second before it looks at what miners have sent. */
-    private static final class FairLoops extends MultiThreadIoEventLoopGroup {
-        private FairLoops(int loops, ThreadFactory threads, IoHandlerFactory io) {
-            super(loops, threads, io);
-        }
-
-        @Override
-        protected IoEventLoop newChild(Executor executor, IoHandlerFactory io, Object... more) {
-            return new SingleThreadIoEventLoop(
-                    this, executor, io, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), MAX_TASKS_MS);
-        }
-    }
-
-    private ThreadFactory threads(String prefix) {
-        ThreadFactory factory = new DefaultThreadFactory(prefix, true);
-        return task -> {
-            Thread thread = factory.newThread(task);
-            threads.add(thread);
-            return thread;
-        };
+        this.workers = new LoopGroup(name + "-loop", loops, io());
+        this.acceptors = acceptThreads == 0 ? workers : new LoopGroup(name + "-accept", listeners, io());
     }
 
     private IoHandlerFactory io() {
@@ -125,11 +85,7 @@ public final class EventLoops implements AutoCloseable {
     /** Ends the threads and waits for their end; called from outside them. */
     @Override
     public void close() {
-        Future<?> acceptorsEnd = acceptors.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
-        Future<?> workersEnd = workers.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
-        acceptorsEnd.awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
-        workersEnd.awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
-        // a loop has terminated a little before its thread has
-        Threads.joinAll(threads, TimeUnit.SECONDS.toMillis(CLOSE_SECONDS));
+        acceptors.end(CLOSE_SECONDS);
+        workers.end(CLOSE_SECONDS);
     }
 }

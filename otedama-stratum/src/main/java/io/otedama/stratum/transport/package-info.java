@@ -4,6 +4,7 @@
  *
  * <pre>
  *   EventLoops    accept threads -> TcpListener -> ConnectionGate -> one event loop per connection for life
+ *   LoopGroup     the event loops of a server or a client, and their end
  *   NewcomerLimit newcomers begin to speak a few at a turn of their loop
  *   ProxyGate     a configured load balancer's PROXY header -> the client's own address
  *   TlsHandshakes ClientHello -> SslHandler, handshakes on a thread of their own, bounded

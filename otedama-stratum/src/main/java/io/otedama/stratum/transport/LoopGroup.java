@@ -1,0 +1,76 @@
+package io.otedama.stratum.transport;
+
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
+import io.otedama.annotation.Internal;
+import io.otedama.internal.Threads;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/** Event loops on daemon threads, for servers and clients. When they have ended, their sockets are closed and their threads are gone. */
+@Internal
+public final class LoopGroup extends MultiThreadIoEventLoopGroup {
+    /**
+     * What a loop does beside reading and writing, in one turn; a little more, as it looks at the clock now and then. Unless told so, it
+     * takes connections in for a second before it looks at what miners have sent.
+     */
+    private static final long MAX_TASKS_MS = 2;
+
+    private final NotedThreads threads;
+
+    /** @param name prefix of the thread names */
+    public LoopGroup(String name, int loops, IoHandlerFactory io) {
+        this(new NotedThreads(name), loops, io);
+    }
+
+    private LoopGroup(NotedThreads threads, int loops, IoHandlerFactory io) {
+        super(loops, threads, io);
+        this.threads = threads;
+    }
+
+    @Override
+    protected IoEventLoop newChild(Executor executor, IoHandlerFactory io, Object... more) {
+        return new SingleThreadIoEventLoop(
+                this, executor, io, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), MAX_TASKS_MS) {
+            @Override
+            protected void run() {
+                super.run();
+                ioHandler().prepareToDestroy(); // Netty leaves the sockets open when the end comes during a task
+            }
+        };
+    }
+
+    /**
+     * Ends the loops, after the tasks that are under way.
+     *
+     * @param waitSeconds how long to wait for each; 0 only begins, as it must on one of them
+     */
+    public void end(long waitSeconds) {
+        shutdownGracefully(0, waitSeconds, TimeUnit.SECONDS).awaitUninterruptibly(waitSeconds, TimeUnit.SECONDS);
+        if (waitSeconds != 0) {
+            Threads.joinAll(threads.all, TimeUnit.SECONDS.toMillis(waitSeconds));
+        }
+    }
+
+    /** A loop has terminated a little before its thread has. */
+    private static final class NotedThreads extends DefaultThreadFactory {
+        private final Queue<Thread> all = new ConcurrentLinkedQueue<>();
+
+        private NotedThreads(String name) {
+            super(name, true);
+        }
+
+        @Override
+        public Thread newThread(Runnable task) {
+            Thread thread = super.newThread(task);
+            all.add(thread);
+            return thread;
+        }
+    }
+}
