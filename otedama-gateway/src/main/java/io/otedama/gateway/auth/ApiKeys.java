@@ -93,11 +93,6 @@ public final class ApiKeys {
         return store.find(id).filter(entry -> !entry.isToken()).isPresent() ? store.end(id, by) : Set.of();
     }
 
-    /** True when some valid key can do the operator's work. */
-    public boolean hasAdmin() {
-        return store.hasAdmin();
-    }
-
     /**
      * @param text as {@link Made#key}
      * @throws RefusedException when it is not a valid key

@@ -103,10 +103,9 @@ public final class Authenticator {
 
     /** Makes a key for the operator when there is none, and shows it this once. */
     public void ensureAdmin(Consumer<String> oneTimeKey) {
-        ApiKeys keys = good.keys;
-        if (!keys.hasAdmin()) {
+        if (!good.store.hasAdmin()) {
             Set<Scope> all = Set.of(Scope.READ, Scope.ADMIN_READ, Scope.ADMIN_WRITE);
-            ApiKeys.Made made = keys.make("first admin key", all, null, null, null);
+            ApiKeys.Made made = good.keys.make("first admin key", all, null, null, null);
             LOG.info("Made the first admin key {}", made.id());
             oneTimeKey.accept(made.key());
         }

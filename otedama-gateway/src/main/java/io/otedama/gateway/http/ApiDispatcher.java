@@ -55,7 +55,7 @@ final class ApiDispatcher {
             InetAddress address = terms.addresses().of(request);
             boolean probe =
                     route.need() == Permission.OPEN; // never told to come back later, nor kept waiting by others
-            String credential = probe ? credentialOrNone(request) : credential(request);
+            String credential = credential(request, probe);
             ProblemException tooOften = probe ? null : tooOften(address);
             if (tooOften != null
                     && (credential == null || !terms.authenticator().isListed(credential))) {
@@ -130,23 +130,18 @@ final class ApiDispatcher {
     }
 
     /** Who asks whether the pool lives is answered, whatever else he sends. */
-    private static @Nullable String credentialOrNone(HttpServerRequest request) {
-        try {
-            return credential(request);
-        } catch (ProblemException e) {
-            return null;
-        }
-    }
-
-    private static @Nullable String credential(HttpServerRequest request) {
+    private static @Nullable String credential(HttpServerRequest request, boolean probe) {
         String header = request.getHeader("Authorization");
         if (header == null || header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
             return null;
         }
-        if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length()) || header.length() > MAX_CREDENTIAL_CHARS) {
-            throw new ProblemException(ProblemType.UNAUTHORIZED, "Write: Authorization: Bearer …");
+        if (header.regionMatches(true, 0, BEARER, 0, BEARER.length()) && header.length() <= MAX_CREDENTIAL_CHARS) {
+            return header.substring(BEARER.length()).trim();
         }
-        return header.substring(BEARER.length()).trim();
+        if (probe) {
+            return null;
+        }
+        throw new ProblemException(ProblemType.UNAUTHORIZED, "Write: Authorization: Bearer …");
     }
 
     /** Worker thread. */
@@ -267,17 +262,13 @@ final class ApiDispatcher {
                         throw unknownInBody(key, route);
                     }
                 });
-                requireValues(body);
-            }
-        }
-
-        /** Null is not the same as nothing said: whoever sends it had something in mind. */
-        private static void requireValues(JsonNode body) {
-            body.properties().forEach(field -> {
-                if (field.getValue().isNull()) {
-                    throw ApiRequest.bad("'" + field.getKey() + "' is null: give it a value, or leave it out");
+                // null is not the same as nothing said: whoever sends it had something in mind
+                for (Map.Entry<String, JsonNode> field : body.properties()) {
+                    if (field.getValue().isNull()) {
+                        throw ApiRequest.bad("'" + field.getKey() + "' is null: give it a value, or leave it out");
+                    }
                 }
-            });
+            }
         }
 
         private static ProblemException unknownInQuery(String key, ApiRoute route) {
