@@ -169,11 +169,11 @@ final class BlockArchive {
         ClaimReserve.fill(place, content.reservedFiles, content.reservedBytes);
     }
 
-    /** Nodes and journal have it: the next start leaves it alone. */
+    /** Nodes and journal have it: the next start leaves it alone. Not so while its claim cannot be read: the journal has not seen that. */
     void settle(int height, Hash256 hash) {
         String name = name(height, hash);
         make(place -> {
-            if (Files.exists(place.resolve(name))) {
+            if (Files.exists(place.resolve(name)) && !unreadable.containsKey(place.resolve(name + CLAIM))) {
                 Files.move(place.resolve(name), place.resolve(name + DONE), StandardCopyOption.ATOMIC_MOVE);
                 Files.deleteIfExists(place.resolve(name + CLAIM));
                 deleteOldest(place);
@@ -318,14 +318,15 @@ final class BlockArchive {
         }
     }
 
-    private @Nullable BlockClaim claim(Path block) throws IOException {
+    /** One that cannot be read does not keep its block from the nodes. */
+    private @Nullable BlockClaim claim(Path block) {
         Path file = block.resolveSibling(block.getFileName() + CLAIM);
         if (!Files.exists(file)) {
             return null;
         }
         try {
             return BlockClaim.parse(Files.readString(file));
-        } catch (IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException e) {
             notRead(file, e);
             return null;
         }

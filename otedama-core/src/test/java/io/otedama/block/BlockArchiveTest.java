@@ -7,12 +7,15 @@ import io.otedama.block.BlockArchive.StoredBlock;
 import io.otedama.block.BlockListener.TrackedBlock;
 import io.otedama.chain.Hash256;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is kept of a block while the disk fails. */
 class BlockArchiveTest {
@@ -80,6 +83,24 @@ class BlockArchiveTest {
         Files.delete(file(1, ".claim"));
         archive.lookAgain();
         assertThat(archive.health()).isNull();
+    }
+
+    /** The one is cut short, the other is no UTF-8. Without its claim nobody is paid for the block. */
+    @ParameterizedTest
+    @ValueSource(strings = {"hash=half", "\u00ff"})
+    void aBlockGoesOutWithADamagedClaimAndWaitsUntilThatIsMended(String damage) throws IOException {
+        BlockArchive archive = archive();
+        archive.save(claim(1), new byte[80]);
+        Files.writeString(file(1, ".claim"), damage, StandardCharsets.ISO_8859_1);
+
+        assertThat(archive.pending()).extracting(StoredBlock::height).containsExactly(1);
+        archive.settle(1, Hash256.ZERO);
+        archive.lookAgain();
+
+        assertThat(file(1, ".claim")).exists();
+        assertThat(archive.health().detail()).contains(file(1, ".claim").toString());
+        Files.writeString(file(1, ".claim"), claim(1).toText());
+        assertThat(archive().pending()).extracting(StoredBlock::claim).containsExactly(claim(1));
     }
 
     @Test
