@@ -69,7 +69,6 @@ final class PoolBooks implements AutoCloseable {
     private List<MergedBooks> merged = List.of();
     private volatile boolean storesFollow;
     private final List<ComponentHealth> absentCoins = new ArrayList<>();
-    private long boot;
 
     PoolBooks(PoolParts parts, Network chain, ProofOfWork pow) {
         this.parts = parts;
@@ -161,11 +160,12 @@ final class PoolBooks implements AutoCloseable {
     /**
      * Reads the newest snapshot and the journal, starts the ring, and records this start and its terms.
      *
+     * @return number of this start
      * @throws io.otedama.error.JournalException when snapshot or journal are of another pool or chain, or records are missing;
      *     nothing was written
      * @throws io.otedama.error.ConfigurationException when terms cannot follow those in force; nothing was written
      */
-    void open() {
+    long open() {
         BooksStart start = new BooksStart(settings.journal, store);
         long from = start.restore(accounting, settings.config.name(), chain);
         long startedFrom = accounting.lastSequence();
@@ -179,18 +179,19 @@ final class PoolBooks implements AutoCloseable {
         List<RecordView> forgotten = openMerged(start, now);
         forEachCoin(CoinBooks::read);
         // later than every number before it, also when nothing was kept of the time before
-        boot = Math.max(accounting.bootNumber() + 1, now);
+        long boot = Math.max(accounting.bootNumber() + 1, now);
         ring.start(); // from here on the books are the ring's
-        ring.write(bootRecord(now));
+        ring.write(bootRecord(boot, now));
         forgotten.forEach(ring::write);
         forEachCoin(CoinBooks::open);
         ring.ask(PoolBooks::owners).forEach((name, account) -> parts.workers.belong(name, Owner.of(account)));
         if (snapshots != null) {
             snapshots.start(startedFrom);
         }
+        return boot;
     }
 
-    private BootRecord bootRecord(long now) {
+    private BootRecord bootRecord(long boot, long now) {
         return new BootRecord()
                 .encode(LittleEndian.bytes(BOOT_BYTES), now, boot, chain.id(), settings.config.name())
                 .withRules(settings.journal.bootFormat());
@@ -276,10 +277,5 @@ final class PoolBooks implements AutoCloseable {
 
     SharePipeline pipeline() {
         return ring;
-    }
-
-    /** Number of this start. */
-    long boot() {
-        return boot;
     }
 }

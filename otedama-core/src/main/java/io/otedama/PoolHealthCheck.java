@@ -9,9 +9,9 @@ import io.otedama.session.FrontEnd;
 import io.otedama.spi.CoinNode;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
-import io.otedama.spi.PoolClock;
 import io.otedama.watch.TroubleTimes;
 import io.otedama.watch.WorkWatch;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,19 +52,17 @@ final class PoolHealthCheck implements AutoCloseable {
         this.beside = beside;
         this.settings = settings;
         this.work = work;
-        this.blockDisk = settings.dataDirectory == null ? null : freeSpace(settings.dataDirectory, settings.clock);
+        Path data = settings.dataDirectory;
+        this.blockDisk = data == null ? null : new FreeSpace(() -> freeBytes(data), settings.clock);
     }
 
-    private static FreeSpace freeSpace(Path directory, PoolClock clock) {
-        return new FreeSpace(
-                () -> {
-                    Path existing = directory.toAbsolutePath().normalize();
-                    while (!Files.exists(existing)) {
-                        existing = Objects.requireNonNull(existing.getParent());
-                    }
-                    return Files.getFileStore(existing).getUsableSpace();
-                },
-                clock);
+    /** It may not have been made yet. */
+    private static long freeBytes(Path directory) throws IOException {
+        Path existing = directory.toAbsolutePath().normalize();
+        while (!Files.exists(existing)) {
+            existing = Objects.requireNonNull(existing.getParent());
+        }
+        return Files.getFileStore(existing).getUsableSpace();
     }
 
     /** One more part; null as long as there is nothing to say. */
@@ -79,18 +77,16 @@ final class PoolHealthCheck implements AutoCloseable {
 
     /** Looks from time to time, so that the begin of a trouble is roughly known even when nobody asks. */
     void start(ErrorHandler errors) {
-        var unused = thread.scheduleWithFixedDelay(
-                () -> {
-                    try {
-                        components();
-                    } catch (RuntimeException e) {
-                        errors.onError("health", e, false);
-                        throw e; // said once: from here on, times are those of the callers' looks
-                    }
-                },
-                LOOK_MS,
-                LOOK_MS,
-                TimeUnit.MILLISECONDS);
+        var unused = thread.scheduleWithFixedDelay(() -> look(errors), LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void look(ErrorHandler errors) {
+        try {
+            components();
+        } catch (RuntimeException e) {
+            errors.onError("health", e, false);
+            throw e; // said once: from here on, times are those of the callers' looks
+        }
     }
 
     @Override

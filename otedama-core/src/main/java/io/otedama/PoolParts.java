@@ -111,7 +111,7 @@ final class PoolParts {
         PoolBooks known = new PoolBooks(this, chain, pow);
         books = known;
         health.add(known::health);
-        known.open();
+        long boot = known.open();
         startStores();
         known.start(health);
         CoinBooks own = known.own();
@@ -122,8 +122,8 @@ final class PoolParts {
         List<CoinBooks> along =
                 known.mergedCoins().stream().map(PoolCoin::books).toList();
         RunningPool pool = new RunningPool(this, pow, known, new MergedBlocks(along, settings.relay, settings.clock));
-        JobFactory factory = new JobFactory(
-                settings.extranonce, poolScript, settings.config.coinbaseTag(), splits, blocks, known.boot());
+        JobFactory factory =
+                new JobFactory(settings.extranonce, poolScript, settings.config.coinbaseTag(), splits, blocks, boot);
         startWork(pool, factory, splits, blocks);
         relay.start(blocks); // a node may give no work before it has the others' blocks
         patience.awaitFirstJob(jobs);

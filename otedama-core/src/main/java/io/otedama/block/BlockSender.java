@@ -167,17 +167,14 @@ public final class BlockSender implements AutoCloseable {
                 archive.claimsAlone().forEach(claim -> afterRecord(books.apply(claim), () -> archive.forget(claim))));
         onDisk(() -> archive.pending().stream()
                 .filter(block -> isNew.test(block.hash()))
-                .forEach(block -> {
-                    BlockClaim claim = block.claim();
-                    CompletableFuture<?> recorded =
-                            claim == null ? CompletableFuture.completedFuture(null) : books.apply(claim);
-                    resend(
-                            block.hash(),
-                            block.rawBlock(),
-                            recorded,
-                            () -> archive.settle(block.height(), block.hash()));
-                }));
+                .forEach(block -> resume(block, books)));
         onDisk(archive::reserve);
+    }
+
+    private void resume(BlockArchive.StoredBlock block, Function<BlockClaim, CompletableFuture<?>> books) {
+        BlockClaim claim = block.claim();
+        CompletableFuture<?> recorded = claim == null ? CompletableFuture.completedFuture(null) : books.apply(claim);
+        resend(block.hash(), block.rawBlock(), recorded, () -> archive.settle(block.height(), block.hash()));
     }
 
     /**

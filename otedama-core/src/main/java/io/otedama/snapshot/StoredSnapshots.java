@@ -13,7 +13,6 @@ import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,9 +46,7 @@ public final class StoredSnapshots {
 
     /** As {@link #newest()}. */
     public Optional<LedgerSnapshot> oldest() {
-        List<Long> ascending = sequences();
-        Collections.reverse(ascending);
-        return first(ascending);
+        return first(sequences().stream().sorted().toList());
     }
 
     /** Of all that the store lists, the newest first; none when it does not work. */
@@ -92,8 +89,7 @@ public final class StoredSnapshots {
      */
     void dropOlder(LedgerSnapshot newest, LedgerSnapshot before, long records, boolean dropsOldRecords) {
         boolean isWhole = journal.firstSequence() == 1 && !dropsOldRecords;
-        List<Long> ascending = sequences();
-        Collections.reverse(ascending);
+        List<Long> ascending = sequences().stream().sorted().toList();
         long stays = 0;
         for (long sequence : ascending) {
             if (isWhole && period(sequence, records) > period(stays, records)) {
