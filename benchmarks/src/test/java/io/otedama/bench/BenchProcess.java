@@ -37,10 +37,16 @@ public final class BenchProcess implements AutoCloseable {
 
     /** Starts a command; what it writes to either stream is kept. */
     static BenchProcess start(String... arguments) {
+        return start(List.of(), arguments);
+    }
+
+    /** @param flags of its virtual machine */
+    static BenchProcess start(List<String> flags, String... arguments) {
         if (!Files.exists(JAR)) {
             throw new AssertionError(JAR + " is missing: it is made in the package phase");
         }
         List<String> command = new ArrayList<>(JAVA);
+        command.addAll(flags);
         command.addAll(List.of("-jar", JAR.toString()));
         command.addAll(List.of(arguments));
         try {

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,16 @@ class BenchSmokeIT {
             assertThat(template.path("result").path("transactions")).hasSize(100);
             node.terminate();
             assertThat(node.awaitExit()).isEqualTo(TERMINATED);
+        }
+    }
+
+    /** A runtime without the JDK's tools has nothing that could attach to it. */
+    @Test
+    void aHistogramOfSessionsNeedsNoOtherProgram() throws Exception {
+        try (BenchProcess sessions = BenchProcess.start(
+                List.of("-XX:+DisableAttachMechanism"), "sessions", "--sessions=2", "--histogram=3")) {
+            assertThat(sessions.awaitExit()).as(sessions::output).isZero();
+            assertThat(sessions.output()).containsPattern("(?m)^ +3: +\\d+").doesNotContainPattern("(?m)^ +4: ");
         }
     }
 

@@ -91,7 +91,8 @@ record AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, doub
 
         private static long histogramBytes(long pid) {
             try {
-                return totalBytes(Programs.classHistogram(pid));
+                return totalBytes(
+                        Programs.output(List.of(Programs.ofJdk("jcmd"), Long.toString(pid), "GC.class_histogram")));
             } catch (IOException e) {
                 return UNKNOWN; // no Java process, or a runtime without the JDK's tools
             }

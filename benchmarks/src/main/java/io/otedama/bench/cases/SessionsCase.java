@@ -16,7 +16,6 @@ import io.otedama.bench.miner.ShareKind;
 import io.otedama.bench.node.MockNodeConfig;
 import io.otedama.bench.run.BenchResult;
 import io.otedama.bench.run.Machine;
-import io.otedama.bench.run.Programs;
 import io.otedama.bench.run.ScratchDirectory;
 import io.otedama.chain.Network;
 import io.otedama.security.AddressVerdict;
@@ -31,6 +30,7 @@ import io.otedama.stratum.transport.LoopGroup;
 import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v1.V1Service;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,9 @@ import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -89,7 +91,7 @@ public final class SessionsCase extends CaseCommand {
         }
     }
 
-    private BenchResult measure(LocalV1FrontEnd frontEnd, LocalMiners miners) throws IOException, InterruptedException {
+    private BenchResult measure(LocalV1FrontEnd frontEnd, LocalMiners miners) throws InterruptedException {
         miners.open(0, 1); // loads the classes
         long heapBefore = Machine.liveHeapBytes();
         long residentBefore = Machine.residentBytes();
@@ -99,11 +101,7 @@ public final class SessionsCase extends CaseCommand {
         long residentPeak = Machine.residentBytes();
         long heap = Machine.liveHeapBytes();
         if (histogramLines != 0) {
-            Stream<String> lines = Programs.classHistogram(
-                            ProcessHandle.current().pid())
-                    .lines()
-                    .skip(1); // the number of the process
-            lines.limit(histogramLines + 2L).forEach(output.out()::println);
+            classHistogram().lines().limit(histogramLines + 2L).forEach(output.out()::println);
         }
         int opened = Math.max(1, sessions - 1);
         return new BenchResult("sessions")
@@ -122,6 +120,19 @@ public final class SessionsCase extends CaseCommand {
                 .number(
                         "nettyDirectMiB",
                         Math.round(PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory() / MIB));
+    }
+
+    /** Classes by the memory of their instances. The JVM itself is asked: a bare runtime has no {@code jcmd}. */
+    private static String classHistogram() {
+        try {
+            ObjectName commands = new ObjectName("com.sun.management:type=DiagnosticCommand");
+            Object[] noOptions = {new String[0]};
+            String[] signature = {String[].class.getName()};
+            MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+            return String.valueOf(beans.invoke(commands, "gcClassHistogram", noOptions, signature));
+        } catch (JMException e) {
+            throw new IllegalStateException("this JVM makes no class histogram", e);
+        }
     }
 
     /** Machines in this process that mine at a {@link LocalV1FrontEnd}, which ends their connections and is closed before them. For one thread. */

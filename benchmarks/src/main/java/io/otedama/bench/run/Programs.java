@@ -28,9 +28,4 @@ public final class Programs {
         }
         return output;
     }
-
-    /** Classes by the memory of their live instances in a Java process, after a full collection. */
-    public static String classHistogram(long pid) throws IOException {
-        return output(List.of(ofJdk("jcmd"), Long.toString(pid), "GC.class_histogram"));
-    }
 }
