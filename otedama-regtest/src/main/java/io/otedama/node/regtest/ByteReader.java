@@ -48,12 +48,13 @@ final class ByteReader {
         return items;
     }
 
-    /** A CompactSize, of items that can be there. */
+    /** A CompactSize, of items that can be there. That it is the shortest is judged here too: this chain checks the core. */
     private static int count(ByteBuffer in, int itemBytes) {
 
+        int start = in.position();
         long value = CompactSize.read(in);
-
-        if (value < 0 || value > in.remaining() / itemBytes) {
+        boolean isShortest = in.position() - start == CompactSize.size(value);
+        if (!isShortest || value < 0 || value > in.remaining() / itemBytes) {
             throw new IllegalArgumentException("count " + value + " of at least " + itemBytes + " bytes each");
         }
         return (int) value;

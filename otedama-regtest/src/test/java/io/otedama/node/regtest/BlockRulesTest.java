@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.ByteArrays;
 import io.otedama.spi.SubmitResult;
 import io.otedama.spi.SubmitResult.Outcome;
 import java.util.ArrayList;
@@ -47,7 +48,9 @@ class BlockRulesTest {
     void refusesWhatIsNoBlock(Chains kind) {
         RegtestChain chain = chain(kind);
         byte[] good = BlockWorkshop.on(chain, kind.pow).build().toBytes();
+        byte[] longCount = {(byte) 0xfd, good[80], 0};
         for (byte[] bad : List.of(
+                ByteArrays.concat(Arrays.copyOf(good, 80), longCount, Arrays.copyOfRange(good, 81, good.length)),
                 new byte[0],
                 new byte[] {0},
                 Arrays.copyOf(good, 79),
