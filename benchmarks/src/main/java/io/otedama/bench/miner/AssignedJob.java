@@ -5,7 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
-import java.io.ByteArrayOutputStream;
+import io.otedama.internal.ByteArrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +15,9 @@ record AssignedJob(Notice notice, Tip tip, byte[] extranonce1, int extranonce2Si
     /**
      * What a server tells all its miners alike.
      *
-     * @param id as a submit writes it
      * @param root null: it follows from the coinbase, which is prefix, both extranonces and suffix
      */
-    record Notice(String id, int version, @Nullable Hash256 root, byte[] prefix, byte[] suffix, List<Hash256> branch) {}
+    record Notice(int version, @Nullable Hash256 root, byte[] prefix, byte[] suffix, List<Hash256> branch) {}
 
     /** What the job builds on. */
     record Tip(Hash256 previousBlock, int time, int bits) {}
@@ -27,9 +26,8 @@ record AssignedJob(Notice notice, Tip tip, byte[] extranonce1, int extranonce2Si
     byte[] header(byte[] extranonce2) {
         Hash256 root = notice.root;
         if (root == null) {
-            ByteArrayOutputStream coinbase = new ByteArrayOutputStream();
-            List.of(notice.prefix, extranonce1, extranonce2, notice.suffix).forEach(coinbase::writeBytes);
-            root = MerkleTree.fold(Sha256d.of(coinbase.toByteArray()), notice.branch);
+            byte[] coinbase = ByteArrays.concat(notice.prefix, extranonce1, extranonce2, notice.suffix);
+            root = MerkleTree.fold(Sha256d.of(coinbase), notice.branch);
         }
         return new BlockHeader(notice.version, tip.previousBlock, root, tip.time, tip.bits, 0).toBytes();
     }

@@ -4,6 +4,7 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
+import io.otedama.internal.ByteArrays;
 import io.otedama.pow.PowHasher;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -117,8 +118,7 @@ final class ShareSource {
     private void set(long newCounter, int newNonce) {
         counter = newCounter;
         nonce = newNonce;
-        for (int i = 0; i < Math.min(Long.BYTES, extranonce2.length); i++) {
-            extranonce2[extranonce2.length - 1 - i] = (byte) (counter >>> (8 * i));
-        }
+        int rolled = Math.min(Long.BYTES, extranonce2.length);
+        ByteArrays.putBigEndian(extranonce2, extranonce2.length - rolled, rolled, counter);
     }
 }

@@ -16,10 +16,10 @@ import io.otedama.stratum.client.ExtranonceSpace;
 import io.otedama.stratum.client.SubmitReply;
 import io.otedama.stratum.transport.LineDecoder;
 import io.otedama.stratum.transport.LineSink;
+import io.otedama.stratum.v1.NotifyEncoder;
+import io.otedama.stratum.v1.Refusal;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A miner's Stratum V1: the whole handshake at once, then jobs in and submits out. Event loop only. */
@@ -56,7 +55,8 @@ final class V1Socket extends MinerSocket implements LineSink {
     private int answersMissing = 2;
     private @Nullable Notify notify;
 
-    private record Notify(AssignedJob.Notice notice, AssignedJob.Tip tip) {}
+    /** @param id as a submit writes it */
+    private record Notify(String id, AssignedJob.Notice notice, AssignedJob.Tip tip) {}
 
     V1Socket(Channel channel, Miner miner) {
         super(channel, miner);
@@ -97,8 +97,7 @@ final class V1Socket extends MinerSocket implements LineSink {
         if (kind == ShareKind.MALFORMED) {
             line.append("7]}\n");
         } else {
-            line.append(kind == ShareKind.STALE ? "\"ffffffffff\"" : job.notice.id())
-                    .append(",\"");
+            line.append(kind == ShareKind.STALE ? "\"ffffffffff\"" : job.id).append(",\"");
             HEX.formatHex(line, extranonce2).append("\",\"").append(HEX.toHexDigits(job.tip.time()));
             line.append("\",\"").append(HEX.toHexDigits(nonce)).append("\"]}\n");
         }
@@ -179,20 +178,14 @@ final class V1Socket extends MinerSocket implements LineSink {
         IntFunction<byte[]> bytes = index -> Hex.decode(params.path(index).asText());
         IntUnaryOperator number =
                 index -> Integer.parseUnsignedInt(params.path(index).asText(), 16);
-        ByteBuffer previous = ByteBuffer.wrap(bytes.apply(1)); // each word of four bytes comes reversed
-        previous.asIntBuffer()
-                .put(previous.duplicate().order(ByteOrder.LITTLE_ENDIAN).asIntBuffer());
+        Hash256 onWire = Hash256.ofInternal(bytes.apply(1)); // refuses another length
+Hash256 previous = Hash256.ofInternal(NotifyEncoder.swapWords(onWire.toBytes()));
         List<Hash256> branch = new ArrayList<>();
         params.path(4).forEach(node -> branch.add(Hash256.ofInternal(Hex.decode(node.asText()))));
         return new Notify(
-                new AssignedJob.Notice(
-                        quoted(params.path(0).asText()),
-                        number.applyAsInt(5),
-                        null,
-                        bytes.apply(2),
-                        bytes.apply(3),
-                        branch),
-                new AssignedJob.Tip(Hash256.ofInternal(previous.array()), number.applyAsInt(7), number.applyAsInt(6)));
+                quoted(params.path(0).asText()),
+                new AssignedJob.Notice(number.applyAsInt(5), null, bytes.apply(2), bytes.apply(3), branch),
+                new AssignedJob.Tip(previous, number.applyAsInt(7), number.applyAsInt(6)));
     }
 
     private void offerJob() {
@@ -202,20 +195,16 @@ final class V1Socket extends MinerSocket implements LineSink {
     }
 
     private void onAnswer(long id, JsonNode answer, int length) {
-        JsonNode error = answer.path("error");
-        boolean isYes = error.isEmpty()
-                && !error.isTextual()
-                && !error.isNumber()
-                && answer.hasNonNull("result")
-                && answer.path("result").asBoolean(true);
-        if (id > HANDSHAKE_IDS && isYes) {
+        Refusal refusal = Refusal.read(answer);
+        if (id > HANDSHAKE_IDS && refusal == null) {
             known.keepAccept(id, length);
             miner.onReply(id - HANDSHAKE_IDS, 0, "");
-        } else if (id > HANDSHAKE_IDS) {
-            miner.onReply(id - HANDSHAKE_IDS, code(error, words(answer)), words(answer));
-        } else if ((id == SUBSCRIBE || id == AUTHORIZE) && !isYes) {
-            close("refused: mining." + (id == SUBSCRIBE ? "subscribe: " : "authorize: ") + code(error, words(answer))
-                    + " " + words(answer));
+        } else if (id > HANDSHAKE_IDS && refusal != null) {
+            int code = refusal.code() == 0 ? SubmitReply.OTHER : refusal.code(); // 0 would be a yes
+            miner.onReply(id - HANDSHAKE_IDS, code, refusal.message());
+        } else if ((id == SUBSCRIBE || id == AUTHORIZE) && refusal != null) {
+            close("refused: mining." + (id == SUBSCRIBE ? "subscribe: " : "authorize: ") + refusal.code() + " "
+                    + refusal.message());
         } else if (id == SUBSCRIBE || id == AUTHORIZE) {
             if (id == SUBSCRIBE) {
                 useExtranonce(answer.at("/result/1"), answer.at("/result/2"));
@@ -223,30 +212,6 @@ final class V1Socket extends MinerSocket implements LineSink {
             answersMissing--;
             offerJob();
         }
-    }
-
-    /** Servers say no in many shapes. */
-    private static String words(JsonNode refusal) {
-        return Stream.of("/error/1", "/error/message", "/error", "/reject-reason")
-                .map(refusal::at)
-                .filter(JsonNode::isTextual)
-                .findFirst()
-                .map(JsonNode::textValue)
-                .orElse("");
-    }
-
-    private static int code(JsonNode error, String words) {
-        int given = (error.isArray() ? error.path(0) : error.isObject() ? error.path("code") : error).asInt();
-        if (given != 0) {
-            return given;
-        }
-        if (words.matches("(?i).*(stale|job not found|unknown-work).*")) {
-            return SubmitReply.JOB_NOT_FOUND;
-        }
-        if (words.matches("(?i).*(above target|low diff|high-hash).*")) {
-            return SubmitReply.LOW_DIFFICULTY;
-        }
-        return words.matches("(?i).*duplicate.*") ? SubmitReply.DUPLICATE_SHARE : SubmitReply.OTHER;
     }
 
     /**

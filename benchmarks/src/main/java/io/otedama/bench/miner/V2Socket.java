@@ -195,7 +195,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
                 onJob(
                         job.jobId(),
                         job.minNtime(),
-                        new AssignedJob.Notice("", (int) job.version(), job.merkleRoot(), NOTHING, NOTHING, List.of()));
+                        new AssignedJob.Notice((int) job.version(), job.merkleRoot(), NOTHING, NOTHING, List.of()));
             }
             case NEW_EXTENDED_MINING_JOB -> onJob(message.read(NewExtendedMiningJob.class));
             case SET_NEW_PREV_HASH -> onNewBlock(message.read(SetNewPrevHash.class));
@@ -229,12 +229,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
                 job.jobId(),
                 job.minNtime(),
                 new AssignedJob.Notice(
-                        "",
-                        (int) job.version(),
-                        null,
-                        job.coinbaseTxPrefix(),
-                        job.coinbaseTxSuffix(),
-                        job.merklePath()));
+                        (int) job.version(), null, job.coinbaseTxPrefix(), job.coinbaseTxSuffix(), job.merklePath()));
     }
 
     private void onJob(long id, long minTime, AssignedJob.Notice notice) {

@@ -93,6 +93,7 @@ class MinerTest implements Miner.Listener {
             value = {
                 "'result':null,'error':[21,'Job not found',null]          | 21 Job not found",
                 "'result':true,'error':{'code':22,'message':'Again'}      | 22 Again",
+                "'result':null,'error':[0,'No',null]                      | 20 No",
                 "'result':false,'error':'Stale'                           | 21 Stale",
                 "'result':false,'error':null,'reject-reason':'Above target' | 23 Above target",
                 "'result':false,'reject-reason':'Duplicate'               | 22 Duplicate",
@@ -117,7 +118,8 @@ class MinerTest implements Miner.Listener {
             value = {
                 "{'id':5,'result':false,'error':[24,'Who?',null]} | refused: mining.authorize: 24 Who?",
                 "{'method':'mining.notify','params':['1']}        | not understood",
-                "{'method':'client.reconnect','params':[]}        | the server asked to reconnect",
+                "{'method':'mining.notify','params':['1','00']}   | not understood",
+"{'method':'client.reconnect','params':[]}        | the server asked to reconnect",
                 "no JSON                                          | not understood"
             })
     void whyAConnectionEndsIsTold(String line, String why) {
