@@ -1,7 +1,5 @@
 package io.otedama.bench.bare;
 
-import static io.otedama.bench.bare.SubmitScanner.ascii;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.buffer.ByteBuf;
@@ -10,6 +8,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.otedama.chain.Hex;
+import io.otedama.stratum.v1.Ascii;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -20,10 +19,10 @@ import java.util.Arrays;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection
 final class BareConnection extends ChannelInboundHandlerAdapter {
     private static final byte[] NOTHING = {};
-    private static final byte[] HEAD = ascii("{\"id\":");
-    private static final byte[] TRUE = ascii(",\"result\":true,\"error\":null}\n");
-    private static final byte[] LOW = ascii(",\"result\":null,\"error\":[23,\"low difficulty share\",null]}\n");
-    private static final byte[] UNKNOWN_JOB = ascii(",\"result\":null,\"error\":[21,\"job not found\",null]}\n");
+    private static final byte[] HEAD = Ascii.bytes("{\"id\":");
+    private static final byte[] TRUE = Ascii.bytes(",\"result\":true,\"error\":null}\n");
+    private static final byte[] LOW = Ascii.bytes(",\"result\":null,\"error\":[23,\"low difficulty share\",null]}\n");
+    private static final byte[] UNKNOWN_JOB = Ascii.bytes(",\"result\":null,\"error\":[21,\"job not found\",null]}\n");
 
     /** Bits that may be rolled without a risk to consensus (BIP 320). */
     static final int BIP320_MASK = 0x1fffe000;

@@ -8,9 +8,11 @@ import io.netty.buffer.Unpooled;
 import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
+import io.otedama.stratum.v1.Ascii;
+import io.otedama.stratum.v1.NotifyEncoder;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -48,16 +50,14 @@ final class BareJob {
         this.branch = new byte[config.branches() * Hash256.BYTES];
         List.of(coinbase, branch, header).forEach(new SplittableRandom(number)::nextBytes);
         ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN).putInt(BlockHeader.BITS_OFFSET, BITS);
-        byte[] ascii = notifyLine(config).getBytes(StandardCharsets.US_ASCII);
+        byte[] ascii = Ascii.bytes(notifyLine(config));
         ByteBuffer direct = ByteBuffer.allocateDirect(ascii.length).put(ascii).flip(); // freed when nobody refers to it
         this.line = Unpooled.wrappedBuffer(direct);
     }
 
     private String notifyLine(BareConfig config) {
-        byte[] previous = new byte[Hash256.BYTES];
-        for (int i = 0; i < previous.length; i++) {
-            previous[i] = header[BlockHeader.PREVIOUS_OFFSET + (i ^ 3)];
-        }
+        byte[] previous = NotifyEncoder.swapWords(
+                Arrays.copyOfRange(header, BlockHeader.PREVIOUS_OFFSET, BlockHeader.MERKLE_OFFSET));
         ObjectNode notify = JsonNodeFactory.instance.objectNode().putNull("id").put("method", "mining.notify");
         ArrayNode params = notify.putArray("params").add(Hex.encode8(number)).add(Hex.encode(previous));
         params.add(Hex.encode(coinbase, 0, PREFIX_BYTES));

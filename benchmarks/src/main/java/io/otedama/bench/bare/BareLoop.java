@@ -4,10 +4,8 @@ import io.otedama.chain.BlockHeader;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.Target;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.LittleEndian;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,8 +14,6 @@ import java.util.Set;
 final class BareLoop {
     /** Longest piece that is looked at at once: what was left and what was read. */
     private static final int MAX_INPUT_BYTES = 64 << 10;
-
-    private static final VarHandle INT_BE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     final byte[] input = new byte[MAX_INPUT_BYTES];
 
@@ -59,7 +55,7 @@ final class BareLoop {
      * @param versionMask bits of the version that are the share's, not the job's
      */
     boolean isGood(int extranonce1, int versionMask) {
-        INT_BE.set(coinbase, BareJob.PREFIX_BYTES, extranonce1);
+        ByteArrays.putBigEndian(coinbase, BareJob.PREFIX_BYTES, Integer.BYTES, extranonce1);
         sha.hash(coinbase, 0, coinbase.length, fold, 0);
         byte[] nodes = job.branch;
         for (int i = 0; i < nodes.length; i += Hash256.BYTES) {

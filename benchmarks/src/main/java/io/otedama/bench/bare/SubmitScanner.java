@@ -1,6 +1,6 @@
 package io.otedama.bench.bare;
 
-import java.nio.charset.StandardCharsets;
+import io.otedama.stratum.v1.Ascii;
 import java.util.Arrays;
 
 /**
@@ -13,10 +13,10 @@ import java.util.Arrays;
  * </pre>
  */
 final class SubmitScanner {
-    private static final byte[] HEAD = ascii("{\"id\":");
-    private static final byte[] METHOD = ascii(",\"method\":\"mining.submit\",\"params\":[\"");
-    private static final byte[] BETWEEN = ascii("\",\"");
-    private static final byte[] TAIL = ascii("\"]}\n");
+    private static final byte[] HEAD = Ascii.bytes("{\"id\":");
+    private static final byte[] METHOD = Ascii.bytes(",\"method\":\"mining.submit\",\"params\":[\"");
+    private static final byte[] BETWEEN = Ascii.bytes("\",\"");
+    private static final byte[] TAIL = Ascii.bytes("\"]}\n");
     private static final int MAX_ID_DIGITS = 18;
     private static final byte[] NIBBLES = nibbles();
 
@@ -140,9 +140,5 @@ final class SubmitScanner {
             table[c] = (byte) Character.digit(c, 16);
         }
         return table;
-    }
-
-    static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

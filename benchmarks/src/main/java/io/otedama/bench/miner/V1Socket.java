@@ -179,7 +179,7 @@ final class V1Socket extends MinerSocket implements LineSink {
         IntUnaryOperator number =
                 index -> Integer.parseUnsignedInt(params.path(index).asText(), 16);
         Hash256 onWire = Hash256.ofInternal(bytes.apply(1)); // refuses another length
-Hash256 previous = Hash256.ofInternal(NotifyEncoder.swapWords(onWire.toBytes()));
+        Hash256 previous = Hash256.ofInternal(NotifyEncoder.swapWords(onWire.toBytes()));
         List<Hash256> branch = new ArrayList<>();
         params.path(4).forEach(node -> branch.add(Hash256.ofInternal(Hex.decode(node.asText()))));
         return new Notify(

@@ -119,7 +119,7 @@ class MinerTest implements Miner.Listener {
                 "{'id':5,'result':false,'error':[24,'Who?',null]} | refused: mining.authorize: 24 Who?",
                 "{'method':'mining.notify','params':['1']}        | not understood",
                 "{'method':'mining.notify','params':['1','00']}   | not understood",
-"{'method':'client.reconnect','params':[]}        | the server asked to reconnect",
+                "{'method':'client.reconnect','params':[]}        | the server asked to reconnect",
                 "no JSON                                          | not understood"
             })
     void whyAConnectionEndsIsTold(String line, String why) {
