@@ -141,27 +141,14 @@ public final class RegtestChainBuilder {
     public RegtestChain build() {
         ConfigChecks problems = new ConfigChecks("");
         checkNetwork(problems);
-        if (!areBitsAllowed()) {
-            String problem = Hex.encode8(bits) + " is no target, or easier than regtest allows";
-            problems.add("bits", problem, "Choose 207fffff or a smaller target");
-        }
-        if (transactionsPerBlock < 0 || transactionsPerBlock > MAX_TRANSACTIONS_PER_BLOCK) {
-            problems.add(
-                    "transactionsPerBlock",
-                    transactionsPerBlock + " is out of range",
-                    "Choose 0 to " + MAX_TRANSACTIONS_PER_BLOCK);
-        }
-        if (transactionInterval.isNegative() || transactionInterval.isZero()) {
-            problems.add("transactionInterval", "is not positive", "Choose some seconds");
-        }
+        String noTarget = Hex.encode8(bits) + " is no target, or easier than regtest allows";
+        problems.require(areBitsAllowed(), "bits", noTarget, "Choose 207fffff or a smaller target");
+        problems.range("transactionsPerBlock", transactionsPerBlock, 0, MAX_TRANSACTIONS_PER_BLOCK);
+        boolean isPositive = transactionInterval.compareTo(Duration.ZERO) > 0;
+        problems.require(isPositive, "transactionInterval", "is not positive", "Choose some seconds");
         int most = network.rules().coinbaseMaturity();
-        int maturity = consensus().coinbaseMaturity();
-        if (maturity < 1 || maturity > most) {
-            problems.add("coinbaseMaturity", maturity + " is out of range", "Choose 1 to " + most);
-        }
-        if (chainId < 0 || chainId > MAX_CHAIN_ID) {
-            problems.add("mergedChainId", chainId + " is out of range", "Choose 1 to " + MAX_CHAIN_ID);
-        }
+        problems.range("coinbaseMaturity", consensus().coinbaseMaturity(), 1, most);
+        problems.range("mergedChainId", chainId, 0, MAX_CHAIN_ID);
         problems.throwIfAny();
         return open();
     }
