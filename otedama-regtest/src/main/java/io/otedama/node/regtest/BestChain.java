@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class BestChain {
-    private static final Comparator<ChainEntry> BETTER =
-            Comparator.comparing(ChainEntry::work).thenComparing(ChainEntry::arrival, Comparator.reverseOrder());
+    private static final Comparator<ChainEntry> BETTER = Comparator.comparing((ChainEntry entry) -> entry.work)
+            .thenComparing(ChainEntry::arrival, Comparator.reverseOrder());
 
     /** By height. */
     private final NavigableMap<Integer, ChainEntry> active = new TreeMap<>();
@@ -120,7 +120,7 @@ final class BestChain {
 
     private void activateBest() {
         while (true) {
-            candidates.removeIf(entry -> entry.work().compareTo(tip().work()) <= 0);
+            candidates.removeIf(entry -> entry.work.compareTo(tip().work) <= 0);
             ChainEntry goal =
                     candidates.stream().filter(this::isConnectable).max(BETTER).orElse(null);
             if (goal == null) {

@@ -98,7 +98,7 @@ final class BlockTree {
 
     /** Makes a block the tip without any check. Only an {@link UncheckedChain} does, which has no other kind. */
     void believe(RegtestBlock block, int height) {
-        ChainEntry entry = new ChainEntry(block, null, height, best.tip().work());
+        ChainEntry entry = new ChainEntry(block, null, height, best.tip().work);
         entry.receive(block, arrivals++);
         entries.put(entry.hash, entry);
         best.append(entry);

@@ -266,6 +266,6 @@ record ChainCalls(ChainState state) {
     }
 
     private static String chainWork(ChainEntry entry) {
-        return String.format("%064x", entry.work().toBigInteger());
+        return String.format("%064x", entry.work.toBigInteger());
     }
 }

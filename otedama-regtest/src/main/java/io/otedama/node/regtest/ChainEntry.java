@@ -14,7 +14,8 @@ final class ChainEntry {
     final Hash256 hash;
     final @Nullable ChainEntry parent;
     final int height;
-    private final Work work;
+    /** Of the whole branch up to here. */
+    final Work work;
 
     private @Nullable RegtestBlock block;
     private long arrival;
@@ -36,11 +37,6 @@ final class ChainEntry {
         this.parent = parent;
         this.height = height;
         this.work = before.plus(Work.of(header.target()));
-    }
-
-    /** Work of the whole branch up to here. */
-    Work work() {
-        return work;
     }
 
     /** The block's content, or null while only its header is known. */

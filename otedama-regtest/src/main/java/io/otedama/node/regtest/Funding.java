@@ -1,6 +1,8 @@
 package io.otedama.node.regtest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.otedama.chain.Hex;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcArguments;
 import io.otedama.node.regtest.rpc.RpcError;
@@ -56,12 +58,8 @@ final class Funding {
         this.options = options;
     }
 
-    /**
-     * @param changePosition place of the change output, -1 without change
-     */
-    record Funded(RegtestTransaction transaction, long fee, int changePosition) {}
-
-    Funded fund(RegtestTransaction raw) {
+    /** The answer of the call. */
+    ObjectNode fund(RegtestTransaction raw) {
         checkOptions();
         outputs.addAll(raw.outputs());
         raw.inputs().forEach(this::take);
@@ -103,7 +101,7 @@ final class Funding {
         }
     }
 
-    private Funded finish(RegtestTransaction raw, List<Integer> payers) {
+    private ObjectNode finish(RegtestTransaction raw, List<Integer> payers) {
         long fee = fee(raw, CHANGE_BYTES);
         long change = inputValue - raw.outputValue() - (payers.isEmpty() ? fee : 0);
         long dust = state.consensus.isOlder() ? RelayRules.OLDER_SOFT_DUST : DUST;
@@ -124,7 +122,10 @@ final class Funding {
         if (options.path("lockUnspents").asBoolean(false)) {
             inputs.forEach(input -> state.wallet.lock(input.previous()));
         }
-        return new Funded(funded, inputValue - funded.outputValue(), position);
+        return Json.object()
+                .put("hex", Hex.encode(funded.sharedBytes()))
+                .put("fee", Json.coins(inputValue - funded.outputValue()))
+                .put("changepos", position);
     }
 
     /** The wallet keeps the rules of the network by itself. */

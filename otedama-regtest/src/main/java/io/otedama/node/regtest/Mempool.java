@@ -16,10 +16,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Valid transactions that wait for a block, parents before children. As a {@link CoinView} it shows the coins as they
+ * Valid transactions that wait for a block, parents before children. It shows the coins as they
  * will be once all of them are in a block. Guarded by the chain's lock.
  */
-final class Mempool implements CoinView {
+final class Mempool {
     /** Most transactions that wait at a time. */
     static final int MAX_TRANSACTIONS = 5_000;
 
@@ -95,8 +95,9 @@ final class Mempool implements CoinView {
         return spenders.containsKey(outPoint);
     }
 
-    @Override
-    public @Nullable Coin find(OutPoint outPoint) {
+    /** Null when there is no such output, or it is spent. */
+    @Nullable
+    Coin find(OutPoint outPoint) {
         return spenders.containsKey(outPoint) ? null : findSpentOrNot(outPoint);
     }
 
@@ -139,7 +140,7 @@ final class Mempool implements CoinView {
     }
 
     /** Waiting transactions that spend one of the same coins. */
-    private Set<MempoolEntry> rivals(RegtestTransaction transaction) {
+    Set<MempoolEntry> rivals(RegtestTransaction transaction) {
         Set<MempoolEntry> rivals = new LinkedHashSet<>();
         for (TxInput input : transaction.inputs()) {
             MempoolEntry spender = spenderOf(input.previous());

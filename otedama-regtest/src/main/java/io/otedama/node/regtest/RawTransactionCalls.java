@@ -20,7 +20,7 @@ import java.util.Set;
 record RawTransactionCalls(ChainState state) {
     void register(Map<String, RpcMethod> methods) {
         methods.put("createrawtransaction", this::create);
-        methods.put("fundrawtransaction", this::fund);
+        methods.put("fundrawtransaction", a -> new Funding(state, a.at(1)).fund(transaction(a)));
         methods.put("signrawtransactionwithwallet", this::sign);
         methods.put("decoderawtransaction", a -> describe(transaction(a)));
         methods.put("sendrawtransaction", this::send);
@@ -63,16 +63,6 @@ record RawTransactionCalls(ChainState state) {
         String message = "Invalid Bitcoin address: " + address;
         byte[] script = RpcArguments.script(address, state.consensus.network(), RpcError.UNKNOWN_KEY, message);
         return new TxOutput(Json.baseUnits(amount), script);
-    }
-
-    private JsonNode fund(RpcArguments arguments) {
-        RegtestTransaction raw = transaction(arguments);
-        Funding.Funded funded = new Funding(state, arguments.at(1)).fund(raw);
-        ObjectNode out = Json.object();
-        out.put("hex", Hex.encode(funded.transaction().sharedBytes()));
-        out.put("fee", Json.coins(funded.fee()));
-        out.put("changepos", funded.changePosition());
-        return out;
     }
 
     private JsonNode sign(RpcArguments arguments) {

@@ -12,7 +12,6 @@ import io.otedama.node.regtest.rpc.RpcMethods;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -87,8 +86,7 @@ public final class RegtestServer implements AutoCloseable {
                 ("Basic " + Base64.getEncoder().encodeToString(secret)).getBytes(StandardCharsets.ISO_8859_1);
         this.methods = new RpcMethods(methods(chain, mempoolPause));
         this.threads = Threads.pool("regtest-rpc", MAX_THREADS, MAX_WAITING);
-        this.http =
-                HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
+        this.http = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
         http.createContext("/", this::handle);
         http.setExecutor(threads);
         Thread starter =

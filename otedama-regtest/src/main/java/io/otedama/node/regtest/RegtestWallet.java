@@ -132,12 +132,9 @@ final class RegtestWallet {
                 conflicts.putIfAbsent(mined.transaction().txid(), mined);
             }
         }
-        for (TxInput input : transaction.inputs()) {
-            MempoolEntry waiting = state.mempool.spenderOf(input.previous());
-            if (waiting != null) {
-                RegtestTransaction other = waiting.transaction();
-                conflicts.putIfAbsent(other.txid(), new FoundTransaction(other, null, 0));
-            }
+        for (MempoolEntry waiting : state.mempool.rivals(transaction)) {
+            RegtestTransaction other = waiting.transaction();
+            conflicts.putIfAbsent(other.txid(), new FoundTransaction(other, null, 0));
         }
         conflicts.remove(transaction.txid());
         return List.copyOf(conflicts.values());
