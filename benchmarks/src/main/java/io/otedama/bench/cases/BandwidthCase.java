@@ -12,7 +12,7 @@ import io.otedama.pow.Sha256dProofOfWork;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.Sv2Config;
 import io.otedama.stratum.client.CpuMiner;
-import io.otedama.stratum.client.MiningSource;
+import io.otedama.stratum.client.ReconnectingClient;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.sv2.Sv2Client;
 import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
@@ -178,12 +178,13 @@ public final class BandwidthCase extends CaseCommand {
         private final CountingRelay relay;
         private final AtomicLong jobs = new AtomicLong();
         private final Deque<AutoCloseable> open = new ArrayDeque<>();
-        private final MiningSource source;
+        private final ReconnectingClient<?, ?> source;
         private Traffic before = new Traffic(0, 0, 0);
 
         CountedMiner(Kind kind, StratumServer server) throws IOException {
             relay = opened(new CountingRelay(server.localAddress()));
-            source = connect(kind, server);
+            source = opened(client(kind, server));
+            source.start().join();
             source.addWorkListener(job -> jobs.addAndGet(job == null ? 0 : 1));
             miner = opened(CpuMiner.builder(source, new Sha256dProofOfWork())
                     .hashesPerSecond(1)
@@ -195,26 +196,21 @@ public final class BandwidthCase extends CaseCommand {
             return part;
         }
 
-        private MiningSource connect(Kind kind, StratumServer server) {
+        private ReconnectingClient<?, ?> client(Kind kind, StratumServer server) {
             if (kind == Kind.V1 || kind == Kind.PROXIED) {
                 int port = kind == Kind.V1
                         ? relay.port()
                         : proxy(server).localAddress().getPort();
-                StratumClient client = opened(StratumClient.builder()
+                return StratumClient.builder()
                         .server("127.0.0.1", port)
                         .user(USER)
-                        .build());
-                client.start().join();
-                return client;
+                        .build();
             }
             Sv2ClientBuilder settings = Sv2Client.builder()
                     .server("127.0.0.1", relay.port())
                     .authority(server.authorityKey())
                     .user(USER);
-            Sv2Client client =
-                    opened((kind == Kind.V2_STANDARD ? settings : settings.extended(MIN_EXTRANONCE)).build());
-            client.start().join();
-            return client;
+            return (kind == Kind.V2_STANDARD ? settings : settings.extended(MIN_EXTRANONCE)).build();
         }
 
         private EdgeProxy proxy(StratumServer server) {

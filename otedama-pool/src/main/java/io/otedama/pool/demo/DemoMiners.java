@@ -5,6 +5,7 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.stratum.StratumServer;
 import io.otedama.stratum.client.CpuMiner;
 import io.otedama.stratum.client.MinerCounts;
+import io.otedama.stratum.client.ReconnectingClient;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.sv2.Sv2Client;
 import io.otedama.stratum.client.sv2.Sv2ClientBuilder;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +25,7 @@ final class DemoMiners implements AutoCloseable {
     private static final Duration ANSWERS = Duration.ofSeconds(10);
     private static final int EXTRANONCE_BYTES = 4;
 
-    private final List<Supplier<CompletableFuture<?>>> starts = new ArrayList<>();
-    private final List<AutoCloseable> clients = new ArrayList<>();
+    private final List<ReconnectingClient<?, ?>> clients = new ArrayList<>();
     private final List<CpuMiner> miners = new ArrayList<>();
 
     /** Miners of a pool in this process. */
@@ -58,23 +57,16 @@ final class DemoMiners implements AutoCloseable {
                         .server(reachable(v2.sv2Address()))
                         .authority(v2.authorityKey())
                         .user(user);
-                Sv2Client client = (i % 4 == 0 ? standard.extended(EXTRANONCE_BYTES) : standard).build();
-                add(client, client::start, CpuMiner.builder(client, algorithm).build());
+                clients.add((i % 4 == 0 ? standard.extended(EXTRANONCE_BYTES) : standard).build());
             } else {
-                StratumClient client = StratumClient.builder()
+                clients.add(StratumClient.builder()
                         .server(v1)
                         .user(user)
                         .proofOfWork(algorithm)
-                        .build();
-                add(client, client::start, CpuMiner.builder(client, algorithm).build());
+                        .build());
             }
         }
-    }
-
-    private void add(AutoCloseable client, Supplier<CompletableFuture<?>> start, CpuMiner miner) {
-        clients.add(client);
-        starts.add(start);
-        miners.add(miner);
+        clients.forEach(client -> miners.add(CpuMiner.builder(client, algorithm).build()));
     }
 
     /** A server that listens on every address of the machine is found on this one. */
@@ -85,7 +77,7 @@ final class DemoMiners implements AutoCloseable {
     /** All begin together: else the first to connect may have found every block before the others are there. */
     void start() {
         List<CompletableFuture<?>> connected = new ArrayList<>();
-        starts.forEach(start -> connected.add(start.get()));
+        clients.forEach(client -> connected.add(client.start()));
         DemoWaiting.await(ANSWERS, () -> connected.stream().allMatch(CompletableFuture::isDone));
         miners.forEach(CpuMiner::start);
     }
