@@ -4,16 +4,10 @@ import io.otedama.BlockStatement;
 import io.otedama.OfflineLedger;
 import io.otedama.chain.Hash256;
 import io.otedama.node.regtest.RegtestChain;
-import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
-import io.otedama.spi.RecordType;
-import io.otedama.spi.ShareRecord;
-import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -51,23 +45,10 @@ record MoneyAudit(int blocks, List<String> differences) {
 
     private static List<PlainSum.Share> shares(JournalSource journal) {
         List<PlainSum.Share> shares = new ArrayList<>();
-        Map<Integer, Integer> shifts = new HashMap<>();
-        WorkerRecord worker = new WorkerRecord();
-        ShareRecord share = new ShareRecord();
-        try (JournalCursor cursor = journal.readFrom(1)) {
-            while (cursor.next()) {
-                if (cursor.record().type() == RecordType.WORKER) {
-                    worker.wrap(cursor.record());
-                    shifts.put(worker.workerId(), LeaderMiner.shiftOf(worker.workerName()));
-                } else if (cursor.record().type() == RecordType.SHARE) {
-                    share.wrap(cursor.record());
-
-                    int shift = Objects.requireNonNull(shifts.get(share.workerId()));
-                    shares.add(new PlainSum.Share(
-                            share.headerHash(), shift, LeaderMiner.accountOf(shift), share.workLo()));
-                }
-            }
-        }
+        ShareAudit.forEachShare(journal, (share, worker) -> {
+            int shift = LeaderMiner.shiftOf(worker);
+            shares.add(new PlainSum.Share(share.headerHash(), shift, LeaderMiner.accountOf(shift), share.workLo()));
+        });
         return shares;
     }
 }

@@ -5,10 +5,14 @@ import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
 import io.otedama.spi.RecordType;
 import io.otedama.spi.ShareRecord;
+import io.otedama.spi.WorkerRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * What a journal makes of the shares that a pool has acknowledged.
@@ -23,21 +27,31 @@ public record ShareAudit(Set<Hash256> lost, List<Long> again) {
     public static ShareAudit of(JournalSource journal, Set<Hash256> acknowledged) {
         Set<Hash256> credited = new HashSet<>();
         List<Long> again = new ArrayList<>();
-        ShareRecord share = new ShareRecord();
-
-        try (JournalCursor cursor = journal.readFrom(1)) {
-            while (cursor.next()) {
-                if (cursor.record().type() == RecordType.SHARE) {
-                    share.wrap(cursor.record());
-
-                    if (!credited.add(share.headerHash())) {
-                        again.add(share.sequence());
-                    }
-                }
+        forEachShare(journal, (share, worker) -> {
+            if (!credited.add(share.headerHash())) {
+                again.add(share.sequence());
             }
-        }
+        });
         Set<Hash256> lost = new HashSet<>(acknowledged);
         credited.forEach(lost::remove);
         return new ShareAudit(lost, again);
+    }
+
+    /** In the journal's order, each with the name of its worker; empty when the journal has none. */
+    static void forEachShare(JournalSource journal, BiConsumer<ShareRecord, String> action) {
+        Map<Integer, String> names = new HashMap<>();
+        WorkerRecord worker = new WorkerRecord();
+        ShareRecord share = new ShareRecord();
+        try (JournalCursor cursor = journal.readFrom(1)) {
+            while (cursor.next()) {
+                if (cursor.record().type() == RecordType.WORKER) {
+                    worker.wrap(cursor.record());
+                    names.put(worker.workerId(), worker.workerName());
+                } else if (cursor.record().type() == RecordType.SHARE) {
+                    share.wrap(cursor.record());
+                    action.accept(share, names.getOrDefault(share.workerId(), ""));
+                }
+            }
+        }
     }
 }
