@@ -14,13 +14,9 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -32,8 +28,6 @@ import org.openjdk.jmh.annotations.TearDown;
  * force with a full window, and a new block comes with each {@value #SHARES} shares. An invocation ends when the last verdict is back;
  * with the file journal that is after its force.
  */
-@BenchmarkMode(Mode.Throughput)
-@OutputTimeUnit(TimeUnit.MILLISECONDS)
 public class PipelineBenchmark extends ShortRuns {
     /** Shares of one invocation, by all producers together. */
     static final int SHARES = 1 << 16;

@@ -7,14 +7,11 @@ import io.otedama.pow.ScryptProofOfWork;
 import java.util.concurrent.TimeUnit;
 import org.bouncycastle.crypto.generators.SCrypt;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 
 /** scrypt(1024, 1, 1) of a block header, as Litecoin and Dogecoin ask for it. */
-@BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class ScryptBenchmark extends ShortRuns {
     private static final int COST = 1024;

@@ -14,18 +14,12 @@ import io.otedama.share.ShareVerdict;
 import io.otedama.spi.ClientClass;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 
 /**
  * The whole check of a share on the event loop: coinbase of 250 bytes, branch of 12 nodes, header, targets and times. 45
  * compressions, no two shares alike.
  */
-@BenchmarkMode(Mode.Throughput)
-@OutputTimeUnit(TimeUnit.MILLISECONDS)
 public class ShareCheckBenchmark extends ShortRuns {
     private final ShareValidator validator = new ShareValidator(new Sha256dProofOfWork());
     private final ShareCandidate candidate = candidate();
