@@ -123,19 +123,16 @@ public final class AttackCommand implements Callable<Integer> {
         AttackLimits limits = output.checked("", () -> new AttackLimits(attackers, connects, messages, bytes));
         Machine.checkOpenFiles("--attackers", attackers, output.refusal());
         if (server != null) {
-            return attack(attacks, plan, limits, new Victim(server, sv2, http, pids()), null);
+            if (pid != null) {
+                ServerProcess.check(pid, output.refusal());
+            }
+            return attack(attacks, plan, limits, new Victim(server, sv2, http, pid), null);
         }
         String yaml = Victim.yaml(settings == null ? List.of() : Files.readAllLines(settings));
         try (ExamplePool own = new ExamplePool(pool.require(output), null, TRANSACTIONS, yaml)) {
             PoolProcess started = own.start(List.of("-Xmx512m"));
             return attack(attacks, plan, limits, Victim.of(started, http), started);
         }
-    }
-
-    private List<Long> pids() {
-        List<Long> pids = pid == null ? List.of() : List.of(pid);
-        pids.forEach(one -> ServerProcess.check(one, output.refusal()));
-        return pids;
     }
 
     private int attack(

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tries attacks on one pool, one after the other. Used by one thread.
@@ -38,7 +39,7 @@ record AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, doub
      * @param afterwards runs when the attackers have gone and the honest miners are still there
      */
     AttackRow run(Attack attack, int index, double attackSeconds, Runnable afterwards) {
-        ServerHeap heap = new ServerHeap(victim.pids());
+        ServerHeap heap = new ServerHeap(victim.pid());
         if (victim.portFor(attack) == null) {
             return new AttackRow(attack, null);
         }
@@ -63,7 +64,7 @@ record AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, doub
      * What a pool keeps alive: its heap after a collection, by the JDK's {@code jcmd}, and its resident memory. Each look costs
      * the pool a full collection, so it looks between measurements.
      */
-    record ServerHeap(List<Long> pids) {
+    record ServerHeap(@Nullable Long pid) {
         /** Not known: the pool is no Java process of this user, or its process was not named. */
         static final long UNKNOWN = -1;
 
@@ -71,31 +72,23 @@ record AttackSession(Victim victim, HonestPlan honest, AttackLimits limits, doub
 
         /** Bytes of all objects that can be reached. */
         long liveBytes() {
-            long sum = 0;
-            for (long pid : pids) {
-                long one = pid == ProcessHandle.current().pid() ? Machine.liveHeapBytes() : histogramBytes(pid);
-                if (one == UNKNOWN) {
-                    return UNKNOWN;
-                }
-                sum += one;
+            if (pid == null) {
+                return UNKNOWN;
             }
-            return pids.isEmpty() ? UNKNOWN : sum;
-        }
-
-        /** Bytes of memory that the processes have. */
-        long residentBytes() {
-            return pids.isEmpty() || !pids.stream().allMatch(ServerProcess::exists)
-                    ? UNKNOWN
-                    : new ServerProcess(pids).residentBytes();
-        }
-
-        private static long histogramBytes(long pid) {
             try {
-                return totalBytes(
-                        Programs.output(List.of(Programs.ofJdk("jcmd"), Long.toString(pid), "GC.class_histogram")));
+                return pid == ProcessHandle.current().pid() ? Machine.liveHeapBytes() : totalBytes(histogram(pid));
             } catch (IOException e) {
                 return UNKNOWN; // no Java process, or a runtime without the JDK's tools
             }
+        }
+
+        /** Bytes of memory that the process has. */
+        long residentBytes() {
+            return pid != null && ServerProcess.exists(pid) ? new ServerProcess(List.of(pid)).residentBytes() : UNKNOWN;
+        }
+
+        private static String histogram(long pid) throws IOException {
+            return Programs.output(List.of(Programs.ofJdk("jcmd"), Long.toString(pid), "GC.class_histogram"));
         }
 
         /** The last line of a histogram. */

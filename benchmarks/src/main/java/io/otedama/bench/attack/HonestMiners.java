@@ -30,7 +30,7 @@ final class HonestMiners implements AutoCloseable {
      * @param seconds that they will mine: shares are found beforehand
      */
     HonestMiners(Victim victim, HonestPlan plan, double seconds) {
-        pool = new ServerProcess(victim.pids());
+        pool = victim.process();
         int v2 = victim.sv2() == null ? 0 : plan.v2();
         double perMiner = (double) plan.sharesPerSecond() / (plan.v1() + v2);
         int premine = (int) Math.ceil(perMiner * seconds);

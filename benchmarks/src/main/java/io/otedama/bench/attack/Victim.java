@@ -2,6 +2,7 @@ package io.otedama.bench.attack;
 
 import io.otedama.bench.run.LoopbackAddress;
 import io.otedama.bench.run.PoolProcess;
+import io.otedama.bench.run.ServerProcess;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
@@ -13,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param stratum where miners connect with Stratum V1
  * @param sv2 where they connect with Stratum V2; null: nowhere
  * @param http where people look; null: nowhere
- * @param pids its processes; empty: unknown
+ * @param pid its process; null: unknown
  */
 public record Victim(
         InetSocketAddress stratum,
         @Nullable InetSocketAddress sv2,
         @Nullable InetSocketAddress http,
-        List<Long> pids) {
+        @Nullable Long pid) {
     /** One hash in 256 is a share: enough for flooders to miss, little enough for miners to hit. */
     static final String DIFFICULTY = "0.000000059604644775390625";
 
@@ -52,7 +53,7 @@ public record Victim(
                 pool.require("stratum", START_SECONDS),
                 pool.require("sv2", START_SECONDS),
                 http == null ? pool.await("http", HTTP_SECONDS) : http,
-                List.of(pool.pid()));
+                pool.pid());
     }
 
     /**
@@ -62,6 +63,10 @@ public record Victim(
         for (InetSocketAddress address : Arrays.asList(stratum, sv2, http)) {
             LoopbackAddress.require(address, "attacks stay on this machine: " + address + " is no loopback address");
         }
+    }
+
+    ServerProcess process() {
+        return new ServerProcess(pid == null ? List.of() : List.of(pid));
     }
 
     /** Null where it has none. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.otedama.bench.attack.AttackRun.AttackBudget;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -36,12 +35,11 @@ class AttackLimitsTest {
     void onlyThisMachineIsAttacked() {
         InetSocketAddress here = new InetSocketAddress("127.0.0.1", 1);
         InetSocketAddress elsewhere = new InetSocketAddress("192.0.2.1", 1);
-        assertThat(new Victim(here, here, here, List.of()).stratum()).isEqualTo(here);
-        assertThatThrownBy(() -> new Victim(elsewhere, null, null, List.of())).hasMessageContaining("no loopback");
-        assertThatThrownBy(() -> new Victim(here, elsewhere, null, List.of())).hasMessageContaining("no loopback");
-        assertThatThrownBy(() -> new Victim(here, null, elsewhere, List.of())).hasMessageContaining("no loopback");
-        assertThatThrownBy(
-                        () -> new Victim(InetSocketAddress.createUnresolved("pool.invalid", 1), null, null, List.of()))
+        assertThat(new Victim(here, here, here, null).stratum()).isEqualTo(here);
+        assertThatThrownBy(() -> new Victim(elsewhere, null, null, null)).hasMessageContaining("no loopback");
+        assertThatThrownBy(() -> new Victim(here, elsewhere, null, null)).hasMessageContaining("no loopback");
+        assertThatThrownBy(() -> new Victim(here, null, elsewhere, null)).hasMessageContaining("no loopback");
+        assertThatThrownBy(() -> new Victim(InetSocketAddress.createUnresolved("pool.invalid", 1), null, null, null))
                 .hasMessageContaining("no loopback");
     }
 

@@ -71,7 +71,7 @@ final class AttackPool implements AutoCloseable {
                 stratum.localAddress(),
                 stratum.sv2Address(),
                 http.getAddress(),
-                List.of(ProcessHandle.current().pid()));
+                ProcessHandle.current().pid());
     }
 
     long counter(String name) {
