@@ -2,6 +2,7 @@ package io.otedama.node.regtest;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.IntBuffer;
 import java.util.Arrays;
 
 /** RIPEMD-160, with which addresses of scripts are made, and which Java does not bring. Two lines of 80 steps over each 64 bytes. */
@@ -32,12 +33,9 @@ final class Ripemd160 {
         padded.putLong(padded.capacity() - 8, 8L * message.length);
         int[] state = {0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476, 0xc3d2e1f0};
         int[] block = new int[WORDS];
-        for (int at = 0; at < padded.capacity(); at += BLOCK_BYTES) {
-            padded.position(at)
-                    .slice()
-                    .order(ByteOrder.LITTLE_ENDIAN)
-                    .asIntBuffer()
-                    .get(block);
+        IntBuffer words = padded.rewind().asIntBuffer();
+        while (words.hasRemaining()) {
+            words.get(block);
             add(state, line(state, block, true), line(state, block, false));
         }
         ByteBuffer hash = ByteBuffer.allocate(4 * state.length).order(ByteOrder.LITTLE_ENDIAN);
@@ -74,11 +72,7 @@ final class Ripemd160 {
     }
 
     private static void add(int[] state, int[] left, int[] right) {
-        int first = state[1] + left[2] + right[3];
-        state[1] = state[2] + left[3] + right[4];
-        state[2] = state[3] + left[4] + right[0];
-        state[3] = state[4] + left[0] + right[1];
-        state[4] = state[0] + left[1] + right[2];
-        state[0] = first;
+        int[] before = state.clone();
+        Arrays.setAll(state, i -> before[(i + 1) % 5] + left[(i + 2) % 5] + right[(i + 3) % 5]);
     }
 }
