@@ -57,9 +57,8 @@ record ChainCalls(ChainState state) {
 
     private Object getBlock(RpcArguments arguments) {
         Hash256 hash = arguments.hash(0, "blockhash");
-        int verbosity = arguments.at(1).isBoolean()
-                ? (arguments.at(1).booleanValue() ? 1 : 0)
-                : arguments.integer(1, "verbosity", 1);
+        JsonNode given = arguments.at(1);
+        int verbosity = given.isBoolean() ? given.asInt() : arguments.integer(1, "verbosity", 1);
         ChainEntry entry = find(hash);
         RegtestBlock block = entry.block();
         if (block == null) {

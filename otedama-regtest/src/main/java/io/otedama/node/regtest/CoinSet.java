@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * All unspent outputs of the best chain, and which of them are of each owner.
  * Every change is written down, so that a block can be taken back. Guarded by the chain's lock.
  */
-final class CoinSet implements CoinView {
+final class CoinSet implements TransactionRules.CoinView {
     /** A coin that was added or removed. */
     record Change(OutPoint outPoint, Coin coin, boolean added) {}
 

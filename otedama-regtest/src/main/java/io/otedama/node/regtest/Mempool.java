@@ -127,7 +127,7 @@ final class Mempool {
         Set<MempoolEntry> rivals = rivals(transaction);
         invalidIf(
                 !rivals.isEmpty() && !(replaces && rivals.stream().noneMatch(this::hasChild)), "txn-mempool-conflict");
-        CoinView view = outPoint -> {
+        TransactionRules.CoinView view = outPoint -> {
             MempoolEntry spender = spenderOf(outPoint);
             return spender == null || rivals.contains(spender) ? findSpentOrNot(outPoint) : null;
         };

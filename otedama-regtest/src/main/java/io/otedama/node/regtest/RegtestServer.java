@@ -65,7 +65,7 @@ public final class RegtestServer implements AutoCloseable {
     private final byte[] authorization;
     private final RpcMethods methods;
 
-    /** By method: what is to go wrong with its next calls, in the order it was asked for. Guarded by itself. */
+    /** By method: what is to go wrong with its next calls, in the order it was asked for. Guarded by this. */
     private final Map<String, Deque<Fault>> faults = new HashMap<>();
 
     private volatile Set<String> forbidden = Set.of();
@@ -233,26 +233,20 @@ public final class RegtestServer implements AutoCloseable {
     }
 
     /** For tests: forgets the faults that have not happened yet. */
-    public void clearFaults() {
-        synchronized (faults) {
-            faults.clear();
-        }
+    public synchronized void clearFaults() {
+        faults.clear();
     }
 
-    private void addFault(String method, int times, Fault fault) {
-        synchronized (faults) {
-            if (times < 0 || faults.values().stream().mapToInt(Deque::size).sum() + times > MAX_FAULTS) {
-                throw new IllegalArgumentException("at most " + MAX_FAULTS + " faults can wait");
-            }
-            faults.computeIfAbsent(method, m -> new ArrayDeque<>()).addAll(Collections.nCopies(times, fault));
+    private synchronized void addFault(String method, int times, Fault fault) {
+        if (times < 0 || faults.values().stream().mapToInt(Deque::size).sum() + times > MAX_FAULTS) {
+            throw new IllegalArgumentException("at most " + MAX_FAULTS + " faults can wait");
         }
+        faults.computeIfAbsent(method, m -> new ArrayDeque<>()).addAll(Collections.nCopies(times, fault));
     }
 
-    private @Nullable Fault nextFault(String method) {
-        synchronized (faults) {
-            Deque<Fault> waiting = faults.get(method);
-            return waiting == null ? null : waiting.poll();
-        }
+    private synchronized @Nullable Fault nextFault(String method) {
+        Deque<Fault> waiting = faults.get(method);
+        return waiting == null ? null : waiting.poll();
     }
 
     /** Stops serving, drops every connection, ends every thread. Repeatable. */

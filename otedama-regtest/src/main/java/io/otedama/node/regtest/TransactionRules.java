@@ -5,12 +5,20 @@ import static io.otedama.node.regtest.RejectedException.invalidIf;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What a transaction must be: by itself ({@link #check}), and to spend what it names. */
 record TransactionRules(Consensus consensus) {
     private static final int MIN_COINBASE_SCRIPT = 2;
     private static final int MAX_COINBASE_SCRIPT = 100;
     private static final long LOCK_TIME_THRESHOLD = 500_000_000L;
+
+    /** Answers whether an output exists and is unspent. */
+    interface CoinView {
+        /** The coin, or null when it does not exist or is spent. */
+        @Nullable
+        Coin find(OutPoint outPoint);
+    }
 
     void check(RegtestTransaction transaction) throws RejectedException {
         invalidIf(transaction.inputs().isEmpty(), "bad-txns-vin-empty");
