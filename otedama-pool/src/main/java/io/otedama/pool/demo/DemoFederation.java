@@ -62,7 +62,7 @@ final class DemoFederation extends DemoRun {
                 pools.add(new DemoPool(
                         settings.forPool(i), termsOf(i, common), DataDirectory.demoPool(home, i), gate, output, stop));
             }
-            int first = pools.get(0).chain().height();
+            int first = pools.get(0).chain.height();
             if (pools.stream().allMatch(pool -> pool.start(pools))) {
                 mine(first);
             }
@@ -92,9 +92,9 @@ final class DemoFederation extends DemoRun {
         CompletableFuture<?> end = CompletableFuture.anyOf(
                 pools.stream().map(pool -> pool.run().ending()).toArray(CompletableFuture[]::new));
         while (!end.isDone() && !Thread.currentThread().isInterrupted() && !(isLongEnough(first) && isSettled())) {
-            pace.look(pools.get(0).chain().height());
+            pace.look(pools.get(0).chain.height());
             output.live(pools.stream()
-                    .map(pool -> pool.name() + " at block " + pool.chain().height())
+                    .map(pool -> pool.name() + " at block " + pool.chain.height())
                     .collect(Collectors.joining("   ")));
             DemoWaiting.await(REDRAW, () -> end.isDone() || (isLongEnough(first) && isEqual()));
         }
@@ -106,7 +106,7 @@ final class DemoFederation extends DemoRun {
 
     private boolean isLongEnough(int first) {
         return settings.blocks() > 0
-                && pools.stream().allMatch(pool -> pool.chain().height() >= first + settings.blocks());
+                && pools.stream().allMatch(pool -> pool.chain.height() >= first + settings.blocks());
     }
 
     /** Two blocks that were found at once leave chains that differ until the next one: then it goes on. */
@@ -140,12 +140,12 @@ final class DemoFederation extends DemoRun {
                     pool.blocks().stream()
                             .filter(block -> block.status() != BlockRecord.Status.ORPHANED)
                             .count(),
-                    one.chain().height(),
+                    one.chain.height(),
                     "…" + one.tip().toString().substring(48));
         }
         output.note("");
         table.lines().forEach(output::note);
-        DemoChain chain = pools.get(0).chain();
+        DemoChain chain = pools.get(0).chain;
         int height = chain.height();
         lastLine(height - first, accepted, rejected, chain.paidBetween(first, height));
     }

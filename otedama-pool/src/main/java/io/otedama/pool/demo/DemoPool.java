@@ -3,7 +3,6 @@ package io.otedama.pool.demo;
 import io.otedama.Pool;
 import io.otedama.chain.Hash256;
 import io.otedama.p2p.Federation;
-import io.otedama.p2p.MemberState;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.PoolLogName;
 import io.otedama.pool.console.StopSignal;
@@ -31,9 +30,11 @@ final class DemoPool implements AutoCloseable {
     private final Path keyFile;
     private final CommandOutput output;
     private final StopSignal stop;
-    private final DemoChain chain;
+    final DemoChain chain;
     private @Nullable PoolRun run;
-    private @Nullable Federation federation;
+    /** Null while the pool does not run. */
+    @Nullable
+    Federation federation;
 
     /**
      * @param home where the pool's key is kept
@@ -104,15 +105,6 @@ final class DemoPool implements AutoCloseable {
 
     Pool pool() {
         return run().pool();
-    }
-
-    /** The others as this one sees them. */
-    List<MemberState> members() {
-        return federation == null ? List.of() : federation.members();
-    }
-
-    DemoChain chain() {
-        return chain;
     }
 
     Hash256 tip() {

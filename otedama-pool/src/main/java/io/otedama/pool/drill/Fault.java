@@ -20,14 +20,10 @@ enum Fault {
     /** It is killed with a block that the chain has, and no other member. */
     BLOCK("killed as it found a block");
 
-    private final String done;
+    /** What was done to the member, in a sentence. */
+    final String done;
 
     Fault(String done) {
         this.done = done;
-    }
-
-    /** What was done to the member, in a sentence. */
-    String done() {
-        return done;
     }
 }

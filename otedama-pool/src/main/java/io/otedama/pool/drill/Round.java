@@ -13,7 +13,7 @@ import java.util.Locale;
 record Round(Fault fault, String struck, String next, long electedMs, long acceptedMs) {
     @Override
     public String toString() {
-        return struck + " " + fault.done() + ", " + next + " leads after " + seconds(electedMs) + ", first share after "
+        return struck + " " + fault.done + ", " + next + " leads after " + seconds(electedMs) + ", first share after "
                 + seconds(acceptedMs);
     }
 

@@ -63,7 +63,7 @@ class FederationIT {
         pools.forEach(pool -> assertThat(pool.start(pools)).isTrue());
         await().atMost(GENEROUS)
                 .until(() -> pools.stream()
-                        .allMatch(pool -> pool.members().stream()
+                        .allMatch(pool -> Objects.requireNonNull(pool.federation).members().stream()
                                         .filter(MemberState::linked)
                                         .count()
                                 == 2));
@@ -90,7 +90,7 @@ class FederationIT {
         await().atMost(GENEROUS).untilAsserted(() -> {
             List<Hash256> tips = pools.stream().map(DemoPool::tip).toList();
             assertThat(tips).as("tips").containsOnly(tips.get(0));
-            assertThat(pools.get(0).chain().height()).isEqualTo(height);
+            assertThat(pools.get(0).chain.height()).isEqualTo(height);
         });
     }
 
@@ -105,9 +105,9 @@ class FederationIT {
         DemoPool away = pools.get(2);
         away.stop();
         mine(pools.get(0), 10);
-        assertThat(away.chain().height()).isEqualTo(10);
+        assertThat(away.chain.height()).isEqualTo(10);
         awaitShown("no +- +(the connection has ended|Connection reset.*)"); // whether it had read everything or not
-        away.chain().chain.mineBlocks(3); // a fork of its own, which has less work
+        away.chain.chain.mineBlocks(3); // a fork of its own, which has less work
         assertThat(away.start(pools)).isTrue();
         awaitEqualChains(20);
         mine(away, 1);
