@@ -62,6 +62,7 @@ class ModuleArchitectureTest {
             "io.otedama.storage.backup",
             "io.otedama.storage.chronicle",
             "io.otedama.storage.guard",
+            "io.otedama.storage.internal",
             "io.otedama.storage.jdbc",
             "io.otedama.storage.journal",
             "io.otedama.storage.replica",

@@ -2,14 +2,12 @@ package io.otedama.storage.chronicle;
 
 import io.otedama.error.SessionStoreException;
 import io.otedama.internal.CheckedFile;
-import io.otedama.internal.HeldFile;
-import io.otedama.internal.WholeFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
+import io.otedama.storage.internal.SessionFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,32 +38,21 @@ public final class ChronicleSessionStore implements SessionStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChronicleSessionStore.class);
 
-    private final Path path;
     private final int maxWorkers;
 
     /**
-     * {@code (file).open}, locked by the operating system for one store at a time: recovery wants the map for itself, and a second
-     * process is refused at once. Not empty while the map is open: one that is found so and unlocked was left by a killed process.
+     * Recovery wants the map for itself. Its lock, {@code (file).open}, is not empty while the map is open: one that is found so was left
+     * by a killed process.
      */
-    private final HeldFile mark;
+    private final SessionFile file;
 
     private final ChronicleMap<byte[], byte[]> map;
     private int size;
-    private boolean closed;
 
-    private ChronicleSessionStore(Path path, int maxWorkers) throws IOException {
-        this.path = path;
+    private ChronicleSessionStore(Path path, int maxWorkers, SessionFile file) throws IOException {
         this.maxWorkers = maxWorkers;
-        this.mark = HeldFile.take(
-                path.resolveSibling(path.getFileName() + ".open"),
-                who -> new SessionStoreException("session store " + path + " is in use: " + who
-                        + "; one pool per file, stop the other one or give this one its own file"));
-        try {
-            this.map = build(path, maxWorkers, mark.channel());
-        } catch (IOException | RuntimeException | LinkageError e) {
-            mark.close();
-            throw e;
-        }
+        this.file = file;
+        this.map = build(path);
         this.size = (int) map.longSize();
     }
 
@@ -83,17 +70,12 @@ public final class ChronicleSessionStore implements SessionStore {
      * @throws IllegalArgumentException when {@code maxWorkers} is not positive
      */
     public static ChronicleSessionStore open(Path file, int maxWorkers) {
-        if (maxWorkers <= 0) {
-            throw new IllegalArgumentException("a session store keeps at least 1 worker, asked for " + maxWorkers);
-        }
         ChronicleFlags.require();
-        ChronicleFlags.silence();
+        // its announcer prints at start; a setting of the operator stays
+        System.getProperties().putIfAbsent("chronicle.announcer.disable", "true");
         try {
-            WholeFile.makeDirectory(file.toAbsolutePath().resolveSibling(""));
-            return new ChronicleSessionStore(file, maxWorkers);
-        } catch (IOException e) {
-            throw new SessionStoreException(
-                    "session store " + file + " does not open: " + e + "; check the directory and its permissions", e);
+            return SessionFile.open(
+                    file, ".open", maxWorkers, held -> new ChronicleSessionStore(file, maxWorkers, held));
         } catch (NoClassDefFoundError e) {
             throw new SessionStoreException(
                     "ChronicleSessionStore needs net.openhft:chronicle-map on the class path, or use FileSessionStore",
@@ -101,7 +83,7 @@ public final class ChronicleSessionStore implements SessionStore {
         }
     }
 
-    private static ChronicleMap<byte[], byte[]> build(Path file, int maxWorkers, FileChannel mark) throws IOException {
+    private ChronicleMap<byte[], byte[]> build(Path path) throws IOException {
         ChronicleMapBuilder<byte[], byte[]> builder = ChronicleMapBuilder.of(byte[].class, byte[].class)
                 .name("otedama-sessions")
                 .entries(maxWorkers)
@@ -109,32 +91,20 @@ public final class ChronicleSessionStore implements SessionStore {
                 .constantValueSizeBySample(new byte[WorkerEntry.BYTES])
                 .maxBloatFactor(BLOAT)
                 .checksumEntries(false); // a torn value would cost the copy that is whole
-        boolean unclean = Files.exists(file) && mark.size() > 0;
-        mark.write(ByteBuffer.wrap(new byte[] {1}), 0);
+        boolean unclean = Files.exists(path) && file.lock().size() > 0;
+        file.lock().write(ByteBuffer.wrap(new byte[] {1}), 0);
         try {
             return unclean
                     ? builder.recoverPersistedTo(
-                            file.toFile(),
-                            true,
-                            repair -> LOG.warn("session store {} was repaired: {}", file, repair.message()))
-                    : builder.createPersistedTo(file.toFile());
+                            path.toFile(), true, repair -> LOG.warn("{} was repaired: {}", file, repair.message()))
+                    : builder.createPersistedTo(path.toFile());
         } catch (IOException | RuntimeException e) {
-            if (!Files.exists(file)) {
+            if (!Files.exists(path)) {
                 throw e; // nothing was there to be damaged: the directory is at fault
             }
-            setAside(file, e);
-            return builder.createPersistedTo(file.toFile());
+            file.setAside(String.valueOf(e.getMessage()), e);
+            return builder.createPersistedTo(path.toFile());
         }
-    }
-
-    private static void setAside(Path file, Exception why) throws IOException {
-        Path aside = CheckedFile.setAside(file);
-        LOG.warn(
-                "session store {} is damaged; it is {} now and the pool begins without it: workers start at the"
-                        + " policy's difficulty",
-                file,
-                aside.getFileName(),
-                why);
     }
 
     private static byte[] key(String worker) {
@@ -143,14 +113,14 @@ public final class ChronicleSessionStore implements SessionStore {
 
     @Override
     public synchronized @Nullable WorkerState load(String worker) {
-        requireOpen();
+        file.requireOpen();
         byte[] value = map.get(key(worker));
         return value == null ? null : new WorkerEntry(value).newest();
     }
 
     @Override
     public synchronized boolean save(String worker, WorkerState state) {
-        requireOpen();
+        file.requireOpen();
         SessionStore.checkName(worker);
         byte[] key = key(worker);
         byte[] value = map.get(key);
@@ -164,7 +134,7 @@ public final class ChronicleSessionStore implements SessionStore {
             if (value == null) {
                 return false; // made for fewer workers, or for shorter names
             }
-            throw new SessionStoreException("session store " + path + " does not take " + worker, e);
+            throw new SessionStoreException(file + " does not take " + worker, e);
         }
         size += value == null ? 1 : 0;
         return true;
@@ -172,7 +142,7 @@ public final class ChronicleSessionStore implements SessionStore {
 
     @Override
     public synchronized int forget(long seenBeforeMillis) {
-        requireOpen();
+        file.requireOpen();
         List<byte[]> old = new ArrayList<>();
         map.forEach((name, value) -> {
             WorkerState state = new WorkerEntry(value).newest();
@@ -188,12 +158,12 @@ public final class ChronicleSessionStore implements SessionStore {
     /** Nothing to do: what was saved is in the operating system's hands. */
     @Override
     public synchronized void sync() {
-        requireOpen();
+        file.requireOpen();
     }
 
     @Override
     public synchronized void forEach(BiConsumer<String, WorkerState> action) {
-        requireOpen();
+        file.requireOpen();
         map.forEach((name, value) -> {
             WorkerState state = new WorkerEntry(value).newest();
             if (state != null) {
@@ -204,32 +174,21 @@ public final class ChronicleSessionStore implements SessionStore {
 
     @Override
     public synchronized int size() {
-        requireOpen();
+        file.requireOpen();
         return size;
-    }
-
-    private void requireOpen() {
-        if (closed) {
-            throw new SessionStoreException("session store " + path + " is closed");
-        }
     }
 
     @Override
     public synchronized void close() {
-        if (!closed) {
-            closed = true;
-            try (mark) {
-                map.close();
-                mark.channel().truncate(0);
-            } catch (IOException e) {
-                throw new SessionStoreException("session store " + path + " did not close: " + e, e);
-            }
-        }
+        file.close(() -> {
+            map.close();
+            file.lock().truncate(0);
+        });
     }
 
     @Override
     public String toString() {
-        return "session store " + path;
+        return file.toString();
     }
 
     /** What Chronicle Map wants of the virtual machine, checked before its first class is loaded. */
@@ -259,13 +218,6 @@ public final class ChronicleSessionStore implements SessionStore {
             if (!holds.test(module.get())) {
                 throw new SessionStoreException("ChronicleSessionStore needs the flag " + flag
                         + "=ALL-UNNAMED: add it to the java command line, or use FileSessionStore");
-            }
-        }
-
-        /** Its announcer prints at start; a setting of the operator stays. */
-        static void silence() {
-            if (System.getProperty("chronicle.announcer.disable") == null) {
-                System.setProperty("chronicle.announcer.disable", "true");
             }
         }
     }

@@ -5,10 +5,10 @@ import static io.otedama.internal.CheckedFile.require;
 import io.otedama.error.SessionStoreException;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.CheckedFile;
-import io.otedama.internal.HeldFile;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
+import io.otedama.storage.internal.SessionFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,8 +24,6 @@ import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Workers in memory, and in one file that every sync replaces as a whole: about 90 bytes for each worker. What was synced
@@ -35,20 +33,17 @@ public final class FileSessionStore implements SessionStore {
     /** Longest file that is read; more than 6 million workers with the longest names. */
     private static final long MAX_BYTES = 1L << 30;
 
-    private static final Logger LOG = LoggerFactory.getLogger(FileSessionStore.class);
-
     private final Path path;
     private final int maxWorkers;
-    private final HeldFile hold;
+    private final SessionFile file;
     private final Map<String, WorkerState> workers;
     private @Nullable Path damaged;
     private boolean changed;
-    private boolean closed;
 
-    private FileSessionStore(Path path, int maxWorkers, HeldFile hold) throws IOException {
+    private FileSessionStore(Path path, int maxWorkers, SessionFile file) throws IOException {
         this.path = path;
         this.maxWorkers = maxWorkers;
-        this.hold = hold;
+        this.file = file;
         this.workers = Files.exists(path) ? read() : new LinkedHashMap<>();
     }
 
@@ -59,19 +54,10 @@ public final class FileSessionStore implements SessionStore {
             CheckedFile.require(bytes <= MAX_BYTES, "it has " + bytes + " bytes, more than " + MAX_BYTES);
             return WorkerFileFormat.read(Files.readAllBytes(path));
         } catch (CheckedFile.UnknownFormatException e) {
-            throw new SessionStoreException(
-                    "session store " + path + " cannot be read: " + e.getMessage()
-                            + "; start the newer Otedama again or give this one its own file",
-                    e);
+            String remedy = "; start the newer Otedama again or give this one its own file";
+            throw new SessionStoreException(file + " cannot be read: " + e.getMessage() + remedy, e);
         } catch (IllegalArgumentException e) {
-            Path aside = CheckedFile.setAside(path);
-            damaged = aside;
-            LOG.warn(
-                    "session store {} is damaged: {}; it is {} now and the pool begins without it: workers start at the"
-                            + " policy's difficulty",
-                    path,
-                    e.getMessage(),
-                    aside.getFileName());
+            damaged = file.setAside(String.valueOf(e.getMessage()), null);
             return new LinkedHashMap<>();
         }
     }
@@ -89,25 +75,7 @@ public final class FileSessionStore implements SessionStore {
      * @throws IllegalArgumentException when {@code maxWorkers} is not positive
      */
     public static FileSessionStore open(Path file, int maxWorkers) {
-        if (maxWorkers <= 0) {
-            throw new IllegalArgumentException("a session store keeps at least 1 worker, asked for " + maxWorkers);
-        }
-        try {
-            WholeFile.makeDirectory(file.toAbsolutePath().resolveSibling(""));
-            HeldFile hold = HeldFile.take(
-                    file.resolveSibling(file.getFileName() + ".lock"),
-                    who -> new SessionStoreException("session store " + file + " is in use: " + who
-                            + "; one pool per file, stop the other one or give this one its own file"));
-            try {
-                return new FileSessionStore(file, maxWorkers, hold);
-            } catch (IOException | RuntimeException e) {
-                hold.close();
-                throw e;
-            }
-        } catch (IOException e) {
-            throw new SessionStoreException(
-                    "session store " + file + " does not open: " + e + "; check the directory and its permissions", e);
-        }
+        return SessionFile.open(file, ".lock", maxWorkers, held -> new FileSessionStore(file, maxWorkers, held));
     }
 
     /** Where the damaged file is that this store found when it was opened. */
@@ -117,13 +85,13 @@ public final class FileSessionStore implements SessionStore {
 
     @Override
     public synchronized @Nullable WorkerState load(String worker) {
-        requireOpen();
+        file.requireOpen();
         return workers.get(worker);
     }
 
     @Override
     public synchronized boolean save(String worker, WorkerState state) {
-        requireOpen();
+        file.requireOpen();
         SessionStore.checkName(worker);
         if (workers.size() >= maxWorkers && !workers.containsKey(worker)) {
             return false;
@@ -134,7 +102,7 @@ public final class FileSessionStore implements SessionStore {
 
     @Override
     public synchronized int forget(long seenBeforeMillis) {
-        requireOpen();
+        file.requireOpen();
         int before = workers.size();
         workers.values().removeIf(state -> state.lastSeenMillis() < seenBeforeMillis);
         int forgotten = before - workers.size();
@@ -144,7 +112,7 @@ public final class FileSessionStore implements SessionStore {
 
     @Override
     public synchronized void sync() {
-        requireOpen();
+        file.requireOpen();
         writeIfChanged();
     }
 
@@ -158,44 +126,30 @@ public final class FileSessionStore implements SessionStore {
             changed = false;
         } catch (IOException e) {
             throw new SessionStoreException(
-                    "session store " + path + " cannot be written: " + e + "; check free space and permissions", e);
+                    file + " cannot be written: " + e + "; check free space and permissions", e);
         }
     }
 
     @Override
     public synchronized void forEach(BiConsumer<String, WorkerState> action) {
-        requireOpen();
+        file.requireOpen();
         workers.forEach(action);
     }
 
     @Override
     public synchronized int size() {
-        requireOpen();
+        file.requireOpen();
         return workers.size();
-    }
-
-    private void requireOpen() {
-        if (closed) {
-            throw new SessionStoreException("session store " + path + " is closed");
-        }
     }
 
     @Override
     public synchronized void close() {
-        if (closed) {
-            return;
-        }
-        closed = true;
-        try (hold) {
-            writeIfChanged();
-        } catch (IOException e) {
-            throw new SessionStoreException("session store " + path + " did not close: " + e, e);
-        }
+        file.close(this::writeIfChanged);
     }
 
     @Override
     public String toString() {
-        return "session store " + path;
+        return file.toString();
     }
 
     /** Bytes of the file of workers, as the package draws them. */
