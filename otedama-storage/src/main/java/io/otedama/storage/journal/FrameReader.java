@@ -24,7 +24,7 @@ final class FrameReader implements RecordFile {
     private final RecordView record = new RecordView();
     private ByteBuffer block = allocate(FIRST_BLOCK_BYTES);
     private ByteBuffer view = block.duplicate();
-    private long blockOffset = SegmentHeader.BYTES;
+    private long blockOffset = Segment.HEADER_BYTES;
     private int filled;
     private int at;
     private int frame;

@@ -121,7 +121,7 @@ public final class JournalCopy {
 
     /** What tells a file from any other of its name. */
     private static ByteBuffer head(JournalDisk disk, String name) throws IOException {
-        ByteBuffer head = ByteBuffer.allocate(SegmentHeader.BYTES);
+        ByteBuffer head = ByteBuffer.allocate(Segment.HEADER_BYTES);
         try (JournalFile file = disk.open(name, false)) {
             int unused = file.read(head, 0);
         }
@@ -151,7 +151,7 @@ public final class JournalCopy {
     }
 
     private long endOfSegment(JournalFile copied, String name, long last) throws IOException {
-        Segment segment = SegmentHeader.read(journal, name);
+        Segment segment = Segment.read(journal, name);
         FrameReader records = new FrameReader(copied, segment);
         if (last >= segment.first()) {
             readTo(last, records, name);

@@ -1,6 +1,10 @@
 package io.otedama.storage.journal;
 
+import io.otedama.error.JournalException;
+import io.otedama.internal.CheckedFile;
+import io.otedama.internal.LittleEndian;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * A segment file and what its header says, or the archive that it has become. Two are equal only when they are the same file: the salt
@@ -17,6 +21,14 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
     static final String SUFFIX = ".seg";
     static final String ARCHIVE_SUFFIX = ".archive";
     static final String UNFINISHED = ".new";
+    static final int HEADER_BYTES = 64;
+
+    /** "OTEDJRNL", first letter in the lowest byte. */
+    private static final long MAGIC = 0x4c4e524a4445544fL;
+
+    private static final int VERSION_AT = 8;
+    private static final int FIRST_AT = 16;
+    private static final int CRC_AT = 60;
     private static final int ARCHIVE = 0;
     private static final int DIGITS = 20;
 
@@ -27,6 +39,49 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
 
     static Segment archive(long first, long voidFrom, long createdMillis, boolean cutsHashes) {
         return new Segment(ARCHIVE, 0, first, voidFrom, createdMillis, cutsHashes);
+    }
+
+    /** Its first bytes; drawn in this package's description. The same in every format version. */
+    ByteBuffer header() {
+        ByteBuffer bytes = LittleEndian.bytes(HEADER_BYTES);
+        bytes.putLong(MAGIC).putInt(version).putInt(salt);
+        bytes.putLong(first).putLong(voidFrom);
+        bytes.putLong(createdMillis).putInt(cutsHashes ? 1 : 0);
+        return bytes.putInt(CRC_AT, CheckedFile.crc(bytes.slice(0, CRC_AT))).rewind();
+    }
+
+    /**
+     * Reads the header of the file called {@code name}.
+     *
+     * @throws JournalDamagedException when it is not what was written; a file gets its name after its header is on disk
+     * @throws JournalException when a newer Otedama wrote it
+     */
+    static Segment read(JournalDisk disk, String name) throws IOException {
+        ByteBuffer bytes = LittleEndian.bytes(HEADER_BYTES);
+        try (JournalFile file = disk.open(name, false)) {
+            if (file.read(bytes, 0) < HEADER_BYTES) {
+                throw new JournalDamagedException(disk.describe(name), 0, "the file is shorter than its header");
+            }
+        }
+        if (bytes.rewind().getLong() != MAGIC) {
+            throw new JournalDamagedException(disk.describe(name), 0, "the header does not begin as a segment does");
+        }
+        if (bytes.getInt(CRC_AT) != CheckedFile.crc(bytes.slice(0, CRC_AT))) {
+            throw new JournalDamagedException(disk.describe(name), VERSION_AT, "the header's checksum does not match");
+        }
+        Segment segment = new Segment(
+                bytes.getInt(), bytes.getInt(), bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getInt() != 0);
+        if (segment.version() < 1 || segment.version() > FrameFormat.NEWEST) {
+            throw new JournalException(disk.describe(name) + " has journal format " + segment.version()
+                    + ", this Otedama reads up to " + FrameFormat.NEWEST + "; use the version that wrote it");
+        }
+        if (segment.first() < 1 || !segment.name().equals(name)) {
+            throw new JournalDamagedException(
+                    disk.describe(name),
+                    FIRST_AT,
+                    "the file is not what its name says, its first sequence is " + segment.first());
+        }
+        return segment;
     }
 
     /** With all that its header says: of an archive a catalog knows the name alone. */

@@ -57,7 +57,7 @@ record SegmentCatalog(List<Segment> segments) {
         }
         for (String name : names) {
             if (Segment.isName(name) && !segments.containsKey(Segment.firstOf(name))) {
-                segments.put(Segment.firstOf(name), SegmentHeader.read(disk, name));
+                segments.put(Segment.firstOf(name), Segment.read(disk, name));
             }
         }
         return new SegmentCatalog(List.copyOf(segments.values()));

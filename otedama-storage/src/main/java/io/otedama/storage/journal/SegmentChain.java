@@ -72,9 +72,9 @@ final class SegmentChain {
         JournalFile file = disk.create(unfinished);
         SegmentWriter next;
         try {
-            file.write(SegmentHeader.encode(segment), 0);
-            next = new SegmentWriter(file, segment, config, SegmentHeader.BYTES);
-            next.makeRoom(SegmentHeader.BYTES + batch.keptBytes() + 1L);
+            file.write(segment.header(), 0);
+            next = new SegmentWriter(file, segment, config, Segment.HEADER_BYTES);
+            next.makeRoom(Segment.HEADER_BYTES + batch.keptBytes() + 1L);
             if (batch.keptBytes() > 0) {
                 next.write(batch.kept(next.format(), forced));
             }

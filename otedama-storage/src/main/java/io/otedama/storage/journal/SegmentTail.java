@@ -28,7 +28,7 @@ record SegmentTail(long lastSequence, long endOffset, long tornBytes) {
         try (JournalFile file = disk.open(segment.name(), false);
                 FrameReader reader = new FrameReader(file, segment)) {
             long last = segment.first() - 1;
-            long end = SegmentHeader.BYTES;
+            long end = Segment.HEADER_BYTES;
             while (last < lastExpected && reader.nextFrame()) {
                 if (reader.sequence() != (reader.isClose() ? last : last + 1)) {
                     throw new JournalDamagedException(

@@ -40,7 +40,7 @@ final class SegmentWriter implements Closeable {
 
     /** Whether this many more bytes belong into the next segment. */
     boolean isFullFor(int bytes) {
-        return position > SegmentHeader.BYTES && position + bytes > config.segmentBytes();
+        return position > Segment.HEADER_BYTES && position + bytes > config.segmentBytes();
     }
 
     void write(ByteBuffer bytes) throws IOException {

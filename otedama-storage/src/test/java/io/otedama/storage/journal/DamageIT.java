@@ -167,7 +167,7 @@ class DamageIT {
     void aNewerFormatIsRefusedByName() throws Exception {
         written().close();
         String name = segments().get(0);
-        ByteBuffer header = ByteBuffer.wrap(disk.content(name), 0, SegmentHeader.BYTES)
+        ByteBuffer header = ByteBuffer.wrap(disk.content(name), 0, Segment.HEADER_BYTES)
                 .slice()
                 .order(ByteOrder.LITTLE_ENDIAN);
         header.putInt(8, 7);

@@ -32,7 +32,7 @@ class SegmentFuzzTest {
         String name = Segment.name(1);
         if (input.length > 0 && (input[0] & 1) == 1) {
             try (JournalFile file = disk.open(name, true)) {
-                file.write(ByteBuffer.wrap(input), SegmentHeader.BYTES);
+                file.write(ByteBuffer.wrap(input), Segment.HEADER_BYTES);
             }
         } else {
             change(disk, name, input);

@@ -106,7 +106,7 @@ public final class SteadyArchives {
         long first = journal.firstOf(day, slot);
         Segment segment = new Segment(FrameFormat.NEWEST, (int) first, first, 0, journal.millisOf(day, slot), true);
         try (JournalFile file = disk.create(segment.name())) {
-            file.write(SegmentHeader.encode(segment), 0);
+            file.write(segment.header(), 0);
         }
         JournalConfig config = JournalConfig.defaults().withDurability(Durability.OPERATING_SYSTEM);
         try (FileJournal file = FileJournal.open(disk, config, PoolClock.system());
