@@ -184,8 +184,11 @@ class RealDaemonsIT {
         try (CommandThread pool = CommandThread.start("run", "--config", settings.toString());
                 StepMiner miner = miner(pool, parent.regtest(), user)) {
             patiently(pool).until(() -> {
+                if (child.node().height() > before) {
+                    return true; // the proof of one more would race with the blocks that are generated next
+                }
                 miner.mine(1); // not every block of the parent is one of the child
-                return child.node().height() > before;
+                return false;
             });
             awaitPayment(pool, child, chain, MERGED_MINER, settings, "--coin", ticker);
         }
