@@ -61,7 +61,13 @@ public final class OfflinePayouts implements AutoCloseable {
             throw new ConfigurationException(onRequest.problems());
         }
         OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress);
-        Wallet opened = wallet.apply(books.chain());
+        Wallet opened;
+        try {
+            opened = wallet.apply(books.chain());
+        } catch (RuntimeException e) {
+            books.close();
+            throw e;
+        }
         books.pipeline().start();
         PayoutRun run =
                 new PayoutRun(books.gate(), opened, onRequest, books.chain(), PoolClock.system(), new LoggedErrors());

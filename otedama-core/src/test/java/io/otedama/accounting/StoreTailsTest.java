@@ -1,14 +1,25 @@
 package io.otedama.accounting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.otedama.OfflinePayouts;
 import io.otedama.StoreProjector;
+import io.otedama.chain.Network;
+import io.otedama.error.WalletException;
+import io.otedama.internal.LittleEndian;
+import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.NetworkBits;
+import io.otedama.spi.BootRecord;
 import io.otedama.spi.JournalSource;
+import io.otedama.spi.ShareJournal;
+import io.otedama.spi.Wallet;
 import io.otedama.testkit.InMemoryQueryStore;
+import java.lang.reflect.Proxy;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** The books behind a query store read the tail of a payout window, too. */
+/** The books behind a query store, and those of a stopped pool, read the tail of a payout window, too. */
 class StoreTailsTest {
     private final AccountingRig rig = new AccountingRig();
     private final WatchedJournal journal = new WatchedJournal(rig.journal);
@@ -37,6 +48,26 @@ class StoreTailsTest {
             follow(journal);
             assertThat(journal.openCursors()).as("after start %d", start).isZero();
         }
+    }
+
+    @Test
+    void norDoPaymentsWhoseWalletCannotBeOpened() {
+        Network chain = Network.BITCOIN_REGTEST;
+        rig.append(new BootRecord().encode(LittleEndian.bytes(128), 1, 2, chain.genesis(), "rig"));
+        overfillWindow(rig, 100_000);
+        ShareJournal writable = (ShareJournal) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ShareJournal.class},
+                (proxy, method, values) -> method.invoke(
+                        method.getDeclaringClass() == JournalSource.class ? journal : rig.journal, values));
+        Function<Network, Wallet> wallet = network -> {
+            throw new WalletException(WalletException.Reason.UNREACHABLE, "away");
+        };
+
+        assertThatThrownBy(() -> OfflinePayouts.open(chain, writable, null, wallet, PaymentPolicy.defaults(), at -> {}))
+                .hasMessage("away");
+
+        assertThat(journal.openCursors()).isZero();
     }
 
     @Test
