@@ -6,13 +6,13 @@ import io.otedama.chain.CompactSize;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.MerkleTree;
+import io.otedama.chain.RawTransaction;
 import io.otedama.chain.Sha256d;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.Coinbases;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,12 +61,12 @@ public final class WitnessCommitment {
      * True when an output of this coinbase is a commitment: its input then has a witness. The same bytes in an extranonce or inside an
      * address are none, and a block with a witness would be refused then.
      *
-     * @param coinbase without witness
+     * @param coinbase with or without its witness
      */
     public static boolean isIn(byte[] coinbase) {
-        ByteBuffer in = ByteBuffer.wrap(coinbase).order(ByteOrder.LITTLE_ENDIAN);
         try {
-            in.position(Coinbases.SCRIPT_LENGTH_AT);
+            ByteBuffer in = RawTransaction.parse(coinbase, 0).body();
+            ByteArrays.take(in, Coinbases.SCRIPT_LENGTH_AT - Integer.BYTES); // the body begins behind the version
             ByteArrays.take(in, CompactSize.read(in) + Integer.BYTES); // script and sequence
             return CoinbaseBytes.readOutputs(in).stream().anyMatch(output -> isOne(output.script()));
         } catch (BufferUnderflowException | IllegalArgumentException e) {

@@ -14,6 +14,7 @@ import io.otedama.job.ExtranonceLayout;
 import io.otedama.job.Job;
 import io.otedama.job.JobFactory;
 import io.otedama.job.Solution;
+import io.otedama.job.WitnessCommitment;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
 import io.otedama.spi.CoinbaseSplitSource.Output;
@@ -106,6 +107,18 @@ class BlockAssemblerTest {
         byte[] coinbase = CoinbaseText.bytes(job.variants().get(0), Hex.decode("00000001" + "266a24aa21a9ed00"));
 
         assertThat(BlockAssembler.assemble(solution(job, coinbase)).toBytes()).endsWith(coinbase);
+    }
+
+    @Test
+    void aCommitmentIsFoundInACoinbaseWithOrWithoutItsWitness() {
+        String input = "01" + "00".repeat(32) + "ffffffff" + "020101" + "ffffffff";
+        String body = input + "01" + "00".repeat(8) + "266a24aa21a9ed" + "11".repeat(32);
+        String witness = "0120" + "00".repeat(32);
+
+        assertThat(WitnessCommitment.isIn(Hex.decode("02000000" + body + "00000000")))
+                .isTrue();
+        assertThat(WitnessCommitment.isIn(Hex.decode("02000000" + "0001" + body + witness + "00000000")))
+                .isTrue();
     }
 
     @Test
