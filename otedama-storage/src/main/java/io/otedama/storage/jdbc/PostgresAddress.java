@@ -33,14 +33,17 @@ record PostgresAddress(String url, String schema) {
     private static final String DRIVER = "jdbc:postgresql://";
     private static final String DEFAULT_SCHEMA = "otedama";
 
-    /** User and password before the host, as other programs have them: up to the last @ before {@code /DATABASE?NAME=}. */
-    private static final String LOGIN = "([^:/?]*)(?::((?:(?!/[^/?]+\\?\\w+=).)*))?@";
+    /**
+     * User and password before the host, as other programs have them: up to the last @ before {@code /DATABASE?NAME=}. Else up to the
+     * first @, unless the colon is that of a port or of an IPv6 address.
+     */
+    private static final String LOGIN = "([^:/?]*)(?::((?:(?!/[^/?]+\\?\\w+=).)*|(?!\\d+[/,]|[\\w:.%-]*])[^@]*))?@";
 
     private static final Pattern URL =
             Pattern.compile("(?i:(?:jdbc:)?postgres(?:ql)?://)(?:" + LOGIN + ")?([^/?@]+/[^/?]+(?:\\?.*)?)");
 
-    /** A percent sign that encodes nothing stands for itself. */
-    private static final Pattern LONE_PERCENT = Pattern.compile("%(?![0-9A-Fa-f]{2})");
+    /** A percent sign that encodes nothing stands for itself. The driver takes the one before an IPv6 zone as it is. */
+    private static final Pattern LONE_PERCENT = Pattern.compile("%(?![0-9A-Fa-f]{2}|[\\w.-]+][:/,])");
 
     private static final Pattern SCHEMA = Pattern.compile("([?&])currentSchema=([^&]*)(&|$)");
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]{0,39}");

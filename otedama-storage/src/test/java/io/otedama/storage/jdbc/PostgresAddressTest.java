@@ -17,6 +17,7 @@ class PostgresAddressTest {
         "JDBC:PostgreSQL://db:5433/pool?user=a&password=b, jdbc:postgresql://db:5433/pool?user=a&password=b, otedama",
         "postgres://a:b+c@db/pool, jdbc:postgresql://db/pool?user=a&password=b%2Bc, otedama",
         "postgresql://a@db/pool?ssl=true, jdbc:postgresql://db/pool?ssl=true&user=a, otedama",
+        "postgres://a:50%@[fe80::1%eth0]:5433/pool, jdbc:postgresql://[fe80::1%eth0]:5433/pool?user=a&password=50%25, otedama",
         "jdbc:postgresql://db/pool?currentSchema=two, jdbc:postgresql://db/pool, two",
         "jdbc:postgresql://db/pool?currentSchema=two&user=a, jdbc:postgresql://db/pool?user=a, two",
         "jdbc:postgresql://db/pool?user=a&currentSchema=two&ssl=true, jdbc:postgresql://db/pool?user=a&ssl=true, two"
@@ -30,6 +31,7 @@ class PostgresAddressTest {
         "postgres://a:b&c=d@db:5433/pool, a, b&c=d",
         "postgres://a:b@c@db:5433/pool, a, b@c",
         "postgres://a@server:b/c?d@db:5433/pool?ApplicationName=e@f/g, a@server, b/c?d",
+        "postgres://a:b/c?d=e@db:5433/pool, a, b/c?d=e",
         "postgres://a:50%off@db:5433/pool, a, 50%off",
         "postgres://a:b%40c@db:5433/pool, a, b@c",
         "jdbc:postgresql://db:5433/pool?user=a&password=50%off, a, 50%off",
@@ -56,6 +58,19 @@ class PostgresAddressTest {
             })
     void whatIsNoneIsRefusedWithARemedy(String written) {
         assertThatThrownBy(() -> PostgresAddress.parse(written)).isInstanceOf(ConfigurationException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db:5433", "[::1]", "[::1]:5433", "one:5433,two", "one,two:5433"})
+    void anAtSignInAParameterMakesNoLoginOfTheHosts(String hosts) {
+        String url = "jdbc:postgresql://" + hosts + "/pool?user=a&password=b@c/d";
+        assertThat(PostgresAddress.parse(url).url()).isEqualTo(url);
+    }
+
+    @Test
+    void theZoneOfAnAddressReachesTheDriver() {
+        PostgresAddress address = PostgresAddress.parse("postgres://[fe80::1%eth0]/pool");
+        assertThat(Driver.parseURL(address.url(), null)).containsEntry("PGHOST", "[fe80::1%eth0]");
     }
 
     /** PgBouncer refuses a search path at the start, and gives each transaction another session. */
