@@ -42,6 +42,9 @@ record ListenCheck(PoolSettings settings) {
         Map<String, InetSocketAddress> places = settings.places();
         Path data = settings.data();
         if (data == null || !FilesCheck.isInUse(data)) {
+            Optional.ofNullable(settings.replica())
+                    .map(group -> group.alone().roster().get(0))
+                    .ifPresent(self -> places.put("replica.members", new InetSocketAddress(self.host(), self.port())));
             places.forEach((key, address) -> tryPort(key, address, Set.of(), problems, taken));
         } else if (settings.replica() == null) { // a member gets its ports, and perhaps its address, when it leads
             FileJournal.user(DataDirectory.JOURNAL.in(data))

@@ -58,10 +58,7 @@ class CheckStartTest {
 
     /** What it says when it refuses. */
     private static String refusal(String... more) {
-        List<String> arguments = new ArrayList<>(
-                List.of("check", "--node", node.url(), "--address", ADDRESS, "--listen", "127.0.0.1:0"));
-        arguments.addAll(List.of(more));
-        CommandRun check = CommandRun.of(arguments.toArray(new String[0]));
+        CommandRun check = check(more);
         assertThat(check.exitCode()).as(check.err()).isEqualTo(ExitCode.CONFIGURATION);
         assertThat(check.out()).last().isEqualTo("check: problems=1");
         return check.err();
@@ -143,6 +140,39 @@ class CheckStartTest {
             assertThat(check.exitCode()).isZero();
             assertThat(check.out()).last().isEqualTo("check: ok portsTaken=1");
             assertThat(check.err()).contains("the pool does not start");
+        }
+    }
+
+    private String[] member(String first) throws IOException {
+        String text = "replica: {name: a, members: ['" + first + "', 'b@127.0.0.1:1']}";
+        Path file = Files.writeString(directory.resolve("pool.yaml"), text);
+        return new String[] {"--config", file.toString(), "--data", directory.toString()};
+    }
+
+    private static CommandRun check(String... more) {
+        List<String> arguments = new ArrayList<>(
+                List.of("check", "--node", node.url(), "--address", ADDRESS, "--listen", "127.0.0.1:0"));
+        arguments.addAll(List.of(more));
+        return CommandRun.of(arguments.toArray(String[]::new));
+    }
+
+    @Test
+    void aMemberThatIsNotAmongTheMembers() throws IOException {
+        assertThat(refusal(member("c@127.0.0.1:2"))).contains("replica");
+    }
+
+    @Test
+    void aMembersOwnPortIsTriedUnlessItRuns() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + taken.getLocalPort();
+            CommandRun before = check(member("a@" + address));
+            assertThat(before.err()).contains("replica.members: " + address + " cannot be taken");
+            assertThat(before.out()).last().isEqualTo("check: ok portsTaken=1");
+
+            FileJournal running = FileJournal.open(DataDirectory.JOURNAL.in(directory), JournalConfig.defaults());
+            try (running) {
+                assertThat(check(member("a@" + address)).out()).last().isEqualTo("check: ok");
+            }
         }
     }
 
