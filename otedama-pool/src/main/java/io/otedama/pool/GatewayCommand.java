@@ -49,8 +49,7 @@ final class GatewayCommand extends PoolCommand {
     private void warnOfRights(PostgresStore store) {
         try {
             if (store.mayWrite()) {
-                output().tell("the user of " + options.written("store")
-                        + " may change the pool's tables: a gateway needs one that may only read");
+                output().tell("the store's user may change the pool's tables: a gateway needs one that may only read");
             }
         } catch (StoreException e) {
             LOG.debug("the store is away", e); // which is told by whoever waits for it

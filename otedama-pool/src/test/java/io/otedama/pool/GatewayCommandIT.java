@@ -31,6 +31,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -255,5 +256,16 @@ class GatewayCommandIT {
         CommandRun wrong = CommandRun.of("gateway", "--store", "store.db");
         assertThat(wrong.exitCode()).isEqualTo(2);
         assertThat(wrong.err()).contains("jdbc:postgresql://HOST/DATABASE");
+    }
+
+    @Test
+    void aMistakeInAVariableIsToldByItsName() throws Exception {
+        Map<String, String> variables = Map.of("OTEDAMA_STORE", "store.db", "OTEDAMA_HTTP", "127.0.0.1:port");
+        try (PoolProcess gateway = PoolProcess.start(PoolMain.class, variables, "gateway")) {
+            assertThat(gateway.awaitExit()).isEqualTo(2);
+            assertThat(gateway.err())
+                    .contains("OTEDAMA_STORE: ", "OTEDAMA_HTTP: ")
+                    .doesNotContain("--store", "--http");
+        }
     }
 }

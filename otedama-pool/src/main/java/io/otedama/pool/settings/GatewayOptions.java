@@ -68,7 +68,7 @@ public final class GatewayOptions {
     }
 
     /** A key as the user wrote it. */
-    public String written(String key) {
+    private String written(String key) {
         boolean option = key.equals(STORE) ? store != null : key.equals(HTTP) && http != null;
         return option || config == null ? "--" + key : key;
     }
