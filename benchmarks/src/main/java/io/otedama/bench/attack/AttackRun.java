@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * One attack under way: so many seats, each with a connection that begins anew when it ends, on an event loop of its own.
  * It begins when it is made; {@link #stop} once.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // of attempts to connect; their ends are heard
 final class AttackRun implements AutoCloseable {
     /** How often attackers have their turn. */
     static final int TURN_MILLIS = 5;

@@ -276,12 +276,6 @@ public final class SessionsCase extends CaseCommand {
         }
 
         @Override
-        public void drain() {
-            // the caller owns its miners, and stops connecting them
-
-        }
-
-        @Override
         public void close() {
             if (service != null) {
                 service.close();

@@ -23,7 +23,6 @@ final class FrameFormat {
     static final int PREFIX_BYTES = 8;
     static final int ALIGNMENT = 8;
     static final int CLOSE_BYTES = PREFIX_BYTES + RecordView.HEADER_BYTES;
-    static final int MAX_BYTES = bytes(RecordView.MAX_BYTES);
 
     /** The lag of a frame so far ahead that 32 bits do not hold it. */
     private static final int PROVES_NOTHING = -1;

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <L> the protocol's connection
  */
-@SuppressWarnings("FutureReturnValueIgnored") // of timers
 public final class ClientLife<L extends ClientLink> {
     private static final long CLOSE_WAIT_SECONDS = 10;
 
