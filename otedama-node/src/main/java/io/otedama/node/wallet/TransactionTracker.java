@@ -25,20 +25,12 @@ import org.jspecify.annotations.Nullable;
  * <p>While the daemon lacks the blocks that paid the inputs, nobody can tell: {@link #find} throws.
  */
 @SuppressWarnings("removal")
-final class TransactionTracker {
+record TransactionTracker(WalletRpc rpc, WalletLag lag) {
     /** Of a transaction that the wallet does not know. */
     private static final int MAX_OUTPUTS_ASKED = 16;
 
     /** Transactions between the coin and the one that was replaced: the memory pool knows no longer chain. */
     private static final int MAX_GENERATIONS = 25;
-
-    private final WalletRpc rpc;
-    private final WalletLag lag;
-
-    TransactionTracker(WalletRpc rpc, WalletLag lag) {
-        this.rpc = rpc;
-        this.lag = lag;
-    }
 
     TransactionState find(Hash256 txid, List<TxOutPoint> inputs) {
         TransactionState before = inBlock(rpc.find(txid));

@@ -7,14 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out whether the wallet has seen all of its chain: what is in blocks that it lacks, it may have sent itself. */
-final class WalletLag {
+record WalletLag(WalletRpc rpc) {
     private static final String BEHIND = "the wallet is behind its chain: payments wait until its daemon ";
-
-    private final WalletRpc rpc;
-
-    WalletLag(WalletRpc rpc) {
-        this.rpc = rpc;
-    }
 
     /**
      * @param newest a block that somebody knows; one that the daemon knows, too, is not waited for, be it orphaned

@@ -15,18 +15,12 @@ import org.jspecify.annotations.Nullable;
  * Reads any request line with Jackson, for everything that {@link SubmitScanner} does not take. Knows JSON and the shape
  * of a request, no method. Thread-safe.
  */
-final class V1RequestParser {
+record V1RequestParser(int maxIdBytes) {
     /** Problem of a line that does not even begin like a request. */
     static final String NOT_AN_OBJECT = "not a JSON object";
 
     private static final ObjectMapper JSON =
             Ascii.requestMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
-
-    private final int maxIdBytes;
-
-    V1RequestParser(int maxIdBytes) {
-        this.maxIdBytes = maxIdBytes;
-    }
 
     /**
      * @param id receives the id, also of a malformed line when it was found before the fault
