@@ -15,7 +15,6 @@ import io.otedama.spi.RecordView;
 import io.otedama.spi.TransactionPlan;
 import io.otedama.spi.TransactionPlan.FeePayer;
 import io.otedama.spi.TxOutPoint;
-import io.otedama.spi.Wallet;
 import io.otedama.spi.WalletTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,14 +44,12 @@ final class PaymentVersions {
     static final Duration RETRY = Duration.ofMinutes(10);
 
     private final PaymentContext context;
-    private final Wallet wallet;
     private final PaymentLedger ledger;
     private final BroadcastCheck broadcasts;
     private final Map<Long, Long> triedNs = new HashMap<>();
 
     PaymentVersions(PaymentContext context, BroadcastCheck broadcasts) {
         this.context = context;
-        this.wallet = context.wallet();
         this.ledger = context.ledger();
         this.broadcasts = broadcasts;
     }
@@ -63,7 +60,7 @@ final class PaymentVersions {
      * @return false when it does not pay what the payment pays, or pays miners beside that
      */
     boolean adopt(Payment payment, Hash256 rival) {
-        Optional<WalletTransaction> found = wallet.find(rival);
+        Optional<WalletTransaction> found = context.wallet().find(rival);
         if (found.isEmpty() || PaymentTransactions.has(payment, rival)) {
             return false;
         }
@@ -141,7 +138,7 @@ final class PaymentVersions {
         Transaction last = payment.newest();
         TransactionPlan plan = plan(payment);
         checkOutputs(last.txid(), plan.outputs());
-        PreparedTransaction dearer = wallet.raise(plan, last.raw().clone(), last.fee());
+        PreparedTransaction dearer = context.wallet().raise(plan, last.raw().clone(), last.fee());
         Set<TxOutPoint> added = new HashSet<>(dearer.inputs());
         added.removeAll(PaymentTransactions.inputs(List.of(payment)));
         BroadcastResult result;

@@ -4,7 +4,6 @@ import io.otedama.internal.ByteArrays;
 import io.otedama.job.Job;
 import io.otedama.session.ShareSubmission;
 import io.otedama.share.ShareVerdict;
-import io.otedama.stratum.loop.PeerGuard;
 import io.otedama.stratum.v2.message.ErrorCodes;
 import io.otedama.stratum.v2.message.MiningMessages.SubmitSharesError;
 import io.otedama.stratum.v2.message.SubmittedShare;
@@ -15,12 +14,10 @@ final class ChannelShares {
     private final V2Loop loop;
     private final V2Outbound out;
     private final ChannelTable channels;
-    private final PeerGuard guard;
     private final V2Connection connection;
 
     ChannelShares(V2Connection connection) {
         this.connection = connection;
-        this.guard = connection.guard();
         this.loop = connection.loop;
         this.out = connection.out;
         this.channels = connection.channels;
@@ -56,7 +53,7 @@ final class ChannelShares {
         s.minTime = channel.minTime;
         if ((s.jobNumber & CustomWorkIntake.ID_BIT) != 0 && !findCustomJob(channel, s)) {
             refuse(channel.id, share.sequenceNumber, ErrorCodes.INVALID_JOB_ID);
-            guard.answered(channel.guarded(), ShareVerdict.JOB_NOT_FOUND);
+            connection.guard().answered(channel.guarded(), ShareVerdict.JOB_NOT_FOUND);
             return;
         }
         channel.guarded().onShare(loop.nowNs());
@@ -98,7 +95,7 @@ final class ChannelShares {
         } else {
             refuse(channel.id, sequence, errorCode(verdict, channel.rolls()));
         }
-        guard.answered(channel.guarded(), verdict); // may end the channel
+        connection.guard().answered(channel.guarded(), verdict); // may end the channel
     }
 
     /** Acknowledges what has waited long enough; each second. */
