@@ -8,7 +8,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.SeededRandom;
 import io.otedama.chain.TemplateTransaction;
-import io.otedama.job.CoinbaseRoom.SigOpCost;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.CoinbaseSplitSource;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
@@ -132,7 +131,7 @@ class ClientClassCoinbaseTest {
                         .toList()));
         CoinbaseText coinbase = text(job.variant(ClientClass.STANDARD));
         int cost = coinbase.scripts.stream()
-                .mapToInt(script -> SigOpCost.of(Hex.decode(script)))
+                .mapToInt(script -> CoinbaseRoom.sigOpCost(Hex.decode(script)))
                 .sum();
         assertThat(cost).as("four are kept for who gets the rest").isEqualTo(CoinbaseRoom.MAX_SIGOP_COST - 4);
         assertThat(coinbase.sum()).isEqualTo(VALUE);

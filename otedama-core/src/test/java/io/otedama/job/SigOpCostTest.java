@@ -3,7 +3,6 @@ package io.otedama.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.chain.Hex;
-import io.otedama.job.CoinbaseRoom.SigOpCost;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +27,6 @@ class SigOpCostTest {
         "4b, 0",
     })
     void countedAsBitcoinCoreCountsWhatItDoesNotRun(String script, int cost) {
-        assertThat(SigOpCost.of(Hex.decode(script))).isEqualTo(cost);
+        assertThat(CoinbaseRoom.sigOpCost(Hex.decode(script))).isEqualTo(cost);
     }
 }
