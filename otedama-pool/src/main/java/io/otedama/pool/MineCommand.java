@@ -21,8 +21,8 @@ import io.otedama.stratum.client.ClientSession;
 import io.otedama.stratum.client.CpuMiner;
 import io.otedama.stratum.client.DisconnectReason;
 import io.otedama.stratum.client.MinerCounts;
-import io.otedama.stratum.client.MiningSource;
 import io.otedama.stratum.client.ProtocolException;
+import io.otedama.stratum.client.ReconnectingClient;
 import io.otedama.stratum.client.StratumClient;
 import io.otedama.stratum.client.StratumClientBuilder;
 import io.otedama.stratum.client.SubmitReply;
@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -153,7 +152,7 @@ final class MineCommand extends PoolCommand {
             settings.suggestedDifficulty(fitting); // else a pool for large machines waits for days for the first share
         }
         try (StratumClient client = settings.proofOfWork(pow).listener(run).build()) {
-            return run.mine(client::start, client, pow);
+            return run.mine(client, pow);
         }
     }
 
@@ -166,7 +165,7 @@ final class MineCommand extends PoolCommand {
                 .nominalHashRate((float) speed)
                 .listener(run)
                 .build()) {
-            return run.mine(client::start, client, pow);
+            return run.mine(client, pow);
         }
     }
 
@@ -198,10 +197,10 @@ final class MineCommand extends PoolCommand {
          * @return the exit code
          * @throws PoolException when the pool does not take this miner
          */
-        int mine(Supplier<CompletableFuture<?>> connect, MiningSource client, ProofOfWork pow) {
+        int mine(ReconnectingClient<?, ?> client, ProofOfWork pow) {
             CpuMiner miner = CpuMiner.builder(client, pow).threads(threads).build();
             try (miner) {
-                connect.get().exceptionally(e -> null);
+                client.start().exceptionally(e -> null);
                 miner.start();
                 long last = System.nanoTime();
                 long hashes = 0;
