@@ -20,18 +20,14 @@ public final class SnapshotMarks {
     private final TreeMap<Long, Mark> bySequence = new TreeMap<>();
     private long next;
 
-    private SnapshotMarks() {}
-
     /**
      * Looks through all but the shares of the journal.
      *
      * @param from the first record that is looked at
      */
-    public static SnapshotMarks read(JournalSource journal, long from) {
-        SnapshotMarks marks = new SnapshotMarks();
-        JournalScan.withoutShares(journal, from, marks::add);
-        marks.next = marks.bySequence.isEmpty() ? Long.MAX_VALUE : marks.bySequence.firstKey();
-        return marks;
+    public SnapshotMarks(JournalSource journal, long from) {
+        JournalScan.withoutShares(journal, from, this::add);
+        next = bySequence.isEmpty() ? Long.MAX_VALUE : bySequence.firstKey();
     }
 
     private void add(RecordView record) {

@@ -160,7 +160,7 @@ public record OfflineReplay(
 
     private void apply(Accounting books, Consumer<RecordView> apply, Predicate<Accounting> isEnough) {
         long from = Math.max(journal.firstSequence(), books.lastSequence() + 1);
-        SnapshotMarks marks = SnapshotMarks.read(journal, from);
+        SnapshotMarks marks = new SnapshotMarks(journal, from);
         marks.check(books);
         try (JournalCursor cursor = journal.readFrom(from)) {
             while (!isEnough.test(books) && cursor.next()) {

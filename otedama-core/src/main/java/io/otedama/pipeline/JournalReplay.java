@@ -74,7 +74,7 @@ public final class JournalReplay {
     /** As {@link #run(ShareJournal, long)}. */
     public long run(JournalSource journal, long from) {
         restoreWorkers();
-        SnapshotMarks marks = SnapshotMarks.read(journal, Math.max(from, accounting.lastSequence() + 1));
+        SnapshotMarks marks = new SnapshotMarks(journal, Math.max(from, accounting.lastSequence() + 1));
         marks.check(accounting);
         try (JournalCursor cursor = journal.readFrom(from)) {
             while (cursor.next()) {

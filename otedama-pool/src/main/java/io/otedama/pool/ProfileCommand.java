@@ -62,7 +62,7 @@ final class ProfileCommand extends PoolCommand {
             throw e;
         }
         try {
-            ProfileReport.of(target).lines().forEach(output()::contract);
+            new ProfileReport(target).lines().forEach(output()::contract);
         } catch (IOException e) {
             throw new PoolException("the recording " + target + " cannot be read: " + e.getMessage(), e);
         }

@@ -33,16 +33,12 @@ final class ProfileReport {
     private final Map<String, Long> allocations = new HashMap<>();
     private final Map<String, List<Duration>> durations = new TreeMap<>();
 
-    private ProfileReport() {}
-
-    static ProfileReport of(Path recording) throws IOException {
-        ProfileReport report = new ProfileReport();
+    ProfileReport(Path recording) throws IOException {
         try (RecordingFile file = new RecordingFile(recording)) {
             while (file.hasMoreEvents()) {
-                report.add(file.readEvent());
+                add(file.readEvent());
             }
         }
-        return report;
     }
 
     private void add(RecordedEvent event) {

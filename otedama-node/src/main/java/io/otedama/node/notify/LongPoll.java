@@ -76,7 +76,7 @@ public final class LongPoll implements AutoCloseable {
 
             backoff.succeeded();
             if (!isSuperseded(target, tip)) {
-                listener.onTipHint(TipHint.ofTip("long poll of " + target.node(), tip));
+                listener.onTipHint(new TipHint("long poll of " + target.node(), tip));
             }
         } catch (NodeException e) {
             LOG.debug("long poll: {}", e.getMessage());

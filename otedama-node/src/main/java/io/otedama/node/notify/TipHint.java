@@ -15,8 +15,4 @@ public record TipHint(String source, @Nullable Hash256 tip) {
     public static TipHint resync(String source) {
         return new TipHint(source, null);
     }
-
-    public static TipHint ofTip(String source, Hash256 tip) {
-        return new TipHint(source, tip);
-    }
 }

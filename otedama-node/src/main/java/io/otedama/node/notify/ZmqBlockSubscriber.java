@@ -225,7 +225,7 @@ public final class ZmqBlockSubscriber implements AutoCloseable {
                 LOG.info("{} lost block notifications or the node restarted; asking the node", address);
                 listener.onTipHint(TipHint.resync(address));
             } else {
-                listener.onTipHint(TipHint.ofTip(address, Hash256.ofInternal(Hex.reversed(rest.get(0)))));
+                listener.onTipHint(new TipHint(address, Hash256.ofInternal(Hex.reversed(rest.get(0)))));
             }
         }
 

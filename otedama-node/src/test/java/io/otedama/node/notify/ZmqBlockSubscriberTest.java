@@ -81,7 +81,7 @@ class ZmqBlockSubscriberTest {
         publish(B, 8);
         awaitHints(2);
 
-        assertThat(hints).containsExactly(TipHint.ofTip(address, A), TipHint.ofTip(address, B));
+        assertThat(hints).containsExactly(new TipHint(address, A), new TipHint(address, B));
     }
 
     @Test
@@ -109,7 +109,7 @@ class ZmqBlockSubscriberTest {
         publish(A, 1);
         awaitHints(1);
 
-        assertThat(hints).containsExactly(TipHint.ofTip(address, A));
+        assertThat(hints).containsExactly(new TipHint(address, A));
     }
 
     @Test
@@ -149,7 +149,7 @@ class ZmqBlockSubscriberTest {
             publish(six, B, 1);
             awaitHints(2);
 
-            assertThat(hints).containsExactly(TipHint.ofTip(address, A), TipHint.ofTip(addressOfSix, B));
+            assertThat(hints).containsExactly(new TipHint(address, A), new TipHint(addressOfSix, B));
             assertThat(told).as("the unusable one, once").hasSize(1);
             several.close();
         }

@@ -23,10 +23,6 @@ final class EncodedJob extends LoopJob {
     private final Map<JobVariant, ByteBuf> plain = new ConcurrentHashMap<>();
     private final Map<JobVariant, ByteBuf> clean = new ConcurrentHashMap<>();
 
-    EncodedJob(MiningJob job, ByteBufAllocator allocator) {
-        this(job, allocator, MAX_LINES);
-    }
-
     EncodedJob(MiningJob job, ByteBufAllocator allocator, int maxLines) {
         super(job);
         this.allocator = allocator;

@@ -20,7 +20,7 @@ public final class V1Service extends MinerService<EncodedJob, V1Loop> {
 
     @Override
     protected EncodedJob encode(MiningJob job) {
-        return new EncodedJob(job, PooledByteBufAllocator.DEFAULT);
+        return new EncodedJob(job, PooledByteBufAllocator.DEFAULT, EncodedJob.MAX_LINES);
     }
 
     /** Takes over an admitted connection, on its event loop. */
