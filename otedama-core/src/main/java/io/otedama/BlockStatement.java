@@ -38,7 +38,6 @@ public record BlockStatement(
         long firstShare,
         long lastShare,
         List<Line> lines) {
-
     static BlockStatement of(Hash256 block, BlockExplanation why, Accounting books, JournalSource journal) {
         long firstShare = why.firstShare() < journal.firstSequence() ? 0 : why.firstShare();
         Map<Integer, Long> shares = shares(journal, firstShare, why, books);

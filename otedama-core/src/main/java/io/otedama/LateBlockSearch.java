@@ -31,7 +31,6 @@ import java.util.function.Predicate;
  * its own share is not there. One thread.
  */
 final class LateBlockSearch {
-
     private final JournalSource journal;
     private final JournalStarts starts = new JournalStarts();
     private final Map<Hash256, Long> weighedAt = new HashMap<>();

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks every part of a pool how it is. Any thread. */
 final class PoolHealthCheck implements AutoCloseable {
-
     private static final String PIPELINE = "pipeline";
 
     /** Between two looks that nobody has asked for; each makes some kilobytes of garbage. */

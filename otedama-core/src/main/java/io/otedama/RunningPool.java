@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 
 /** What a pool shows once {@link PoolParts#start} has finished. Any thread. */
 record RunningPool(PoolParts parts, ProofOfWork algorithm, PoolBooks books, MergedBlocks mergedBlocks) {
-
     PoolSnapshot snapshot(PoolState state, long now) {
         CoinSummary summary = books.own().summary();
         MetricsSnapshot numbers = parts.meters.snapshot();

@@ -16,14 +16,12 @@ import java.util.List;
  * @param journal what these books go by
  */
 public record MergedBooks(MergedJournal journal, Accounting books) implements AutoCloseable {
-
     /**
      * @param pool the pool's journal
      * @param chain name of the chain in {@link io.otedama.spi.MergedRecord}s
      * @param ticker of the chain in the names of workers
      */
     public MergedBooks(JournalSource pool, String chain, String ticker) {
-
         this(new MergedJournal(pool, chain, ticker));
     }
 

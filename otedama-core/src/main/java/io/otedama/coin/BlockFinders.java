@@ -15,7 +15,6 @@ import java.util.Optional;
  * are, so the name counts. Any thread.
  */
 public record BlockFinders(SharePipeline pipeline, WorkerTable workers, PoolClock clock) {
-
     /** No worker has this number: the books take it for the pool. */
     private static final int NOBODY = -1;
 

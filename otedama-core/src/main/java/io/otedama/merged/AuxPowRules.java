@@ -45,7 +45,6 @@ public final class AuxPowRules {
     private final int length;
 
     private AuxPowRules(byte[] bytes, int offset) {
-
         RawTransaction coinbase = coinbase(bytes, offset);
         byte[] stripped = coinbase.withoutWitness();
         ByteBuffer body = coinbase.body();

@@ -26,7 +26,6 @@ public record PipelineConfig(
         int duplicateCapacity,
         int maxSharesPerBlock,
         int maxBatch) {
-
     /** The default of {@link #maxBatch}: a commit never waits for a whole ring. */
     public static final int MAX_BATCH = 512;
 

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** The engine's face towards front ends. Thread-safe. */
 @Internal
 public final class PipelineIngress implements MinerIngress {
-
     // what all lanes share
     final SharePipeline pipeline;
     final SessionTerms terms;

@@ -8,7 +8,6 @@ import io.otedama.spi.PoolControl.Ban;
  * @param times how often, this one included
  */
 record BanRecord(Subject subject, long sinceMillis, long untilMillis, int times, String reason) {
-
     boolean isInForce(long nowMillis) {
         return nowMillis < untilMillis;
     }

@@ -52,7 +52,6 @@ public record GuardConfig(
         List<AddressRange> exempt,
         List<AddressRange> allow,
         List<AddressRange> deny) {
-
     /** Longest of the lists of networks. */
     public static final int MAX_NETWORKS = 1_000;
 

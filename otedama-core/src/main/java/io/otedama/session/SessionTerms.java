@@ -39,7 +39,6 @@ public record SessionTerms(
         Runnable redifficulty,
         FirmwareTable firmware,
         int widestMask) {
-
     /** Terms of a pool whose chain leaves all bits to miners that BIP 323 does. */
     public SessionTerms(
             VardiffPolicy vardiff,

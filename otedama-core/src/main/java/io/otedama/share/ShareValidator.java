@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class ShareValidator {
-
     private final Sha256d sha = new Sha256d();
     private final PowHasher hasher;
     private final PowHasher names;

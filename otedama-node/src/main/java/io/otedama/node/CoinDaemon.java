@@ -194,7 +194,6 @@ final class CoinDaemon implements AutoCloseable {
     private Hash256 awaitPiece(Hash256 known) {
         try {
             return longPollRpc.awaitBlock(Duration.ofNanos(pieceNs)).orElse(known);
-
         } catch (ForbiddenException e) {
             cannotWait = true;
             throw e;

@@ -35,7 +35,6 @@ import java.util.concurrent.atomic.AtomicReference;
  * in health only, and passes by itself.
  */
 public final class CoreNode implements CoinNode {
-
     static final String NAME = "node";
 
     /** Longest wait for one thread that does not end, for example because a listener blocks. */
@@ -59,7 +58,6 @@ public final class CoreNode implements CoinNode {
 
     CoreNode(
             DaemonGroup daemons, List<String> zmqAddresses, ErrorHandler errors, Backoff backoff, boolean emptyBlocks) {
-
         this.daemons = daemons;
         this.longPoll = new LongPoll(inbox, backoff, errors);
         this.zmq = new ZmqBlockSubscriber(zmqAddresses, inbox, errors);

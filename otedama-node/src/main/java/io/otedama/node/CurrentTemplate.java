@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The work that miners have, who gave it, and what may take its place. Feed thread. */
 final class CurrentTemplate {
-
     /** After a change of difficulty a header may be at most so many seconds older than the one before (BIP 54, BIP 94). */
     private static final long MAX_SECONDS_BACK = 600;
 

@@ -202,7 +202,6 @@ final class DaemonWatch {
          * @return what is wrong with its chain, empty when nothing is
          */
         String problem(ChainState state, CoinDaemon best, Network network) {
-
             try {
                 boolean suspect = !knowsOfNoMore(state) || daemon.probe().behind();
                 long pauseNs = (suspect ? OFTEN : SELDOM).toNanos();

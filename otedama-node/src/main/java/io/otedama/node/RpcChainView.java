@@ -20,7 +20,6 @@ import java.util.function.Supplier;
  * thread.
  */
 record RpcChainView(DaemonGroup daemons, Supplier<FeedState> feed) implements ChainView {
-
     @Override
     public BlockPosition find(Hash256 blockHash) {
         List<String> outages = new ArrayList<>();

@@ -416,7 +416,6 @@ final class BlockExchange {
             Hash256 hash,
             @Nullable TemplateTransaction[] transactions,
             long askedAtNs) {
-
         /** Places of transactions that this pool does not know. */
         int[] missing() {
             return IntStream.range(0, transactions.length)
@@ -436,7 +435,6 @@ final class BlockExchange {
         /** The block, or null when something is missing or is not what the header commits to. */
         @Nullable
         FoundBlock block() {
-
             if (missing().length > 0) {
                 return null;
             }

@@ -297,7 +297,6 @@ final class Catchup {
      * </pre>
      */
     private final class ForkSearch {
-
         /** From the newest block back. */
         private final List<Step> way = new ArrayList<>();
 

@@ -65,7 +65,6 @@ final class MemberFinder {
      * @param links have started
      */
     static MemberFinder start(Links links, WorkQueue work, TlsIdentity identity, Supplier<List<Member>> members) {
-
         MemberFinder finder = new MemberFinder(links, work, identity, members);
         links.strangers()
                 .listen((from, message) ->

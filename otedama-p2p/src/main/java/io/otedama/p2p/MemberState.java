@@ -29,7 +29,6 @@ public record MemberState(
         String block,
         String detail,
         boolean well) {
-
     static MemberState of(Member member, Links links, TipWatch tips) {
         MemberKey key = member.key();
         boolean linked = links.to(key) != null;

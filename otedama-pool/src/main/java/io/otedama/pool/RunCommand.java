@@ -37,7 +37,6 @@ import picocli.CommandLine.Option;
             "Prints 'stratum: listening on HOST:PORT' when miners can connect. Stops on SIGINT and SIGTERM."
         })
 final class RunCommand extends PoolCommand {
-
     private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
 
@@ -53,7 +52,6 @@ final class RunCommand extends PoolCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-
         PoolSettings settings = options.load();
         if (replace && !awaitData(settings)) {
             return ExitCode.OK;

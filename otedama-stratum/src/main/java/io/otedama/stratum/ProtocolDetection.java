@@ -69,7 +69,6 @@ final class ProtocolDetection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-
         int millis = terms.limits().handshakeMillis();
         Runnable tooLate = () -> refuse(terms.metrics().timedOut, Misbehaviour.SLOW_HANDSHAKE);
         timeout = channel.eventLoop().schedule(tooLate, millis, TimeUnit.MILLISECONDS);

@@ -38,7 +38,6 @@ record ProtocolStack(
         @Nullable V2 v2,
         @Nullable TlsHandshakes tls)
         implements AutoCloseable {
-
     /** Stratum V2. */
     record V2(Sv2Settings settings, V2Service service, NoiseHandshakes noise) {}
 

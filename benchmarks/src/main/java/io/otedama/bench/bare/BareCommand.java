@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
         description = "The floor: a Netty loop that parses submits, checks their hashes and echoes the answer.",
         footer = {"", "Prints 'bare: listening on HOST:PORT'. Stops on SIGINT and SIGTERM."})
 public final class BareCommand extends ServingCommand {
-
     @Option(
             names = "--listen",
             paramLabel = "HOST:PORT",

@@ -168,7 +168,6 @@ public final class BandwidthCase extends CaseCommand {
 
     /** The product's own client and CPU miner, and the relay that counts their bytes on the way to the pool. */
     private static final class CountedMiner implements AutoCloseable {
-
         private static final String USER = MeasuredPool.ADDRESS + ".rig01";
         private static final int MIN_EXTRANONCE = 8;
 

@@ -19,7 +19,6 @@ final class CountingRelay implements AutoCloseable {
     private final AtomicLong down = new AtomicLong();
 
     CountingRelay(InetSocketAddress server) throws IOException {
-
         this.listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         Threads.of("relay", () -> accept(server)).start();
     }

@@ -47,7 +47,6 @@ public final class RelayCase extends BlocksCase {
 
     /** One pool with its node. */
     private static final class Site implements AutoCloseable {
-
         private final StratumServer server =
                 new StratumServer(MeasuredPool.server().build());
         private final NotedRelay relay;

@@ -27,7 +27,6 @@ public record DetectionConfig(
         LoginConfig logins,
         long reAlarmMs,
         int maxWorkers) {
-
     /** Evidence that all rules but withholding ask for: each is wrong about honest Poisson counts with 2e-9 at most. */
     public static final double EVIDENCE = 20;
 

@@ -32,7 +32,6 @@ public record WorkerSample(
         long malformed,
         long other,
         boolean seenBefore) {
-
     /** Of a worker that was never gone. */
     public WorkerSample(
             String name,

@@ -49,7 +49,6 @@ final class PrivateFile {
      */
     synchronized void write(byte[] content) {
         if (path == null) {
-
             return;
         }
         try {

@@ -87,7 +87,6 @@ public final class StaticPages {
     }
 
     private @Nullable StaticFile load(String name, String resource) {
-
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         if (!NAME.matcher(name).matches() || type == null || files.size() >= MAX_FILES) {
             return null;

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record Digest(Kind kind, long count, List<News> newest) {
-
     Digest {
         newest = List.copyOf(newest);
     }

@@ -239,7 +239,6 @@ final class HttpDelivery implements Delivery {
 
     /** What a web server means by an answer that is no yes. */
     private record HttpRefusal(Form form, HttpResponse<String> answer) {
-
         /** No server is believed that asks for more. */
         private static final Duration MAX_PAUSE = Duration.ofDays(1);
 

@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
  * whose journal it reads.
  */
 public final class Notifier implements AutoCloseable {
-
     static final long LOOK_MS = 1_000;
     static final long CLOSE_MS = 5_000;
 

@@ -17,7 +17,6 @@ import java.util.TreeSet;
  * fallen silent. Events come on the pool's thread, all else is one thread's.
  */
 final class PoolNews implements PoolListener, AutoCloseable {
-
     /** The fact that says how long a worker has been silent. */
     static final String SECONDS = "seconds";
 

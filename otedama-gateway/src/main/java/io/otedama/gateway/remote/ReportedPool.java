@@ -83,7 +83,6 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
                 return; // closed
             } catch (PoolException e) {
                 log.warn("store", "no news of the pool: " + e.getMessage());
-
             } catch (IOException | RuntimeException e) {
                 log.error("report", "what the pool says of itself is not understood", e);
             }

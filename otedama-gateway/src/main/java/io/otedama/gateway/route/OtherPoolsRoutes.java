@@ -94,7 +94,6 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
     }
 
     private static UserWorker worker(WorkerSnapshot worker) {
-
         return new UserWorker(
                 worker.name(),
                 Rates.of(worker.hashrate()),

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * come and go; one whose key changes meanwhile may be seen twice or not at all.
  */
 public final class SortedPages {
-
     /** What accounts are sorted by, as written in a query: the fastest first, or by name. */
     public static final List<String> MINER_SORTS = List.of("hashrate", "account");
 

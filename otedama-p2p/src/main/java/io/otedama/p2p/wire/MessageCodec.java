@@ -93,7 +93,6 @@ public final class MessageCodec {
             write(m, out);
         } else if (message instanceof GossipMessage m) {
             write(m, out);
-
         } else if (message instanceof Packed m) {
             m.write(out);
         } else if (message instanceof Merged m) {

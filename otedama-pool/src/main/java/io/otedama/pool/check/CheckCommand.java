@@ -81,7 +81,6 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
 
     /** An address can be wrong because its coin is unknown here: then the daemons tell what is missing. */
     private PoolSettings load() {
-
         try {
             return options.load();
         } catch (ConfigurationException e) {
@@ -127,7 +126,6 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
 
     /** Looks at the daemons as a pool does when it starts, which warns of one that is on another branch, or alone on an old one. */
     private static void compareBranches(PoolSettings settings) {
-
         try (CoreNode nodes = settings.daemons(List.of()).build()) {
             nodes.start();
         } catch (NodeException e) {

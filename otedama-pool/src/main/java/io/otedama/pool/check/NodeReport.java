@@ -45,7 +45,6 @@ record NodeReport(
         Work work,
         @Nullable NodeException failure,
         DaemonAge.@Nullable Doubt age) {
-
     private static final Logger LOG = LoggerFactory.getLogger(NodeReport.class);
     private static final String CUT_OFF =
             ". If it never is, it has no good peers, enforces a rule that others do not, or its"
@@ -83,7 +82,6 @@ record NodeReport(
 
     private static NodeReport ask(NodeEndpoint endpoint, @Nullable String algorithm) {
         try (JsonRpcClient client = new JsonRpcClient(endpoint, RpcLimits.DEFAULT)) {
-
             List<String> forbidden = new RpcRights(client).forbiddenMethods();
             if (!forbidden.isEmpty()) {
                 throw lacking(forbidden, RpcRights.neededMethods());

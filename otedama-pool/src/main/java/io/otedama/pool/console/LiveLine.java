@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What {@link CommandOutput#live} shows of a pool. */
 public final class LiveLine {
-
     private LiveLine() {}
 
     /** @param multiplier the algorithm's share multiplier */

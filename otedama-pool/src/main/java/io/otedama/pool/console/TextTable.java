@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 
 /** A table for people: columns as wide as they need to be, numbers to the right. One thread. */
 public final class TextTable {
-
     private final String sides;
     private final List<List<String>> rows = new ArrayList<>();
 

@@ -65,7 +65,6 @@ public final class AckMiner {
 
     /** Mines until told to end; up to {@value #OUTSTANDING} shares may be on their way then. */
     public void mine(int port, String account, BooleanSupplier end) throws InterruptedException {
-
         Semaphore room = new Semaphore(OUTSTANDING);
         StratumClient client = StratumClient.builder()
                 .server("127.0.0.1", port)

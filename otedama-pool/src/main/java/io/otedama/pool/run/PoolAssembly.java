@@ -210,7 +210,6 @@ public record PoolAssembly(
     /** What goes wrong in the threads that fetch work. Without memory for it miners would stay on an old block: then the pool ends. Any thread. */
     @SuppressWarnings("removal")
     static final class WorkFetchErrors implements ErrorHandler {
-
         private final RepeatLog repeats = new RepeatLog(LOG);
         private final MemoryShortage memory = new MemoryShortage();
         private final CompletableFuture<Void> spent = new CompletableFuture<>();

@@ -26,7 +26,6 @@ public record MergedSettings(
         List<NodeEndpoint> nodes,
         String address,
         @Nullable PayingWallet wallet) {
-
     public MergedSettings {
         nodes = List.copyOf(nodes);
     }

@@ -78,7 +78,6 @@ public record PoolSettings(
         @Nullable ReplicaSettings replica,
         List<NotifyTarget> news,
         PluginSettings plugins) {
-
     static final String DEFAULT_LISTEN = "127.0.0.1:3333";
 
     public PoolSettings {

@@ -50,7 +50,6 @@ final class ByteReader {
 
     /** A CompactSize, of items that can be there. That it is the shortest is judged here too: this chain checks the core. */
     private static int count(ByteBuffer in, int itemBytes) {
-
         int start = in.position();
         long value = CompactSize.read(in);
         boolean isShortest = in.position() - start == CompactSize.size(value);

@@ -15,7 +15,6 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** The plain text of an encrypted file; the package draws how it lies on the disk. Has one block in memory. */
 final class EncryptedFile implements JournalFile {
-
     /** Small: Java encrypts a tenth as fast until it has seen some thousands of them. */
     static final int BLOCK = 1 << 13;
 

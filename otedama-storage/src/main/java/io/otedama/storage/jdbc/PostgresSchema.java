@@ -69,7 +69,6 @@ record PostgresSchema(PostgresAddress address) {
     }
 
     private void migrate(Sql sql) throws SQLException {
-
         String schema = address.quotedSchema();
         sql.execute("SELECT pg_advisory_xact_lock(hashtext('" + address.schema() + "'))");
         if (sql.number("SELECT count(to_regnamespace('" + schema + "'))") == 0) { // only then a right is needed

@@ -188,7 +188,6 @@ final class SqliteFile implements Database {
 
     /** One connection to the file; one transaction at a time, whichever thread asks. */
     static final class SqliteConnection implements AutoCloseable {
-
         /** One transaction spans all. */
         private static final String NO_TRANSACTION = "";
 

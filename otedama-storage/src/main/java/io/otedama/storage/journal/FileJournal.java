@@ -39,7 +39,6 @@ import org.slf4j.LoggerFactory;
  * flush. All else: any thread, at once.
  */
 public final class FileJournal implements ShareJournal {
-
     private final JournalDisk disk;
     private final Durability durability;
     private final AutoCloseable lock;

@@ -246,7 +246,6 @@ public class NioDisk implements JournalDisk {
     }
 
     private record NioFile(FileChannel channel) implements JournalFile {
-
         @Override
         public void write(ByteBuffer bytes, long position) throws IOException {
             boolean interrupted = Thread.interrupted();

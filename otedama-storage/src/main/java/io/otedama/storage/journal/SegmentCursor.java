@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads records in order across segments, up to the last readable one, and follows the writer. One thread. */
 final class SegmentCursor implements JournalCursor {
-
     private final JournalDisk disk;
     private final LongSupplier readable;
     private final Supplier<SegmentCatalog> catalogs;

@@ -11,7 +11,6 @@ import java.util.List;
 
 /** The journal directory of another member, to read only. */
 record RemoteJournal(String member, Answers answers) implements JournalDisk {
-
     /** Of that member. */
     interface Answers {
         ByteBuffer answer(JournalQuestion question) throws IOException;
@@ -41,7 +40,6 @@ record RemoteJournal(String member, Answers answers) implements JournalDisk {
     }
 
     private record RemoteFile(RemoteJournal journal, String name, long size) implements JournalFile {
-
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
             int before = target.remaining();

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Settings of one client, with their defaults. {@link StratumClientBuilder} fills them in; each client has a copy that never changes. */
 final class ClientConfig implements Cloneable {
-
     /** Encrypts the connection; null: it is not encrypted. */
     @Nullable
     SSLContext tls;

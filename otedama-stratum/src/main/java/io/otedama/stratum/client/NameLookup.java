@@ -18,7 +18,6 @@ import java.util.concurrent.Executor;
  * connections live on the same loop.
  */
 final class NameLookup extends AddressResolverGroup<InetSocketAddress> {
-
     /** Connections that wait for a lookup at once; a further one fails. */
     private static final int MAX_WAITING = 100_000;
 

@@ -20,7 +20,6 @@ public record ServerTerms(
         Guard guard,
         ServerMetrics metrics,
         RepeatLog log) {
-
     public static ServerTerms of(StratumLimits limits, MinerIngress ingress, ConnectionGate gate) {
         return new ServerTerms(
                 limits,

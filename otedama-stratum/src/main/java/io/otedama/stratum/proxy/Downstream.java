@@ -133,7 +133,6 @@ final class Downstream extends ChannelInboundHandlerAdapter implements LineSink 
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-
         times.onBytes(System.nanoTime());
         if (decoder.feed((ByteBuf) message, this) != LineDecoder.Outcome.OK) {
             end();

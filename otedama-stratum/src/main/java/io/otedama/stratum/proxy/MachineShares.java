@@ -168,7 +168,6 @@ final class MachineShares {
 
     /** Sends what has gathered. */
     void send() {
-
         batch.forEach(Runnable::run);
         batch.clear();
     }

@@ -289,7 +289,6 @@ final class Uplink {
 
     /** One connection of the machine to a pool, from the attempt to make it until its end. Event loop of its client. */
     private final class Attempt implements Sv2Listener {
-
         private final Sv2Client client;
         private final long line = ++lines; // never used twice
         private final int place;

@@ -36,7 +36,6 @@ final class TemplateIntake {
 
     /** What becomes of templates. */
     interface Sink {
-
         /**
          * @param reorg the provider's tip before is no longer in its best chain
          */

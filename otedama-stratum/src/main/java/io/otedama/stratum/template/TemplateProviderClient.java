@@ -34,7 +34,6 @@ import org.slf4j.LoggerFactory;
  * volatile; {@link #start}, {@link #close}, {@link #refresh} and solutions come from any thread.
  */
 final class TemplateProviderClient implements ClientLife.Owner<ProviderConnection>, TemplateIntake.Sink, AutoCloseable {
-
     private static final int CHECKS_PER_PATIENCE = 5;
 
     private final TemplateProviderConfig config;

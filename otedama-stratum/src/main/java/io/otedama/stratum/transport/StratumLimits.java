@@ -45,7 +45,6 @@ public record StratumLimits(
         int messageMillis,
         int maxConnections,
         int maxConnectionsPerAddress) {
-
     /** Largest piece that is read from a socket at once; at most this arrives after reading was stopped. */
     public static final int MAX_READ_BYTES = 16_384;
 

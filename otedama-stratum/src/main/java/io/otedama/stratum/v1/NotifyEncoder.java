@@ -19,7 +19,6 @@ import io.otedama.stratum.transport.JobParts;
  * </pre>
  */
 public final class NotifyEncoder {
-
     private NotifyEncoder() {}
 
     /** The notification of a job in one variant. */

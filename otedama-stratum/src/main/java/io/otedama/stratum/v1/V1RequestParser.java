@@ -122,7 +122,6 @@ record V1RequestParser(int maxIdBytes) {
         fields.clear(ByteArrays.concat(values));
         int at = 0;
         for (byte[] value : values) {
-
             fields.add(at, at + value.length);
             at += value.length;
         }

@@ -12,7 +12,6 @@ import java.util.List;
 
 /** Stratum V1 on a set of event loops. */
 public final class V1Service extends MinerService<EncodedJob, V1Loop> {
-
     /** Opens a lane into the engine for each loop. */
     public V1Service(ServerTerms terms, List<EventLoop> eventLoops) {
         super("v1", terms, eventLoops, eventLoop -> new V1Loop(eventLoop, terms));

@@ -40,7 +40,6 @@ final class V1Shares {
      * @param session null when the connection has not subscribed
      */
     void submit(@Nullable MinerSession session, long token) {
-
         ShareSubmission submission = loop.submission;
         byte[] problem = loop.fields.read(workers, submission);
         if (problem != null) {

@@ -24,7 +24,6 @@ import java.util.Objects;
  * </pre>
  */
 final class ChannelJobs {
-
     private final V2Loop loop;
     private final V2Outbound out;
     private final ChannelTable channels;

@@ -61,7 +61,6 @@ final class ChannelShares {
         ShareVerdict verdict = connection.submit(channel.session(), s);
         if (verdict == ShareVerdict.PENDING) {
             channel.inFlight.addLong(loop.nowNs());
-
         } else {
             answer(channel, s.token, verdict);
         }

@@ -195,7 +195,6 @@ final class MiningDialog implements Dialog {
 
     /** What a session must know before its first job is assigned. */
     private void prepare(MinerSession session, float hashrate, Target maxTarget) {
-
         session.identify(userAgent);
         session.allowVersionRolling();
         session.nominalHashrate(hashes(hashrate));

@@ -259,7 +259,6 @@ final class V2Connection extends LoopConnection<LoopJob> implements FrameSink {
 
     /** Waits for SetupConnection, which must come first, answers it, and makes way for the dialog that was asked for. */
     private final class SetupDialog implements Dialog {
-
         private final boolean versionRolling = loop.terms().ingress().allowsVersionRolling();
         private final @Nullable CustomJobs customJobs = loop.terms().ingress().customJobs();
 

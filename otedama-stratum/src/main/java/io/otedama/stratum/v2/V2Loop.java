@@ -40,7 +40,6 @@ final class V2Loop extends MinerLoop<LoopJob> {
 
     /** Makes the loops of one server. */
     static Function<EventLoop, V2Loop> factory(ServerTerms terms, Sv2Settings settings) {
-
         ConnectionGate gate = terms.gate().inside(settings.maxChannelsPerAddress(), settings.maxChannelsInAll());
         Shared shared = new Shared(settings, new JobTokens(terms.clock()), new DeclarationWorkers(), gate);
         return eventLoop -> new V2Loop(eventLoop, terms, shared);

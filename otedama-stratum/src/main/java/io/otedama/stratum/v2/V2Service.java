@@ -13,7 +13,6 @@ import java.util.List;
 
 /** Stratum V2 on a set of event loops. */
 public final class V2Service extends MinerService<LoopJob, V2Loop> {
-
     /** Opens a lane into the engine for each loop. */
     public V2Service(ServerTerms terms, Sv2Settings settings, List<EventLoop> eventLoops) {
         super("v2", terms, eventLoops, V2Loop.factory(terms, settings));

@@ -21,7 +21,6 @@ public record Sv2Channel(
         ExtranonceSpace extranonce,
         Target target,
         long setupFlags) {
-
     /** True for messages that concern this channel: its own or those of its group. */
     boolean isAddressedBy(long channelId) {
         return channelId == id || channelId == groupId;

@@ -57,7 +57,6 @@ final class Sv2Connection extends MessageLink {
     private @Nullable Redirect redirect;
 
     Sv2Connection(Sv2ClientConfig config, long number, InetSocketAddress server, EventLoop loop, Sv2Client client) {
-
         super(number, server, config.localAddress, loop, config.timeouts, config.trust, config.maxFrameBytes);
         this.config = config;
         this.client = client;

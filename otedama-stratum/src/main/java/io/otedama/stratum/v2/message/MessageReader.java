@@ -16,7 +16,6 @@ import java.util.List;
  * the last field are ignored. Not thread-safe; valid as long as the payload is.
  */
 public final class MessageReader {
-
     private MessageType type = MessageType.SETUP_CONNECTION;
     private byte[] payload = {};
     private int at;

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * thread-safe. No act has a frame around it.
  */
 public final class NoiseInitiator {
-
     private static final int STATIC_AT = EllSwift.ENCODED_BYTES;
     private static final int CERTIFICATE_AT = STATIC_AT + EllSwift.ENCODED_BYTES + CipherState.OVERHEAD_BYTES;
 
