@@ -7,6 +7,7 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.RawTransaction;
 import io.otedama.internal.ByteArrays;
 import io.otedama.internal.Coinbases;
+import io.otedama.internal.Parsed;
 import java.util.Arrays;
 
 /**
@@ -59,15 +60,10 @@ public final class DeclaredCoinbase {
             throw new CustomWorkException("invalid-coinbase-tx-input");
         }
         byte[] whole = ByteArrays.concat(prefix, new byte[extranonce], suffix);
-        try {
-            RawTransaction parsed = RawTransaction.parse(whole, 0);
-            if (parsed.length() == whole.length) {
-                return new DeclaredCoinbase(parsed.withoutWitness(), extranonce);
-            }
-        } catch (IllegalArgumentException e) {
-            // told below, like bytes that are too many
-        }
-        throw new CustomWorkException("invalid-coinbase-tx");
+        RawTransaction parsed = Parsed.by(() -> RawTransaction.parse(whole, 0))
+                .filter(one -> one.length() == whole.length)
+                .orElseThrow(() -> new CustomWorkException("invalid-coinbase-tx"));
+        return new DeclaredCoinbase(parsed.withoutWitness(), extranonce);
     }
 
     private int readHeight() throws CustomWorkException {

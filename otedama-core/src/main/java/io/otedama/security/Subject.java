@@ -1,5 +1,6 @@
 package io.otedama.security;
 
+import io.otedama.internal.Parsed;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,12 +12,10 @@ record Subject(AddressRange network, @Nullable String worker) {
     /** Null when the text does not begin with a network. */
     static @Nullable Subject parse(String text) {
         int space = text.indexOf(' ');
-        try {
-            AddressRange network = AddressRange.parse(space < 0 ? text : text.substring(0, space));
-            return new Subject(network, space < 0 ? null : text.substring(space + 1));
-        } catch (IllegalArgumentException e) {
-            return null;
-        }
+        String network = space < 0 ? text : text.substring(0, space);
+        String account = space < 0 ? null : text.substring(space + 1);
+        return Parsed.by(() -> new Subject(AddressRange.parse(network), account))
+                .orElse(null);
     }
 
     /** The source that is exactly this network, null when it is a larger or a smaller one. */

@@ -5,6 +5,7 @@ import io.otedama.gateway.http.Addresses;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.Parsed;
 import io.otedama.security.AddressRange;
 import io.otedama.security.TlsFiles;
 import java.net.InetSocketAddress;
@@ -88,16 +89,12 @@ public record GatewayConfig(
     }
 
     private static boolean isOrigin(String origin) {
-        try {
-            URI uri = URI.create(origin);
-            return uri.getHost() != null
-                    && (uri.getPath() == null || uri.getPath().isEmpty())
-                    && uri.getRawQuery() == null
-                    && uri.getUserInfo() == null
-                    && ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme()));
-
-        } catch (IllegalArgumentException e) {
-            return false; // no URL at all
-        }
+        URI uri = Parsed.by(() -> URI.create(origin)).orElse(null);
+        return uri != null
+                && uri.getHost() != null
+                && (uri.getPath() == null || uri.getPath().isEmpty())
+                && uri.getRawQuery() == null
+                && uri.getUserInfo() == null
+                && ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme()));
     }
 }

@@ -5,6 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
+import io.otedama.internal.Parsed;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
@@ -80,13 +81,9 @@ final class ProofCheck {
 
     private boolean isSolvedElsewhere(byte[] header, Target target) {
         byte[] proof = Arrays.copyOfRange(header, BlockHeader.BYTES, header.length);
-        try {
-            return chainId.isPresent()
-                    && AuxPowRules.fault(proof, nameOf(header), chainId.getAsInt(), target, hasher)
-                            .isEmpty();
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+        return chainId.isPresent()
+                && Parsed.holds(() -> AuxPowRules.fault(proof, nameOf(header), chainId.getAsInt(), target, hasher)
+                        .isEmpty());
     }
 
     /** Expected hashes of a header, if it is proven. */

@@ -15,6 +15,7 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.otedama.PoolHealth;
+import io.otedama.internal.Parsed;
 import io.otedama.spi.ComponentHealth;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -162,7 +163,7 @@ public final class PrometheusExposition implements AutoCloseable {
         statuses.add(MultiGauge.Row.of(Tags.of("component", component), value(health.status())));
         int shown = 0;
         for (var fact : health.facts().entrySet()) {
-            double number = number(fact.getValue());
+            double number = Parsed.by(() -> Double.valueOf(fact.getValue())).orElse(Double.NaN); // words
             if (!Double.isNaN(number) && shown++ < MAX_FACTS) {
                 numbers.add(MultiGauge.Row.of(Tags.of("component", component, "fact", fact.getKey()), number));
             }
@@ -176,14 +177,5 @@ public final class PrometheusExposition implements AutoCloseable {
             case DEGRADED -> 0.5;
             case DOWN -> 0;
         };
-    }
-
-    /** NaN for words. */
-    private static double number(String text) {
-        try {
-            return Double.parseDouble(text);
-        } catch (NumberFormatException e) {
-            return Double.NaN;
-        }
     }
 }

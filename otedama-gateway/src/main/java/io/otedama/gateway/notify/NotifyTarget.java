@@ -2,8 +2,8 @@ package io.otedama.gateway.notify;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.Parsed;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -102,12 +102,10 @@ public record NotifyTarget(
     }
 
     private static boolean isUrl(String text, String schemes) {
-        try {
-            URI url = new URI(text);
-            return url.getHost() != null && String.valueOf(url.getScheme()).matches(schemes);
-        } catch (URISyntaxException e) {
-            return false;
-        }
+        return Parsed.by(() -> URI.create(text))
+                .filter(url ->
+                        url.getHost() != null && String.valueOf(url.getScheme()).matches(schemes))
+                .isPresent();
     }
 
     /** For people: without what may be a secret in a URL. */

@@ -1,6 +1,7 @@
 package io.otedama.p2p.link;
 
 import io.otedama.internal.HostPorts;
+import io.otedama.internal.Parsed;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -39,20 +40,14 @@ public record Member(MemberKey key, @Nullable String host, int port) {
             throw new IllegalArgumentException("write an IPv6 address in brackets: KEY@[" + address + "]");
         }
         host = HostPorts.host(host);
-        int port = colon < 0 ? DEFAULT_PORT : port(address.substring(colon + 1));
+        int port = colon < 0
+                ? DEFAULT_PORT
+                : Parsed.by(() -> Integer.valueOf(address.substring(colon + 1))).orElse(-1);
         if (!HOST.matcher(host).matches() || !HostPorts.isPort(port)) {
             throw new IllegalArgumentException("a member is written as KEY@HOST:PORT, for example"
                     + " KEY@pool.example:" + DEFAULT_PORT + ", or as KEY alone");
         }
         return new Member(key, host, port);
-    }
-
-    private static int port(String text) {
-        try {
-            return Integer.parseInt(text);
-        } catch (NumberFormatException e) {
-            return -1;
-        }
     }
 
     /** Looks the name up, which may take a while. */

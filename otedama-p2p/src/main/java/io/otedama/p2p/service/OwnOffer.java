@@ -1,6 +1,7 @@
 package io.otedama.p2p.service;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.Parsed;
 import io.otedama.p2p.link.Signer;
 import io.otedama.p2p.wire.ServiceOffer;
 import io.otedama.p2p.wire.SignedRecord;
@@ -68,12 +69,9 @@ public final class OwnOffer {
                 || !record.isSigned()) {
             return;
         }
-        try {
-            ServiceOffer offer = ServiceOffer.of(record.body());
-            known = offer.scope().equals(scope) ? Math.max(known, offer.number()) : known;
-        } catch (IllegalArgumentException e) {
-            // of another version, and of no use to this one
-        }
+        Parsed.by(() -> ServiceOffer.of(record.body())) // one of another version is of no use to this one
+                .filter(offer -> offer.scope().equals(scope))
+                .ifPresent(offer -> known = Math.max(known, offer.number()));
     }
 
     /** The offer when there is something new to say, else null. */

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hex;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Parsed;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -82,12 +83,9 @@ public final class SignedRecord {
     private boolean verify() {
         byte[] text = text(kind(), body());
         int signatureAt = bytes.length - SIGNATURE_BYTES;
-        try {
-            return new Ed25519PublicKeyParameters(bytes, 0)
-                    .verify(Ed25519.Algorithm.Ed25519, null, text, 0, text.length, bytes, signatureAt);
-        } catch (IllegalArgumentException e) {
-            return false; // no point of the curve
-        }
+        // a key that is no point of the curve is refused
+        return Parsed.holds(() -> new Ed25519PublicKeyParameters(bytes, 0)
+                .verify(Ed25519.Algorithm.Ed25519, null, text, 0, text.length, bytes, signatureAt));
     }
 
     /** The signer's, 64 hex digits. */

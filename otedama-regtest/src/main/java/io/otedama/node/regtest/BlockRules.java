@@ -8,6 +8,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Target;
+import io.otedama.internal.Parsed;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.pow.PowHasher;
 import java.util.ArrayList;
@@ -24,12 +25,8 @@ record BlockRules(Consensus consensus, PowHasher hasher) {
     /** The header alone: enough work for the bits it claims, its own or that of another chain's header. */
     void checkWork(RegtestBlock block) throws RejectedException {
         BlockHeader header = block.header();
-        Target target;
-        try {
-            target = Target.ofCompact(header.bits());
-        } catch (IllegalArgumentException e) {
-            throw RejectedException.invalid("high-hash");
-        }
+        Target target = Parsed.by(() -> Target.ofCompact(header.bits()))
+                .orElseThrow(() -> RejectedException.invalid("high-hash"));
         if (consensus.isMerged() && header.version() == consensus.mergedVersion()) {
             invalidIf(!fault(block.proof(), block).isEmpty(), "high-hash"); // whatever is wrong with it
             return;

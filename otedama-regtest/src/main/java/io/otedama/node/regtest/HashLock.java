@@ -1,5 +1,6 @@
 package io.otedama.node.regtest;
 
+import io.otedama.internal.Parsed;
 import io.otedama.internal.Sha256;
 import java.util.Arrays;
 import java.util.List;
@@ -89,11 +90,9 @@ final class HashLock {
 
     /** None unless the script is two short pushes. */
     private static List<byte[]> pushes(byte[] script) {
-        try {
-            return ByteReader.whole(script, "script", in -> List.of(ByteReader.varBytes(in), ByteReader.varBytes(in)));
-        } catch (IllegalArgumentException e) {
-            return List.of();
-        }
+        return Parsed.by(() -> ByteReader.whole(
+                        script, "script", in -> List.of(ByteReader.varBytes(in), ByteReader.varBytes(in))))
+                .orElse(List.of());
     }
 
     private static boolean opens(byte[] preimage, byte[] lock) {

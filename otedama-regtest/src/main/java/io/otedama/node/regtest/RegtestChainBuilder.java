@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
+import io.otedama.internal.Parsed;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
@@ -222,10 +223,6 @@ public final class RegtestChainBuilder {
     }
 
     private boolean areBitsAllowed() {
-        try {
-            return Target.ofCompact(bits).compareTo(Consensus.LIMIT) <= 0;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+        return Parsed.holds(() -> Target.ofCompact(bits).compareTo(Consensus.LIMIT) <= 0);
     }
 }

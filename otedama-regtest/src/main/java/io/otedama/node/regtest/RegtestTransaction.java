@@ -3,6 +3,7 @@ package io.otedama.node.regtest;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Parsed;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,11 +51,8 @@ public final class RegtestTransaction {
      * @throws IllegalArgumentException when it is none
      */
     public static RegtestTransaction parse(byte[] bytes) {
-        try {
-            return ByteReader.whole(bytes, "transaction", in -> read(in, true));
-        } catch (IllegalArgumentException e) {
-            return ByteReader.whole(bytes, "transaction", in -> read(in, false));
-        }
+        return Parsed.by(() -> ByteReader.whole(bytes, "transaction", in -> read(in, true)))
+                .orElseGet(() -> ByteReader.whole(bytes, "transaction", in -> read(in, false)));
     }
 
     static RegtestTransaction read(ByteBuffer in, boolean allowWitness) {

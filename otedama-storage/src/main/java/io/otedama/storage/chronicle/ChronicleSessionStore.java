@@ -2,6 +2,7 @@ package io.otedama.storage.chronicle;
 
 import io.otedama.error.SessionStoreException;
 import io.otedama.internal.CheckedFile;
+import io.otedama.internal.Parsed;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
 import io.otedama.storage.internal.SessionFile;
@@ -264,11 +265,9 @@ public final class ChronicleSessionStore implements SessionStore {
             if (generation == 0) {
                 return null;
             }
-            try {
-                return WorkerState.decode(bytes, (int) (generation % 2) * COPY_BYTES + STATE);
-            } catch (IllegalArgumentException e) {
-                return null; // of a version that knew other states
-            }
+            // it may be of a version that knew other states
+            return Parsed.by(() -> WorkerState.decode(bytes, (int) (generation % 2) * COPY_BYTES + STATE))
+                    .orElse(null);
         }
 
         /** This with a newer state in place of the older one. */

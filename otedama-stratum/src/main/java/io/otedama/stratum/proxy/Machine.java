@@ -5,6 +5,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
+import io.otedama.internal.Parsed;
 import io.otedama.security.PasswordList;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.PasswordOptions;
@@ -48,11 +49,10 @@ record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Diff
 
     /** The same when the text is no difficulty, or the password has fixed one. */
     Machine suggesting(String difficulty) {
-        try {
-            return fixed ? this : new Machine(userAgent, Difficulty.of(difficulty), false, minimum);
-        } catch (IllegalArgumentException e) {
-            return this;
-        }
+        return fixed
+                ? this
+                : Parsed.by(() -> new Machine(userAgent, Difficulty.of(difficulty), false, minimum))
+                        .orElse(this);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.otedama.stratum.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.internal.Parsed;
 import io.otedama.share.ShareVerdict;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -48,11 +49,8 @@ public record Refusal(int code, String message) {
     }
 
     private static Refusal ofCodeText(String code, String message) {
-        try {
-            return new Refusal(Integer.parseInt(code), message);
-        } catch (NumberFormatException e) {
-            return ofWords(message.isEmpty() ? code : message);
-        }
+        return Parsed.by(() -> new Refusal(Integer.parseInt(code), message))
+                .orElseGet(() -> ofWords(message.isEmpty() ? code : message));
     }
 
     private static Refusal ofWords(String words) {

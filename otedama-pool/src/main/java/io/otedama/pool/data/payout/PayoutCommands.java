@@ -5,6 +5,7 @@ import io.otedama.chain.Amount;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Parsed;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
@@ -168,11 +169,8 @@ public final class PayoutCommands extends CommandGroup {
     }
 
     private static Hash256 txid(String text, String alternative) {
-        try {
-            return Hash256.ofDisplay(text);
-        } catch (IllegalArgumentException e) {
-            throw new ConfigurationException(
-                    "TXID", "'" + text + "' is no transaction id", "Use 64 hexadecimal digits" + alternative);
-        }
+        return Parsed.by(() -> Hash256.ofDisplay(text))
+                .orElseThrow(() -> new ConfigurationException(
+                        "TXID", "'" + text + "' is no transaction id", "Use 64 hexadecimal digits" + alternative));
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.pool.data.text;
 
 import io.otedama.chain.Hex;
+import io.otedama.internal.Parsed;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BootRecord;
@@ -12,6 +13,7 @@ import io.otedama.spi.MergedRecord;
 import io.otedama.spi.PaymentIntentRecord;
 import io.otedama.spi.PaymentNoteRecord;
 import io.otedama.spi.PaymentStatusRecord;
+import io.otedama.spi.RecordType;
 import io.otedama.spi.RecordView;
 import io.otedama.spi.ShareRecord;
 import io.otedama.spi.SnapshotRecord;
@@ -32,11 +34,7 @@ public final class RecordFields {
 
     /** The type's name, {@value #UNKNOWN} when a newer version wrote the record. */
     public static String type(RecordView record) {
-        try {
-            return record.type().name();
-        } catch (IllegalArgumentException e) {
-            return UNKNOWN;
-        }
+        return Parsed.by(record::type).map(RecordType::name).orElse(UNKNOWN);
     }
 
     /** Texts, integers and truth values; lists of maps where a record has parts. Numbers of more than 64 bits are texts. */

@@ -7,6 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
+import io.otedama.internal.Parsed;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -49,20 +50,15 @@ public record RpcArguments(JsonNode values) {
                     RpcError.BAD_PARAMETER,
                     name + " must be of length 64 (not " + hex.length() + ", for '" + shorten(hex) + "')");
         }
-        try {
-            return Hash256.ofDisplay(hex);
-        } catch (IllegalArgumentException e) {
-            throw new RpcError(RpcError.BAD_PARAMETER, name + " must be hexadecimal string (not '" + hex + "')");
-        }
+        return Parsed.by(() -> Hash256.ofDisplay(hex))
+                .orElseThrow(() ->
+                        new RpcError(RpcError.BAD_PARAMETER, name + " must be hexadecimal string (not '" + hex + "')"));
     }
 
     /** What is decoded from hex; the error is Bitcoin Core's for something that cannot be. */
     public <T> T decoded(int index, String name, Function<byte[], T> parser, String failure) {
-        try {
-            return parser.apply(Hex.decode(text(index, name)));
-        } catch (IllegalArgumentException e) {
-            throw new RpcError(RpcError.NOT_DECODABLE, failure);
-        }
+        return Parsed.by(() -> parser.apply(Hex.decode(text(index, name))))
+                .orElseThrow(() -> new RpcError(RpcError.NOT_DECODABLE, failure));
     }
 
     /**
