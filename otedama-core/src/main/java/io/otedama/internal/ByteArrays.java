@@ -2,6 +2,7 @@ package io.otedama.internal;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.random.RandomGenerator;
 
 /** What {@link java.util.Arrays} lacks for bytes. */
 public final class ByteArrays {
@@ -49,5 +50,12 @@ public final class ByteArrays {
         byte[] taken = new byte[(int) count];
         from.get(taken);
         return taken;
+    }
+
+    /** So many bytes from a generator. */
+    public static byte[] random(RandomGenerator from, int count) {
+        byte[] bytes = new byte[count];
+        from.nextBytes(bytes);
+        return bytes;
     }
 }

@@ -3,6 +3,7 @@ package io.otedama.bench.attack;
 import io.netty.buffer.ByteBuf;
 import io.otedama.bench.miner.Miner;
 import io.otedama.bench.miner.ShareKind;
+import io.otedama.internal.ByteArrays;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -246,8 +247,7 @@ final class Attacks {
 
         /** Random, but nothing that looks like another protocol. */
         static byte[] key(SplittableRandom random) {
-            byte[] key = new byte[KEY_BYTES];
-            random.nextBytes(key);
+            byte[] key = ByteArrays.random(random, KEY_BYTES);
             key[0] |= (byte) 0x80;
             return key;
         }
@@ -268,8 +268,7 @@ final class Attacks {
         }
 
         private void garbage() {
-            byte[] frame = new byte[GARBAGE_BYTES];
-            wire.random().nextBytes(frame);
+            byte[] frame = ByteArrays.random(wire.random(), GARBAGE_BYTES);
             wire.send(frame);
         }
     }

@@ -1,6 +1,7 @@
 package io.otedama.bench.jmh;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.ByteArrays;
 import io.otedama.job.Job;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
@@ -40,9 +41,7 @@ final class SampleWork {
 
     /** Bytes like no other number's. */
     static byte[] bytes(long number, int count) {
-        byte[] bytes = new byte[count];
-        new Random(number).nextBytes(bytes);
-        return bytes;
+        return ByteArrays.random(new Random(number), count);
     }
 
     /** Another hash for every number, far above any network's target; its first bytes are as random as a real one's. */

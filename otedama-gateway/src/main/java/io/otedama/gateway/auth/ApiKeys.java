@@ -1,6 +1,7 @@
 package io.otedama.gateway.auth;
 
 import io.otedama.error.PoolException;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.Sha256;
 import io.otedama.spi.PoolClock;
 import java.nio.charset.StandardCharsets;
@@ -65,10 +66,8 @@ public final class ApiKeys {
             @Nullable String subject,
             @Nullable Long expiresAt,
             @Nullable String maker) {
-        byte[] idBytes = new byte[ID_BYTES];
-        byte[] secretBytes = new byte[SECRET_BYTES];
-        random.nextBytes(idBytes);
-        random.nextBytes(secretBytes);
+        byte[] idBytes = ByteArrays.random(random, ID_BYTES);
+        byte[] secretBytes = ByteArrays.random(random, SECRET_BYTES);
         String id = HexFormat.of().formatHex(idBytes);
         String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(secretBytes);
         ApiKey key = new ApiKey(id, name, scopes, subject, clock.epochMillis(), expiresAt, null, maker);

@@ -3,6 +3,7 @@ package io.otedama.pool.data;
 import io.otedama.chain.Hex;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ByteArrays;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.input.EnvironmentSettings;
 import io.otedama.pool.input.Section;
@@ -92,8 +93,7 @@ final class BackupKey {
             throw new ConfigurationException(
                     OPTION, key + " would lie beside what it is for", "Name a file in another directory");
         }
-        byte[] bytes = new byte[KeySource.KEY_BYTES];
-        new SecureRandom().nextBytes(bytes);
+        byte[] bytes = ByteArrays.random(new SecureRandom(), KeySource.KEY_BYTES);
         SecretFile.create(key, (Hex.encode(bytes) + '\n').getBytes(StandardCharsets.US_ASCII));
         output.note("otedama-pool: the key is new, in " + key
                 + ". Keep a copy of it elsewhere: without it nobody can read the backup");

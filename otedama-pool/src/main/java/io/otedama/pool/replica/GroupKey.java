@@ -2,6 +2,7 @@ package io.otedama.pool.replica;
 
 import io.otedama.chain.Hex;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.ByteArrays;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.security.SecretFile;
 import io.otedama.security.TlsFiles;
@@ -37,8 +38,7 @@ public final class GroupKey {
 
     /** Of a new group. */
     public static GroupKey create() {
-        byte[] secret = new byte[BYTES];
-        new SecureRandom().nextBytes(secret);
+        byte[] secret = ByteArrays.random(new SecureRandom(), BYTES);
         return new GroupKey(Hex.encode(secret));
     }
 

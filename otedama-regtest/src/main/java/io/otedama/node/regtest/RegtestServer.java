@@ -3,6 +3,7 @@ package io.otedama.node.regtest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.Threads;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcArguments;
@@ -128,8 +129,7 @@ public final class RegtestServer implements AutoCloseable {
 
     /** Starts a server with user {@code regtest} and a password of its own. */
     public static RegtestServer start(RegtestChain chain) {
-        byte[] secret = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(secret);
+        byte[] secret = ByteArrays.random(new SecureRandom(), PASSWORD_BYTES);
         return start(chain, "regtest", Base64.getUrlEncoder().withoutPadding().encodeToString(secret));
     }
 

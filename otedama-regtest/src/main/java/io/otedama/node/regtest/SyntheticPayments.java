@@ -1,6 +1,7 @@
 package io.otedama.node.regtest;
 
 import io.otedama.chain.Hash256;
+import io.otedama.internal.ByteArrays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -70,8 +71,6 @@ record SyntheticPayments(SplittableRandom random, int scriptBytes) {
     }
 
     private byte[] noise(int length) {
-        byte[] bytes = new byte[length];
-        random.nextBytes(bytes);
-        return bytes;
+        return ByteArrays.random(random, length);
     }
 }

@@ -1,6 +1,7 @@
 package io.otedama.node.regtest;
 
 import io.otedama.chain.Amount;
+import io.otedama.internal.ByteArrays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -153,15 +154,9 @@ final class SyntheticTraffic {
     private byte[] strangerScript() {
         int kind = random.nextInt(3);
         return switch (consensus.segwit() ? kind : 1) {
-            case 0 -> Scripts.witnessKeyHash(randomBytes(20));
-            case 1 -> Scripts.around("76a9", randomBytes(20), "88ac"); // P2PKH
-            default -> Scripts.around("51", randomBytes(32), ""); // P2TR
+            case 0 -> Scripts.witnessKeyHash(ByteArrays.random(random, 20));
+            case 1 -> Scripts.around("76a9", ByteArrays.random(random, 20), "88ac"); // P2PKH
+            default -> Scripts.around("51", ByteArrays.random(random, 32), ""); // P2TR
         };
-    }
-
-    private byte[] randomBytes(int length) {
-        byte[] bytes = new byte[length];
-        random.nextBytes(bytes);
-        return bytes;
     }
 }

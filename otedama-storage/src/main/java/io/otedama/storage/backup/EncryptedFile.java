@@ -1,5 +1,6 @@
 package io.otedama.storage.backup;
 
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.Sha256;
 import io.otedama.storage.journal.JournalFile;
 import java.io.IOException;
@@ -70,8 +71,7 @@ final class EncryptedFile implements JournalFile {
 
     private ByteBuffer newHeader(SecretKeySpec master) {
         byte[] header = Arrays.copyOf(MAGIC, HEADER);
-        byte[] salt = new byte[PROOF - SALT];
-        random.nextBytes(salt);
+        byte[] salt = ByteArrays.random(random, PROOF - SALT);
         System.arraycopy(salt, 0, header, SALT, salt.length);
         System.arraycopy(derive(master, "proof", header), 0, header, PROOF, HEADER - PROOF);
         return ByteBuffer.wrap(header);
@@ -136,8 +136,7 @@ final class EncryptedFile implements JournalFile {
         if (!changed) {
             return;
         }
-        byte[] nonce = new byte[NONCE_BYTES];
-        random.nextBytes(nonce);
+        byte[] nonce = ByteArrays.random(random, NONCE_BYTES);
         ByteBuffer stored = ByteBuffer.allocate(BLOCK_ON_DISK).put(nonce);
         try {
             process(Cipher.ENCRYPT_MODE, number, nonce, ByteBuffer.wrap(block, 0, lengthOf(number)), stored);

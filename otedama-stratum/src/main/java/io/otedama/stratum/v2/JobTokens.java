@@ -1,5 +1,6 @@
 package io.otedama.stratum.v2;
 
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.Sha256;
 import io.otedama.spi.PoolClock;
 import java.nio.ByteBuffer;
@@ -30,8 +31,7 @@ final class JobTokens {
 
     JobTokens(PoolClock clock) {
         this.clock = clock;
-        byte[] secret = new byte[TOKEN_BYTES];
-        random.nextBytes(secret);
+        byte[] secret = ByteArrays.random(random, TOKEN_BYTES);
         this.key = new SecretKeySpec(secret, Sha256.HMAC);
     }
 

@@ -1,6 +1,7 @@
 package io.otedama.stratum.v2.noise;
 
 import io.otedama.chain.Base58;
+import io.otedama.internal.ByteArrays;
 import io.otedama.internal.Libraries;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -82,8 +83,7 @@ public final class AuthorityKeyPair {
     }
 
     byte[] sign(byte[] message, SecureRandom random) {
-        byte[] auxiliary = new byte[Curve.KEY_BYTES];
-        random.nextBytes(auxiliary);
+        byte[] auxiliary = ByteArrays.random(random, Curve.KEY_BYTES);
         return Curve.sign(message, secret, auxiliary);
     }
 
