@@ -230,14 +230,7 @@ final class MineCommand extends PoolCommand {
                     && counts.rejected().getOrDefault(SubmitReply.LOW_DIFFICULTY, 0L) >= WRONG_ALGORITHM) {
                 log.warn("algorithm", "every share is too easy: name the algorithm of the pool with --algorithm");
             }
-            try {
-                return refused.isDone()
-                        || (shares > 0 && counts.accepted() >= shares)
-                        || stop().isRequestedWithin(LOOK);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return true;
-            }
+            return refused.isDone() || (shares > 0 && counts.accepted() >= shares) || stop().endsWithin(LOOK);
         }
 
         private static String words(MinerCounts counts) {

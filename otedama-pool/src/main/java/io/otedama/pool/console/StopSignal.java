@@ -86,6 +86,16 @@ public final class StopSignal {
         }
     }
 
+    /** As {@link #isRequestedWithin}, for a caller to which an interrupt means the same; it stays interrupted. */
+    public boolean endsWithin(Duration time) {
+        try {
+            return isRequestedWithin(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+    }
+
     /** The command that begins now needs no time to end. */
     public void onlyReads() {
         onlyReads = true;

@@ -52,7 +52,7 @@ public final class JournalTailCommand extends DataCommand {
                     output().contract(line(cursor.record()));
                     wanted = !stop().isRequested() && !output().out().checkError();
                 }
-                wanted = wanted && follow && !stopsSoon();
+                wanted = wanted && follow && !stop().endsWithin(POLL);
             }
         }
         return ExitCode.OK;
@@ -67,15 +67,6 @@ public final class JournalTailCommand extends DataCommand {
             throw new ConfigurationException("--from", "is " + from, "The journal begins with record " + first);
         }
         return from;
-    }
-
-    private boolean stopsSoon() {
-        try {
-            return stop().isRequestedWithin(POLL);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
     }
 
     private String line(RecordView record) {
