@@ -1,9 +1,9 @@
 package io.otedama.bench.load;
 
+import io.otedama.internal.Unfailing;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.net.UnknownHostException;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +29,8 @@ public final class SourceAddresses {
 
     /** Of each number the lowest byte counts. */
     public static InetAddress ipv4(int first, int second, int third, int fourth) {
-        try {
-            return InetAddress.getByAddress(new byte[] {(byte) first, (byte) second, (byte) third, (byte) fourth});
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("four bytes are an address", e);
-        }
+        return Unfailing.call(
+                () -> InetAddress.getByAddress(new byte[] {(byte) first, (byte) second, (byte) third, (byte) fourth}),
+                "four bytes are an address");
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +12,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.otedama.Trouble;
 import io.otedama.gateway.auth.ApiKey;
+import io.otedama.internal.Unfailing;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
 import java.io.IOException;
@@ -61,19 +61,11 @@ public final class Json {
     private Json() {}
 
     public static byte[] bytes(Object value) {
-        try {
-            return MAPPER.writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a view is no JSON", e);
-        }
+        return Unfailing.call(() -> MAPPER.writeValueAsBytes(value), "a view is no JSON");
     }
 
     public static String text(Object value) {
-        try {
-            return MAPPER.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a view is no JSON", e);
-        }
+        return Unfailing.call(() -> MAPPER.writeValueAsString(value), "a view is no JSON");
     }
 
     /**

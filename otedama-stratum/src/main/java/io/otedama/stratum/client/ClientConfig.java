@@ -1,6 +1,7 @@
 package io.otedama.stratum.client;
 
 import io.otedama.chain.Difficulty;
+import io.otedama.internal.Unfailing;
 import java.net.SocketAddress;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +38,6 @@ final class ClientConfig implements Cloneable {
     ClientTimeouts timeouts = ClientTimeouts.DEFAULT;
 
     ClientConfig copy() {
-        try {
-            return (ClientConfig) clone();
-        } catch (CloneNotSupportedException e) {
-            throw new IllegalStateException("it is Cloneable", e);
-        }
+        return Unfailing.call(() -> (ClientConfig) clone(), "it is Cloneable");
     }
 }

@@ -3,11 +3,11 @@ package io.otedama.stratum.client;
 import io.netty.channel.EventLoopGroup;
 import io.otedama.chain.Difficulty;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Unfailing;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.stratum.transport.ClientChecks;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,11 +57,7 @@ public final class StratumClientBuilder {
 
     /** Encrypts with TLS; believes who Java's own authorities vouch for. Default: not encrypted. */
     public StratumClientBuilder tls() {
-        try {
-            return tls(SSLContext.getDefault());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
-        }
+        return tls(Unfailing.call(SSLContext::getDefault, "this Java has no TLS"));
     }
 
     /** Encrypts with TLS; the context says who is believed. The certificate must be for the server's host in any case. */

@@ -1,6 +1,7 @@
 package io.otedama.stratum.client.sv2;
 
 import io.otedama.chain.Target;
+import io.otedama.internal.Unfailing;
 import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.ReconnectPolicy;
 import io.otedama.stratum.client.link.MessageLink.Trust;
@@ -34,10 +35,6 @@ final class Sv2ClientConfig implements Cloneable {
     ClientTimeouts timeouts = Sv2ClientBuilder.TIMEOUTS;
 
     Sv2ClientConfig copy() {
-        try {
-            return (Sv2ClientConfig) clone();
-        } catch (CloneNotSupportedException e) {
-            throw new IllegalStateException("it is Cloneable", e);
-        }
+        return Unfailing.call(() -> (Sv2ClientConfig) clone(), "it is Cloneable");
     }
 }
