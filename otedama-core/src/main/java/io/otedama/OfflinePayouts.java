@@ -61,13 +61,7 @@ public final class OfflinePayouts implements AutoCloseable {
             throw new ConfigurationException(onRequest.problems());
         }
         OfflineBooks books = OfflineCoin.open(chain, journal, snapshots, progress);
-        Wallet opened;
-        try {
-            opened = wallet.apply(books.chain());
-        } catch (RuntimeException e) {
-            books.close();
-            throw e;
-        }
+        Wallet opened = SafeClose.onFailure(books, () -> wallet.apply(books.chain()));
         books.pipeline().start();
         PayoutRun run =
                 new PayoutRun(books.gate(), opened, onRequest, books.chain(), PoolClock.system(), new LoggedErrors());

@@ -7,6 +7,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Work;
 import io.otedama.error.JournalException;
 import io.otedama.error.LedgerStoreException;
+import io.otedama.internal.SafeClose;
 import io.otedama.ledger.AccountTable;
 import io.otedama.spi.JournalCursor;
 import io.otedama.spi.JournalSource;
@@ -96,7 +97,7 @@ public final class ShareFeed implements AutoCloseable {
             return journal.readFrom(sequence + 1);
         }
         JournalCursor records = journal.readFrom(sequence);
-        try {
+        return SafeClose.onFailure(records, () -> {
             if (!records.next()) {
                 throw new JournalException("sequence " + sequence + " is not in the journal: it holds "
                         + journal.firstSequence() + " to " + (sequence - 1));
@@ -107,10 +108,7 @@ public final class ShareFeed implements AutoCloseable {
             }
             position = found;
             return records;
-        } catch (RuntimeException e) {
-            records.close();
-            throw e;
-        }
+        });
     }
 
     private void learn(RecordView record) {

@@ -25,6 +25,21 @@ public final class SafeClose {
         }
     }
 
+    /** What is done with a part that has just been opened. */
+    public interface Step<T, E extends Exception> {
+        T run() throws E;
+    }
+
+    /** Runs a step, and closes the part when it fails: then nobody else has it. */
+    public static <T, E extends Exception> T onFailure(AutoCloseable part, Step<T, E> step) throws E {
+        try {
+            return step.run();
+        } catch (Exception | Error e) {
+            close(part);
+            throw e;
+        }
+    }
+
     /** As {@link #close}, of parts that do not know each other: all at the same time, as each waits for its disk. Returns when all are closed. */
     public static void together(@Nullable AutoCloseable... parts) {
         List<Thread> closing = Stream.of(parts)

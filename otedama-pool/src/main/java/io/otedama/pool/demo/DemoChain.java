@@ -2,6 +2,7 @@ package io.otedama.pool.demo;
 
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.SafeClose;
 import io.otedama.node.regtest.RegtestBlock;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.pow.ProofOfWork;
@@ -56,12 +57,7 @@ public final class DemoChain implements AutoCloseable {
         this.paidBefore = paidBetween(0, chain.height());
         chain.addListener(this::onTip);
         String foreign = network.equals(Network.LITECOIN_REGTEST) ? LITECOIN_ADDRESS : BITCOIN_ADDRESS;
-        try {
-            this.address = settings.pool().payout() == null ? foreign : daemon.newAddress();
-        } catch (RuntimeException e) {
-            daemon.close();
-            throw e;
-        }
+        this.address = settings.pool().payout() == null ? foreign : SafeClose.onFailure(daemon, daemon::newAddress);
     }
 
     /** Any other algorithm than Litecoin's mines a chain like Bitcoin's. */

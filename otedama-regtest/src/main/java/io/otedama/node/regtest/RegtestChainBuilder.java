@@ -7,6 +7,7 @@ import io.otedama.chain.Target;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ConfigChecks;
 import io.otedama.internal.Parsed;
+import io.otedama.internal.SafeClose;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
@@ -160,12 +161,7 @@ public final class RegtestChainBuilder {
             return new RegtestChain(this, null);
         }
         ChainLog log = ChainLog.open(directory, identity());
-        try {
-            return new RegtestChain(this, log);
-        } catch (RuntimeException e) {
-            log.close();
-            throw e;
-        }
+        return SafeClose.onFailure(log::close, () -> new RegtestChain(this, log));
     }
 
     Consensus consensus() {

@@ -1,5 +1,6 @@
 package io.otedama.storage.backup;
 
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.Sha256;
 import io.otedama.storage.journal.JournalFile;
 import io.otedama.storage.journal.NioDisk;
@@ -64,11 +65,6 @@ public final class EncryptedDisk extends NioDisk {
     }
 
     private JournalFile encrypted(String name, JournalFile file) throws IOException {
-        try {
-            return new EncryptedFile(describe(name), file, key);
-        } catch (IOException e) {
-            file.close();
-            throw e;
-        }
+        return SafeClose.onFailure(file, () -> new EncryptedFile(describe(name), file, key));
     }
 }

@@ -1,5 +1,6 @@
 package io.otedama.storage.journal;
 
+import io.otedama.internal.SafeClose;
 import io.otedama.spi.RecordView;
 import java.io.Closeable;
 import java.io.IOException;
@@ -21,12 +22,7 @@ interface RecordFile extends Closeable {
             }
         }
         JournalFile file = disk.open(segment.name(), false);
-        try {
-            return new ArchiveReader(file, disk.describe(segment.name()));
-        } catch (IOException | RuntimeException e) {
-            file.close();
-            throw e;
-        }
+        return SafeClose.onFailure(file, () -> new ArchiveReader(file, disk.describe(segment.name())));
     }
 
     /**
