@@ -1,5 +1,7 @@
 package io.otedama.chain;
 
+import static io.otedama.internal.ConfigChecks.require;
+
 import io.otedama.error.AddressException;
 import io.otedama.error.ConfigurationException;
 import io.otedama.internal.ByteArrays;
@@ -242,9 +244,7 @@ public final class Address {
             if (!decoded.prefix().equals(of.bech32Prefix())) {
                 throw new IllegalArgumentException("its prefix is '" + decoded.prefix() + "'");
             }
-            if (decoded.digits().length == 0) {
-                throw new IllegalArgumentException("it has no witness program");
-            }
+            require(decoded.digits().length != 0, "it has no witness program");
             int version = decoded.digits()[0];
             byte[] program = Bech32.toBytes(decoded.digits(), 1);
             checkWitness(version, program.length, decoded.variant());
@@ -273,9 +273,7 @@ public final class Address {
         }
 
         private byte[] base58Script() {
-            if (text.length() > Bech32.MAX_CHARS) {
-                throw new IllegalArgumentException("it has more than " + Bech32.MAX_CHARS + " characters");
-            }
+            require(text.length() <= Bech32.MAX_CHARS, "it has more than " + Bech32.MAX_CHARS + " characters");
             byte[] payload = Base58.decodeChecked(text);
             if (payload.length != 1 + HASH_BYTES) {
                 throw new IllegalArgumentException("it holds " + payload.length + " bytes instead of 21");

@@ -1,5 +1,7 @@
 package io.otedama.chain;
 
+import static io.otedama.internal.ConfigChecks.require;
+
 import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 import java.util.Locale;
@@ -45,19 +47,13 @@ final class Bech32 {
      * @throws IllegalArgumentException saying what is wrong, as the end of a sentence about the text
      */
     static Decoded decode(String text) {
-        if (text.length() > MAX_CHARS) {
-            throw new IllegalArgumentException("it has more than " + MAX_CHARS + " characters");
-        }
+        require(text.length() <= MAX_CHARS, "it has more than " + MAX_CHARS + " characters");
 
         String lower = lowerCase(text);
         int separator = lower.lastIndexOf('1');
-        if (separator < 1) {
-            throw new IllegalArgumentException("it has no prefix that ends with '1'");
-        }
+        require(separator >= 1, "it has no prefix that ends with '1'");
         byte[] all = digits(lower, separator + 1);
-        if (all.length < CHECKSUM_DIGITS) {
-            throw new IllegalArgumentException("it is too short");
-        }
+        require(all.length >= CHECKSUM_DIGITS, "it is too short");
         String prefix = lower.substring(0, separator);
         int checksum = polymod(prefix, all);
         for (Variant variant : Variant.values()) {
@@ -73,9 +69,7 @@ final class Bech32 {
      */
     static String lowerCase(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
-        if (!text.equals(lower) && !text.equals(text.toUpperCase(Locale.ROOT))) {
-            throw new IllegalArgumentException("it mixes upper and lower case");
-        }
+        require(text.equals(lower) || text.equals(text.toUpperCase(Locale.ROOT)), "it mixes upper and lower case");
         return lower;
     }
 
@@ -116,9 +110,7 @@ final class Bech32 {
                 out[size++] = (byte) (accumulator >>> bits);
             }
         }
-        if (bits > 4 || (accumulator & ((1 << bits) - 1)) != 0) {
-            throw new IllegalArgumentException("its padding bits are not zero or too many");
-        }
+        require(bits <= 4 && (accumulator & ((1 << bits) - 1)) == 0, "its padding bits are not zero or too many");
         return out;
     }
 

@@ -1,5 +1,7 @@
 package io.otedama.chain;
 
+import static io.otedama.internal.ConfigChecks.require;
+
 import io.otedama.internal.ByteArrays;
 import java.util.Arrays;
 
@@ -51,18 +53,16 @@ final class CashAddress {
             throw new IllegalArgumentException("its prefix is '" + lower.substring(0, colon) + "'");
         }
         byte[] digits = Bech32.digits(lower, colon + 1);
-        if (digits.length <= CHECKSUM_DIGITS || digits.length > MAX_DIGITS) {
-            throw new IllegalArgumentException("it has not the length of an address");
-        }
-        if (checksum(prefix, digits) != 0) {
-            throw new IllegalArgumentException("its checksum is wrong, so a character was mistyped or lost");
-        }
+        require(digits.length > CHECKSUM_DIGITS && digits.length <= MAX_DIGITS, "it has not the length of an address");
+        require(checksum(prefix, digits) == 0, "its checksum is wrong, so a character was mistyped or lost");
         byte[] payload = Bech32.toBytes(Arrays.copyOf(digits, digits.length - CHECKSUM_DIGITS), 0);
         int type = payload[0] >> TYPE_SHIFT;
-        if (payload.length != 1 + HASH_BYTES || (payload[0] & SIZE_BITS) != 0 || type < 0 || type > TOKEN_AWARE + 1) {
-            throw new IllegalArgumentException(
-                    "it is of a kind that is not paid here: use one of a key, or of a short script hash");
-        }
+        require(
+                payload.length == 1 + HASH_BYTES
+                        && (payload[0] & SIZE_BITS) == 0
+                        && type >= 0
+                        && type <= TOKEN_AWARE + 1,
+                "it is of a kind that is not paid here: use one of a key, or of a short script hash");
         payload[0] = (byte) (type % TOKEN_AWARE);
         return payload;
     }

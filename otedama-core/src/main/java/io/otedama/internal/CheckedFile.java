@@ -1,5 +1,7 @@
 package io.otedama.internal;
 
+import static io.otedama.internal.ConfigChecks.require;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -77,15 +79,6 @@ public record CheckedFile(String magic, int newestFormat, int leastContent) {
         CRC32C crc = new CRC32C();
         crc.update(bytes);
         return (int) crc.getValue();
-    }
-
-    /**
-     * @throws IllegalArgumentException which says that a file is damaged, and how
-     */
-    public static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
-        }
     }
 
     /** Under which name a file is kept that is found damaged now. */

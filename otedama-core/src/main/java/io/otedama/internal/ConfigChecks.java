@@ -15,6 +15,17 @@ public final class ConfigChecks {
         this.prefix = prefix;
     }
 
+    /**
+     * For a value or an input whose first mistake ends the look at it. The text is made in any case: on a busy path, a constant.
+     *
+     * @throws IllegalArgumentException which says {@code otherwise}
+     */
+    public static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
     public ConfigChecks require(boolean holds, String key, String problem, String remedy) {
         if (!holds) {
             problems.add(new ConfigProblem(prefix + key, problem, remedy));

@@ -1,5 +1,7 @@
 package io.otedama.security;
 
+import static io.otedama.internal.ConfigChecks.require;
+
 import io.otedama.event.PoolEvent;
 import io.otedama.spi.GuardRecord;
 import io.otedama.spi.MetricsSink;
@@ -187,12 +189,6 @@ public final class Guard {
         BanRecord ban = judge.bans.decree(range, duration, reason, judge.clock.epochMillis());
         judge.announce(ban);
         return ban.view();
-    }
-
-    private static void require(boolean holds, String problem) {
-        if (!holds) {
-            throw new IllegalArgumentException(problem);
-        }
     }
 
     /**

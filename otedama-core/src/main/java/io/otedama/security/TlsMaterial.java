@@ -1,5 +1,7 @@
 package io.otedama.security;
 
+import static io.otedama.internal.ConfigChecks.require;
+
 import io.otedama.annotation.Internal;
 import io.otedama.chain.SavedText;
 import io.otedama.error.PoolException;
@@ -251,16 +253,12 @@ public final class TlsMaterial {
             List<Block> blocks = new ArrayList<>();
             int begin = text.indexOf(BEGIN);
             while (begin >= 0) {
-                if (blocks.size() == MAX_BLOCKS) {
-                    throw new IllegalArgumentException("has more than " + MAX_BLOCKS + " PEM blocks");
-                }
+                require(blocks.size() != MAX_BLOCKS, "has more than " + MAX_BLOCKS + " PEM blocks");
                 int labelEnd = text.indexOf(DASHES, begin + BEGIN.length());
                 String label = labelEnd < 0 ? "" : text.substring(begin + BEGIN.length(), labelEnd);
                 String end = END + label + DASHES;
                 int bodyEnd = labelEnd < 0 ? -1 : text.indexOf(end, labelEnd);
-                if (bodyEnd < 0) {
-                    throw new IllegalArgumentException("has a PEM block without an end; is the file complete?");
-                }
+                require(bodyEnd >= 0, "has a PEM block without an end; is the file complete?");
                 blocks.add(new Block(label, decode(text.substring(labelEnd + DASHES.length(), bodyEnd))));
                 begin = text.indexOf(BEGIN, bodyEnd + end.length());
             }

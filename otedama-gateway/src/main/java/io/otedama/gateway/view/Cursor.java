@@ -1,5 +1,7 @@
 package io.otedama.gateway.view;
 
+import static io.otedama.internal.ConfigChecks.require;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -24,14 +26,10 @@ public final class Cursor {
      * @throws IllegalArgumentException when it is not such a cursor
      */
     public static List<String> parts(String text, int count) {
-        if (text.length() > MAX_CHARS) {
-            throw new IllegalArgumentException("the cursor is too long");
-        }
+        require(text.length() <= MAX_CHARS, "the cursor is too long");
         String plain = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
         List<String> parts = List.of(plain.split(SEPARATOR, count));
-        if (parts.size() != count) {
-            throw new IllegalArgumentException("the cursor is not one of this list");
-        }
+        require(parts.size() == count, "the cursor is not one of this list");
         return parts;
     }
 
@@ -43,9 +41,7 @@ public final class Cursor {
      */
     static List<String> keyAndName(String text, String... order) {
         List<String> parts = parts(text, order.length + 2);
-        if (!parts.subList(0, order.length).equals(List.of(order))) {
-            throw new IllegalArgumentException("the cursor is of another order");
-        }
+        require(parts.subList(0, order.length).equals(List.of(order)), "the cursor is of another order");
         return parts.subList(order.length, parts.size());
     }
 }

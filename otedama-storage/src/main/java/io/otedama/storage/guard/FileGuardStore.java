@@ -1,6 +1,6 @@
 package io.otedama.storage.guard;
 
-import static io.otedama.internal.CheckedFile.require;
+import static io.otedama.internal.ConfigChecks.require;
 
 import io.otedama.error.GuardStoreException;
 import io.otedama.internal.ByteArrays;

@@ -1,6 +1,6 @@
 package io.otedama.storage.session;
 
-import static io.otedama.internal.CheckedFile.require;
+import static io.otedama.internal.ConfigChecks.require;
 
 import io.otedama.error.SessionStoreException;
 import io.otedama.internal.ByteArrays;
@@ -51,7 +51,7 @@ public final class FileSessionStore implements SessionStore {
     private Map<String, WorkerState> read() throws IOException {
         try {
             long bytes = Files.size(path);
-            CheckedFile.require(bytes <= MAX_BYTES, "it has " + bytes + " bytes, more than " + MAX_BYTES);
+            require(bytes <= MAX_BYTES, "it has " + bytes + " bytes, more than " + MAX_BYTES);
             return WorkerFileFormat.read(Files.readAllBytes(path));
         } catch (CheckedFile.UnknownFormatException e) {
             String remedy = "; start the newer Otedama again or give this one its own file";

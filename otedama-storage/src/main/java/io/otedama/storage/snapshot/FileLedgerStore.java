@@ -1,6 +1,6 @@
 package io.otedama.storage.snapshot;
 
-import static io.otedama.internal.CheckedFile.require;
+import static io.otedama.internal.ConfigChecks.require;
 
 import io.otedama.chain.Hash256;
 import io.otedama.error.LedgerStoreException;
