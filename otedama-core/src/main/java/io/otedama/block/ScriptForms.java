@@ -3,7 +3,7 @@ package io.otedama.block;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.BlockTemplate;
 import io.otedama.chain.Hex;
-import io.otedama.internal.NamedThreadFactory;
+import io.otedama.internal.Threads;
 import io.otedama.internal.Timeouts;
 import io.otedama.spi.BlockSubmitter;
 import io.otedama.spi.CoinbaseSplitSource.CoinbaseSplit;
@@ -39,7 +39,7 @@ public final class ScriptForms {
     private final List<BlockSubmitter> nodes;
     private final byte[] poolScript;
     private final long waitMs;
-    private final ThreadFactory threads = new NamedThreadFactory("otedama-proposals");
+    private final ThreadFactory threads = Threads.named("otedama-proposals");
     private final Map<Integer, CompletableFuture<Verdict>> verdicts = new HashMap<>();
     private volatile @Nullable BlockTemplate template;
 

@@ -3,7 +3,6 @@ package io.otedama.history;
 import io.otedama.error.JournalException;
 import io.otedama.error.StoreException;
 import io.otedama.internal.BackgroundPause;
-import io.otedama.internal.NamedThreadFactory;
 import io.otedama.internal.SafeClose;
 import io.otedama.internal.StoreFailure;
 import io.otedama.internal.Threads;
@@ -73,7 +72,7 @@ public final class StoreFollower implements AutoCloseable {
         this.journal = journal;
         this.store = store;
         store.belongTo(journal);
-        this.thread = new NamedThreadFactory("otedama-store").newThread(this::follow);
+        this.thread = Threads.named("otedama-store").newThread(this::follow);
     }
 
     /** Begins to follow; returns at once. */

@@ -1,6 +1,7 @@
 package io.otedama.internal;
 
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -9,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** Closes parts one after the other whatever one of them throws. */
 public final class SafeClose {
     private static final Logger LOG = LoggerFactory.getLogger(SafeClose.class);
-    private static final NamedThreadFactory THREADS = new NamedThreadFactory("otedama-close");
+    private static final ThreadFactory THREADS = Threads.named("otedama-close");
     private static final long WAIT_MS = 10_000;
 
     private SafeClose() {}

@@ -9,8 +9,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -27,14 +29,20 @@ public final class Threads {
         return thread;
     }
 
+    /** Makes threads called {@code prefix-1}, {@code prefix-2}, and so on. */
+    public static ThreadFactory named(String prefix) {
+        AtomicInteger made = new AtomicInteger();
+        return task -> of(prefix + "-" + made.incrementAndGet(), task);
+    }
+
     /** One thread for what is due at a time, or again and again. */
     public static ScheduledExecutorService scheduler(String name) {
-        return Executors.newSingleThreadScheduledExecutor(new NamedThreadFactory(name));
+        return Executors.newSingleThreadScheduledExecutor(named(name));
     }
 
     /** As {@link #scheduler}, but nobody has to end it: its thread goes when nothing has been due for a second. */
     static ScheduledExecutorService timer(String name) {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, new NamedThreadFactory(name));
+        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, named(name));
         timer.setKeepAliveTime(1, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
         timer.setRemoveOnCancelPolicy(true);
@@ -49,12 +57,7 @@ public final class Threads {
      */
     public static ThreadPoolExecutor pool(String name, int most, int maxWaiting) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                most,
-                most,
-                IDLE_S,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(maxWaiting),
-                new NamedThreadFactory(name));
+                most, most, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(maxWaiting), named(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -6,8 +6,8 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.RawTransaction;
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Calls;
 import io.otedama.internal.Coinbases;
-import io.otedama.internal.Parsed;
 import java.util.Arrays;
 
 /**
@@ -60,7 +60,7 @@ public final class DeclaredCoinbase {
             throw new CustomWorkException("invalid-coinbase-tx-input");
         }
         byte[] whole = ByteArrays.concat(prefix, new byte[extranonce], suffix);
-        RawTransaction parsed = Parsed.by(() -> RawTransaction.parse(whole, 0))
+        RawTransaction parsed = Calls.parsed(() -> RawTransaction.parse(whole, 0))
                 .filter(one -> one.length() == whole.length)
                 .orElseThrow(() -> new CustomWorkException("invalid-coinbase-tx"));
         return new DeclaredCoinbase(parsed.withoutWitness(), extranonce);

@@ -4,7 +4,6 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ErrorHandler;
 import io.otedama.error.PoolException;
-import io.otedama.internal.NamedThreadFactory;
 import io.otedama.internal.Threads;
 import io.otedama.pipeline.BooksGate;
 import io.otedama.pipeline.SharePipeline;
@@ -107,7 +106,7 @@ public final class PayoutRun implements PoolComponent {
         this.settlement = new PaymentSettlement(context, broadcasts);
         this.decisions = new OperatorDecisions(context, broadcasts, settlement);
         this.rounds = new PayoutRounds(context, broadcasts, settlement, errors);
-        this.thread = new NamedThreadFactory("otedama-payments").newThread(this::work);
+        this.thread = Threads.named("otedama-payments").newThread(this::work);
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.otedama.accounting.Accounting;
 import io.otedama.accounting.MergedBooks;
 import io.otedama.annotation.Internal;
 import io.otedama.error.ErrorHandler;
-import io.otedama.internal.NamedThreadFactory;
 import io.otedama.internal.Threads;
 import io.otedama.job.Job;
 import io.otedama.metrics.FlightEvents;
@@ -175,9 +174,9 @@ public final class SharePipeline implements BooksGate, AutoCloseable {
     }
 
     public void start() {
-        accounting.startReadingAhead(new NamedThreadFactory("otedama-tail"));
-        merged.forEach(other -> other.books().startReadingAhead(new NamedThreadFactory("otedama-tail-merged")));
-        ThreadFactory factory = new NamedThreadFactory("otedama-pipeline");
+        accounting.startReadingAhead(Threads.named("otedama-tail"));
+        merged.forEach(other -> other.books().startReadingAhead(Threads.named("otedama-tail-merged")));
+        ThreadFactory factory = Threads.named("otedama-pipeline");
         processors.forEach(processor -> threads.add(factory.newThread(processor)));
         threads.forEach(Thread::start);
     }

@@ -1,7 +1,7 @@
 package io.otedama.security;
 
 import io.otedama.internal.ByteArrays;
-import io.otedama.internal.Unfailing;
+import io.otedama.internal.Calls;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -108,7 +108,7 @@ public final class AddressRange {
     @Override
     public String toString() {
         InetAddress first =
-                Unfailing.call(() -> InetAddress.getByAddress(network), "4 and 16 bytes always are an address");
+                Calls.unfailing(() -> InetAddress.getByAddress(network), "4 and 16 bytes always are an address");
         return first.getHostAddress() + (prefixBits == 8 * network.length ? "" : "/" + prefixBits);
     }
 }

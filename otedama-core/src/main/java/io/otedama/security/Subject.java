@@ -1,6 +1,6 @@
 package io.otedama.security;
 
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +14,7 @@ record Subject(AddressRange network, @Nullable String worker) {
         int space = text.indexOf(' ');
         String network = space < 0 ? text : text.substring(0, space);
         String account = space < 0 ? null : text.substring(space + 1);
-        return Parsed.by(() -> new Subject(AddressRange.parse(network), account))
+        return Calls.parsed(() -> new Subject(AddressRange.parse(network), account))
                 .orElse(null);
     }
 

@@ -1,7 +1,7 @@
 package io.otedama.session;
 
 import io.otedama.chain.Difficulty;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.security.PasswordList;
 import io.otedama.security.RepeatLog;
 import java.util.Map;
@@ -89,6 +89,6 @@ public record PasswordOptions(
         if (text.length() > 24 || !text.matches("[0-9]*\\.?[0-9]*([eE][+-]?[0-9]{1,2})?")) {
             return null;
         }
-        return Parsed.by(() -> Difficulty.of(text)).orElse(null);
+        return Calls.parsed(() -> Difficulty.of(text)).orElse(null);
     }
 }

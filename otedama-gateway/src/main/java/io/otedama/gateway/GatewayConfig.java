@@ -4,8 +4,8 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.http.Addresses;
 import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.PublicAccess;
+import io.otedama.internal.Calls;
 import io.otedama.internal.ConfigChecks;
-import io.otedama.internal.Parsed;
 import io.otedama.security.AddressRange;
 import io.otedama.security.TlsFiles;
 import java.net.InetSocketAddress;
@@ -89,7 +89,7 @@ public record GatewayConfig(
     }
 
     private static boolean isOrigin(String origin) {
-        URI uri = Parsed.by(() -> URI.create(origin)).orElse(null);
+        URI uri = Calls.parsed(() -> URI.create(origin)).orElse(null);
         return uri != null
                 && uri.getHost() != null
                 && (uri.getPath() == null || uri.getPath().isEmpty())

@@ -5,7 +5,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.pow.PowHasher;
 import io.otedama.pow.ProofOfWork;
@@ -82,7 +82,7 @@ final class ProofCheck {
     private boolean isSolvedElsewhere(byte[] header, Target target) {
         byte[] proof = Arrays.copyOfRange(header, BlockHeader.BYTES, header.length);
         return chainId.isPresent()
-                && Parsed.holds(() -> AuxPowRules.fault(proof, nameOf(header), chainId.getAsInt(), target, hasher)
+                && Calls.holds(() -> AuxPowRules.fault(proof, nameOf(header), chainId.getAsInt(), target, hasher)
                         .isEmpty());
     }
 

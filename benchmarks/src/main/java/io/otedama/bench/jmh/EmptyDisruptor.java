@@ -8,7 +8,7 @@ import com.lmax.disruptor.dsl.Disruptor;
 import com.lmax.disruptor.dsl.EventHandlerGroup;
 import com.lmax.disruptor.dsl.EventProcessorFactory;
 import com.lmax.disruptor.dsl.ProducerType;
-import io.otedama.internal.NamedThreadFactory;
+import io.otedama.internal.Threads;
 import io.otedama.job.Job;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pipeline.SharePipeline;
@@ -43,7 +43,7 @@ final class EmptyDisruptor implements AutoCloseable {
     EmptyDisruptor(PipelineConfig config) {
         WaitStrategy waiting = SharePipeline.waitStrategy(config);
         disruptor = new Disruptor<>(
-                Slot::new, config.ringSize(), new NamedThreadFactory("empty-stage"), ProducerType.MULTI, waiting);
+                Slot::new, config.ringSize(), Threads.named("empty-stage"), ProducerType.MULTI, waiting);
         ring = disruptor.getRingBuffer();
         BatchEventProcessorBuilder stages = new BatchEventProcessorBuilder().setMaxBatchSize(config.maxBatch());
         EventProcessorFactory<Slot> stage =

@@ -1,6 +1,6 @@
 package io.otedama.bench.load;
 
-import io.otedama.internal.Unfailing;
+import io.otedama.internal.Calls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -29,7 +29,7 @@ public final class SourceAddresses {
 
     /** Of each number the lowest byte counts. */
     public static InetAddress ipv4(int first, int second, int third, int fourth) {
-        return Unfailing.call(
+        return Calls.unfailing(
                 () -> InetAddress.getByAddress(new byte[] {(byte) first, (byte) second, (byte) third, (byte) fourth}),
                 "four bytes are an address");
     }

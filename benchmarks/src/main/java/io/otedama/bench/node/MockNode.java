@@ -24,7 +24,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http.HttpVersion;
 import io.otedama.bench.miner.MinerLoops;
-import io.otedama.internal.NamedThreadFactory;
+import io.otedama.internal.Threads;
 import io.otedama.node.regtest.UncheckedChain;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.node.regtest.rpc.RpcMethods;
@@ -55,7 +55,7 @@ public final class MockNode implements AutoCloseable {
     private static final int MAX_SUBMISSIONS = 1_024;
     private static final long SUBMISSION_SECONDS = 60;
 
-    private final ExecutorService threads = Executors.newCachedThreadPool(new NamedThreadFactory("mock-node"));
+    private final ExecutorService threads = Executors.newCachedThreadPool(Threads.named("mock-node"));
     private final LoopGroup serving = new LoopGroup("mock-node-serve", 1, NioIoHandler.newFactory());
     private final BlockingQueue<Submission> submissions = new ArrayBlockingQueue<>(MAX_SUBMISSIONS);
     private final UncheckedChain chain;

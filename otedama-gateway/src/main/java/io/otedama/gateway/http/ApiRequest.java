@@ -7,7 +7,7 @@ import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.Cursor;
 import io.otedama.gateway.view.Page;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.spi.PoolQuery;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,8 +75,8 @@ public record ApiRequest(
 
     public Optional<Long> number(String name) {
         return text(name)
-                .map(value ->
-                        Parsed.by(() -> Long.valueOf(value)).orElseThrow(() -> bad(name + " is not a whole number")));
+                .map(value -> Calls.parsed(() -> Long.valueOf(value))
+                        .orElseThrow(() -> bad(name + " is not a whole number")));
     }
 
     /** Rows of a page. */
@@ -155,7 +155,7 @@ public record ApiRequest(
     /** The page of a list whose cursor may be of another one, or none at all. */
     public static <T> T page(Supplier<T> list) {
         // a refusal speaks of what is in a cursor, which is nobody's business
-        return Parsed.by(list)
+        return Calls.parsed(list)
                 .orElseThrow(
                         () -> bad("The cursor is not one of this list in this order: leave it out for the first page"));
     }

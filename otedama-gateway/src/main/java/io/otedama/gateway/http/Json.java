@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.otedama.Trouble;
 import io.otedama.gateway.auth.ApiKey;
-import io.otedama.internal.Unfailing;
+import io.otedama.internal.Calls;
 import io.otedama.spi.BackupPool;
 import io.otedama.spi.PoolControl;
 import java.io.IOException;
@@ -61,11 +61,11 @@ public final class Json {
     private Json() {}
 
     public static byte[] bytes(Object value) {
-        return Unfailing.call(() -> MAPPER.writeValueAsBytes(value), "a view is no JSON");
+        return Calls.unfailing(() -> MAPPER.writeValueAsBytes(value), "a view is no JSON");
     }
 
     public static String text(Object value) {
-        return Unfailing.call(() -> MAPPER.writeValueAsString(value), "a view is no JSON");
+        return Calls.unfailing(() -> MAPPER.writeValueAsString(value), "a view is no JSON");
     }
 
     /**

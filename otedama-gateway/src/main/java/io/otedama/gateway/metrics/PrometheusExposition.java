@@ -15,7 +15,7 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.otedama.PoolHealth;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.spi.ComponentHealth;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -163,7 +163,7 @@ public final class PrometheusExposition implements AutoCloseable {
         statuses.add(MultiGauge.Row.of(Tags.of("component", component), value(health.status())));
         int shown = 0;
         for (var fact : health.facts().entrySet()) {
-            double number = Parsed.by(() -> Double.valueOf(fact.getValue())).orElse(Double.NaN); // words
+            double number = Calls.parsed(() -> Double.valueOf(fact.getValue())).orElse(Double.NaN); // words
             if (!Double.isNaN(number) && shown++ < MAX_FACTS) {
                 numbers.add(MultiGauge.Row.of(Tags.of("component", component, "fact", fact.getKey()), number));
             }

@@ -1,8 +1,8 @@
 package io.otedama.gateway.notify;
 
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Calls;
 import io.otedama.internal.ConfigChecks;
-import io.otedama.internal.Parsed;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -102,7 +102,7 @@ public record NotifyTarget(
     }
 
     private static boolean isUrl(String text, String schemes) {
-        return Parsed.by(() -> URI.create(text))
+        return Calls.parsed(() -> URI.create(text))
                 .filter(url ->
                         url.getHost() != null && String.valueOf(url.getScheme()).matches(schemes))
                 .isPresent();

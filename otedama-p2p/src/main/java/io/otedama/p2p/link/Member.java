@@ -1,7 +1,7 @@
 package io.otedama.p2p.link;
 
+import io.otedama.internal.Calls;
 import io.otedama.internal.HostPorts;
-import io.otedama.internal.Parsed;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,8 @@ public record Member(MemberKey key, @Nullable String host, int port) {
         host = HostPorts.host(host);
         int port = colon < 0
                 ? DEFAULT_PORT
-                : Parsed.by(() -> Integer.valueOf(address.substring(colon + 1))).orElse(-1);
+                : Calls.parsed(() -> Integer.valueOf(address.substring(colon + 1)))
+                        .orElse(-1);
         if (!HOST.matcher(host).matches() || !HostPorts.isPort(port)) {
             throw new IllegalArgumentException("a member is written as KEY@HOST:PORT, for example"
                     + " KEY@pool.example:" + DEFAULT_PORT + ", or as KEY alone");

@@ -1,7 +1,7 @@
 package io.otedama.p2p.service;
 
 import io.otedama.chain.Hash256;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.p2p.link.Signer;
 import io.otedama.p2p.wire.ServiceOffer;
 import io.otedama.p2p.wire.SignedRecord;
@@ -69,7 +69,7 @@ public final class OwnOffer {
                 || !record.isSigned()) {
             return;
         }
-        Parsed.by(() -> ServiceOffer.of(record.body())) // one of another version is of no use to this one
+        Calls.parsed(() -> ServiceOffer.of(record.body())) // one of another version is of no use to this one
                 .filter(offer -> offer.scope().equals(scope))
                 .ifPresent(offer -> known = Math.max(known, offer.number()));
     }

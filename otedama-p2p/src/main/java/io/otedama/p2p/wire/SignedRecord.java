@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.otedama.chain.Hex;
 import io.otedama.internal.ByteArrays;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -84,7 +84,7 @@ public final class SignedRecord {
         byte[] text = text(kind(), body());
         int signatureAt = bytes.length - SIGNATURE_BYTES;
         // a key that is no point of the curve is refused
-        return Parsed.holds(() -> new Ed25519PublicKeyParameters(bytes, 0)
+        return Calls.holds(() -> new Ed25519PublicKeyParameters(bytes, 0)
                 .verify(Ed25519.Algorithm.Ed25519, null, text, 0, text.length, bytes, signatureAt));
     }
 

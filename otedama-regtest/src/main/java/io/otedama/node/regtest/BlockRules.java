@@ -8,7 +8,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.MerkleTree;
 import io.otedama.chain.Target;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.pow.PowHasher;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ record BlockRules(Consensus consensus, PowHasher hasher) {
     /** The header alone: enough work for the bits it claims, its own or that of another chain's header. */
     void checkWork(RegtestBlock block) throws RejectedException {
         BlockHeader header = block.header();
-        Target target = Parsed.by(() -> Target.ofCompact(header.bits()))
+        Target target = Calls.parsed(() -> Target.ofCompact(header.bits()))
                 .orElseThrow(() -> RejectedException.invalid("high-hash"));
         if (consensus.isMerged() && header.version() == consensus.mergedVersion()) {
             invalidIf(!fault(block.proof(), block).isEmpty(), "high-hash"); // whatever is wrong with it

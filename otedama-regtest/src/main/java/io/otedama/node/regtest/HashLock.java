@@ -1,6 +1,6 @@
 package io.otedama.node.regtest;
 
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.internal.Sha256;
 import java.util.Arrays;
 import java.util.List;
@@ -90,7 +90,7 @@ final class HashLock {
 
     /** None unless the script is two short pushes. */
     private static List<byte[]> pushes(byte[] script) {
-        return Parsed.by(() -> ByteReader.whole(
+        return Calls.parsed(() -> ByteReader.whole(
                         script, "script", in -> List.of(ByteReader.varBytes(in), ByteReader.varBytes(in))))
                 .orElse(List.of());
     }

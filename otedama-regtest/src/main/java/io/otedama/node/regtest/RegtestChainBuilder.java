@@ -5,8 +5,8 @@ import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.Calls;
 import io.otedama.internal.ConfigChecks;
-import io.otedama.internal.Parsed;
 import io.otedama.internal.SafeClose;
 import io.otedama.node.regtest.rpc.Json;
 import io.otedama.pow.ProofOfWork;
@@ -219,6 +219,6 @@ public final class RegtestChainBuilder {
     }
 
     private boolean areBitsAllowed() {
-        return Parsed.holds(() -> Target.ofCompact(bits).compareTo(Consensus.LIMIT) <= 0);
+        return Calls.holds(() -> Target.ofCompact(bits).compareTo(Consensus.LIMIT) <= 0);
     }
 }

@@ -3,7 +3,7 @@ package io.otedama.node.regtest;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Sha256d;
 import io.otedama.internal.ByteArrays;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ public final class RegtestTransaction {
      * @throws IllegalArgumentException when it is none
      */
     public static RegtestTransaction parse(byte[] bytes) {
-        return Parsed.by(() -> ByteReader.whole(bytes, "transaction", in -> read(in, true)))
+        return Calls.parsed(() -> ByteReader.whole(bytes, "transaction", in -> read(in, true)))
                 .orElseGet(() -> ByteReader.whole(bytes, "transaction", in -> read(in, false)));
     }
 

@@ -1,8 +1,8 @@
 package io.otedama.storage.chronicle;
 
 import io.otedama.error.SessionStoreException;
+import io.otedama.internal.Calls;
 import io.otedama.internal.CheckedFile;
-import io.otedama.internal.Parsed;
 import io.otedama.spi.SessionStore;
 import io.otedama.spi.WorkerState;
 import io.otedama.storage.internal.SessionFile;
@@ -266,7 +266,7 @@ public final class ChronicleSessionStore implements SessionStore {
                 return null;
             }
             // it may be of a version that knew other states
-            return Parsed.by(() -> WorkerState.decode(bytes, (int) (generation % 2) * COPY_BYTES + STATE))
+            return Calls.parsed(() -> WorkerState.decode(bytes, (int) (generation % 2) * COPY_BYTES + STATE))
                     .orElse(null);
         }
 

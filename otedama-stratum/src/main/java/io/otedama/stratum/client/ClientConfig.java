@@ -1,7 +1,7 @@
 package io.otedama.stratum.client;
 
 import io.otedama.chain.Difficulty;
-import io.otedama.internal.Unfailing;
+import io.otedama.internal.Calls;
 import java.net.SocketAddress;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +38,6 @@ final class ClientConfig implements Cloneable {
     ClientTimeouts timeouts = ClientTimeouts.DEFAULT;
 
     ClientConfig copy() {
-        return Unfailing.call(() -> (ClientConfig) clone(), "it is Cloneable");
+        return Calls.unfailing(() -> (ClientConfig) clone(), "it is Cloneable");
     }
 }

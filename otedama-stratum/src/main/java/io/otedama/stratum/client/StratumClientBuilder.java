@@ -3,7 +3,7 @@ package io.otedama.stratum.client;
 import io.netty.channel.EventLoopGroup;
 import io.otedama.chain.Difficulty;
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.Unfailing;
+import io.otedama.internal.Calls;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.stratum.transport.ClientChecks;
 import java.net.InetSocketAddress;
@@ -57,7 +57,7 @@ public final class StratumClientBuilder {
 
     /** Encrypts with TLS; believes who Java's own authorities vouch for. Default: not encrypted. */
     public StratumClientBuilder tls() {
-        return tls(Unfailing.call(SSLContext::getDefault, "this Java has no TLS"));
+        return tls(Calls.unfailing(SSLContext::getDefault, "this Java has no TLS"));
     }
 
     /** Encrypts with TLS; the context says who is believed. The certificate must be for the server's host in any case. */

@@ -5,7 +5,7 @@ import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.chain.ShareTarget;
 import io.otedama.chain.Target;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.security.PasswordList;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.PasswordOptions;
@@ -51,7 +51,7 @@ record Machine(String userAgent, @Nullable Difficulty asked, boolean fixed, Diff
     Machine suggesting(String difficulty) {
         return fixed
                 ? this
-                : Parsed.by(() -> new Machine(userAgent, Difficulty.of(difficulty), false, minimum))
+                : Calls.parsed(() -> new Machine(userAgent, Difficulty.of(difficulty), false, minimum))
                         .orElse(this);
     }
 

@@ -1,7 +1,7 @@
 package io.otedama.stratum.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.share.ShareVerdict;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ public record Refusal(int code, String message) {
     }
 
     private static Refusal ofCodeText(String code, String message) {
-        return Parsed.by(() -> new Refusal(Integer.parseInt(code), message))
+        return Calls.parsed(() -> new Refusal(Integer.parseInt(code), message))
                 .orElseGet(() -> ofWords(message.isEmpty() ? code : message));
     }
 

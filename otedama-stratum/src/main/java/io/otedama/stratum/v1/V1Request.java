@@ -3,7 +3,7 @@ package io.otedama.stratum.v1;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.otedama.chain.Difficulty;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ record V1Request(String method, JsonNode params, @Nullable String problem) {
                 || !text.matches("[0-9]*\\.?[0-9]*([eE][+-]?[0-9]{1,2})?")) {
             return null;
         }
-        return Parsed.by(() -> new BigDecimal(text)).orElse(null);
+        return Calls.parsed(() -> new BigDecimal(text)).orElse(null);
     }
 
     /** A difficulty that a client wrote, null when it is none. */

@@ -5,7 +5,7 @@ import io.otedama.chain.Amount;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.payment.PayoutRun;
 import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.ExitCode;
@@ -169,7 +169,7 @@ public final class PayoutCommands extends CommandGroup {
     }
 
     private static Hash256 txid(String text, String alternative) {
-        return Parsed.by(() -> Hash256.ofDisplay(text))
+        return Calls.parsed(() -> Hash256.ofDisplay(text))
                 .orElseThrow(() -> new ConfigurationException(
                         "TXID", "'" + text + "' is no transaction id", "Use 64 hexadecimal digits" + alternative));
     }

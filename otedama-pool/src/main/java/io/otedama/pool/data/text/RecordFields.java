@@ -1,7 +1,7 @@
 package io.otedama.pool.data.text;
 
 import io.otedama.chain.Hex;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import io.otedama.spi.BestShareRecord;
 import io.otedama.spi.BlockRecord;
 import io.otedama.spi.BootRecord;
@@ -34,7 +34,7 @@ public final class RecordFields {
 
     /** The type's name, {@value #UNKNOWN} when a newer version wrote the record. */
     public static String type(RecordView record) {
-        return Parsed.by(record::type).map(RecordType::name).orElse(UNKNOWN);
+        return Calls.parsed(record::type).map(RecordType::name).orElse(UNKNOWN);
     }
 
     /** Texts, integers and truth values; lists of maps where a record has parts. Numbers of more than 64 bits are texts. */

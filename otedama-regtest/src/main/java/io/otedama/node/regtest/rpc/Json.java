@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.otedama.internal.Unfailing;
+import io.otedama.internal.Calls;
 import java.io.IOException;
 import java.math.BigDecimal;
 
@@ -71,6 +71,6 @@ public final class Json {
     }
 
     public static byte[] write(JsonNode node) {
-        return Unfailing.call(() -> MAPPER.writeValueAsBytes(node), "a JSON tree cannot be written");
+        return Calls.unfailing(() -> MAPPER.writeValueAsBytes(node), "a JSON tree cannot be written");
     }
 }

@@ -7,7 +7,7 @@ import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.chain.Network;
 import io.otedama.error.AddressException;
-import io.otedama.internal.Parsed;
+import io.otedama.internal.Calls;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -50,14 +50,14 @@ public record RpcArguments(JsonNode values) {
                     RpcError.BAD_PARAMETER,
                     name + " must be of length 64 (not " + hex.length() + ", for '" + shorten(hex) + "')");
         }
-        return Parsed.by(() -> Hash256.ofDisplay(hex))
+        return Calls.parsed(() -> Hash256.ofDisplay(hex))
                 .orElseThrow(() ->
                         new RpcError(RpcError.BAD_PARAMETER, name + " must be hexadecimal string (not '" + hex + "')"));
     }
 
     /** What is decoded from hex; the error is Bitcoin Core's for something that cannot be. */
     public <T> T decoded(int index, String name, Function<byte[], T> parser, String failure) {
-        return Parsed.by(() -> parser.apply(Hex.decode(text(index, name))))
+        return Calls.parsed(() -> parser.apply(Hex.decode(text(index, name))))
                 .orElseThrow(() -> new RpcError(RpcError.NOT_DECODABLE, failure));
     }
 

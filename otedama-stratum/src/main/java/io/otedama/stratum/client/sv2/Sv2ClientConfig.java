@@ -1,7 +1,7 @@
 package io.otedama.stratum.client.sv2;
 
 import io.otedama.chain.Target;
-import io.otedama.internal.Unfailing;
+import io.otedama.internal.Calls;
 import io.otedama.stratum.client.ClientTimeouts;
 import io.otedama.stratum.client.ReconnectPolicy;
 import io.otedama.stratum.client.link.MessageLink.Trust;
@@ -35,6 +35,6 @@ final class Sv2ClientConfig implements Cloneable {
     ClientTimeouts timeouts = Sv2ClientBuilder.TIMEOUTS;
 
     Sv2ClientConfig copy() {
-        return Unfailing.call(() -> (Sv2ClientConfig) clone(), "it is Cloneable");
+        return Calls.unfailing(() -> (Sv2ClientConfig) clone(), "it is Cloneable");
     }
 }
