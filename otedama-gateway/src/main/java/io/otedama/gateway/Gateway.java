@@ -15,6 +15,7 @@ import io.otedama.gateway.http.ReplyWriter;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.internal.HostPorts;
 import io.otedama.internal.Libraries;
+import io.otedama.internal.SafeClose;
 import io.otedama.security.TlsKeeper;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.PoolComponent;
@@ -308,13 +309,8 @@ public final class Gateway implements PoolComponent {
         bound = null;
         mounted.forEach(Route::remove);
         mounted = List.of();
-        if (assembly != null) {
-            assembly.close();
-        }
-        TlsKeeper keeper = certificate;
-        if (keeper != null) {
-            keeper.close();
-        }
+        SafeClose.close(assembly);
+        SafeClose.close(certificate);
         Vertx own = vertx;
         if (own != null) {
             vertx = null;

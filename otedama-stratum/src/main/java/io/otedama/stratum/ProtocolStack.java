@@ -2,6 +2,7 @@ package io.otedama.stratum;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.otedama.internal.SafeClose;
 import io.otedama.security.AddressRange;
 import io.otedama.security.AddressVerdict;
 import io.otedama.security.GuardVerdict;
@@ -126,8 +127,6 @@ record ProtocolStack(
             v2.service().close();
         }
         v1.close();
-        if (tls != null) {
-            tls.close();
-        }
+        SafeClose.close(tls);
     }
 }

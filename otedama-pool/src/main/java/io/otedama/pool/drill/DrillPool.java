@@ -6,6 +6,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.chain.Work;
 import io.otedama.error.JournalException;
+import io.otedama.internal.SafeClose;
 import io.otedama.node.regtest.RegtestChain;
 import io.otedama.node.regtest.RegtestServer;
 import io.otedama.pool.console.CommandOutput;
@@ -341,9 +342,7 @@ final class DrillPool implements AutoCloseable {
     @Override
     public void close() throws IOException {
         members.values().forEach(DemoMember::kill);
-        if (network != null) {
-            network.close();
-        }
+        SafeClose.close(network);
         daemon.close();
     }
 }

@@ -8,6 +8,7 @@ import io.otedama.error.PoolException;
 import io.otedama.event.PoolListener;
 import io.otedama.gateway.notify.FollowerNotifier;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.settings.DataDirectory;
@@ -118,9 +119,7 @@ final class FollowerWork implements AutoCloseable {
     @Override
     public void close() {
         end.countDown();
-        if (news != null) {
-            news.close();
-        }
+        SafeClose.close(news);
         try {
             http.close();
         } catch (PoolException e) {

@@ -7,6 +7,7 @@ import io.otedama.error.PoolException;
 import io.otedama.gateway.notify.Notifier;
 import io.otedama.gateway.remote.PoolReporter;
 import io.otedama.gateway.view.PoolSource;
+import io.otedama.internal.SafeClose;
 import io.otedama.internal.Threads;
 import io.otedama.internal.Timeouts;
 import io.otedama.p2p.Federation;
@@ -173,12 +174,8 @@ public final class PoolRun implements AutoCloseable {
                 && !stop.isRequested()
                 && assembly.leadershipEnd().isDone();
         assembly.http().close();
-        if (notifier != null) {
-            notifier.close();
-        }
-        if (assembly.federation() != null) {
-            assembly.federation().close();
-        }
+        SafeClose.close(notifier);
+        SafeClose.close(assembly.federation());
         pool().close();
         assembly.plugins().close(); // waits for them where the pool has ended on another thread
         if (reporter != null && reports != null) {
