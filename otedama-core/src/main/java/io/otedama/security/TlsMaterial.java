@@ -5,6 +5,7 @@ import static io.otedama.internal.ConfigChecks.require;
 import io.otedama.annotation.Internal;
 import io.otedama.chain.SavedText;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Calls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -267,12 +268,9 @@ public final class TlsMaterial {
 
         private static byte[] decode(String body) {
             String base64 = HEADER.matcher(body).replaceAll("").replaceAll("[ \t\r\n]", "");
-            try {
-                return Base64.getDecoder().decode(base64.getBytes(StandardCharsets.ISO_8859_1));
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(
-                        "has a PEM block that is no base64"); // the cause would show a piece of it
-            }
+            // without the cause, which would show a piece of it
+            return Calls.parsed(() -> Base64.getDecoder().decode(base64.getBytes(StandardCharsets.ISO_8859_1)))
+                    .orElseThrow(() -> new IllegalArgumentException("has a PEM block that is no base64"));
         }
     }
 }

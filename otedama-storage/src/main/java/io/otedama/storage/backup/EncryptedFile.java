@@ -1,6 +1,7 @@
 package io.otedama.storage.backup;
 
 import io.otedama.internal.ByteArrays;
+import io.otedama.internal.Calls;
 import io.otedama.internal.Sha256;
 import io.otedama.storage.journal.JournalFile;
 import java.io.IOException;
@@ -61,11 +62,7 @@ final class EncryptedFile implements JournalFile {
             size = (bytes - HEADER) / BLOCK_ON_DISK * BLOCK + last;
         }
         key = new SecretKeySpec(derive(master, "file", header(file)), "AES");
-        try {
-            cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES", e);
-        }
+        cipher = Calls.unfailing(() -> Cipher.getInstance("AES/GCM/NoPadding"), "every JDK has AES");
         load(size / BLOCK); // the last one proves that nothing was cut off
     }
 
