@@ -1,7 +1,6 @@
 package io.otedama.security;
 
 import io.otedama.internal.ByteArrays;
-import io.otedama.internal.Calls;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -107,8 +106,11 @@ public final class AddressRange {
     /** The network in numbers; the prefix only where it says something: {@code 203.0.113.7}, {@code 10.0.0.0/8}. */
     @Override
     public String toString() {
-        InetAddress first =
-                Calls.unfailing(() -> InetAddress.getByAddress(network), "4 and 16 bytes always are an address");
-        return first.getHostAddress() + (prefixBits == 8 * network.length ? "" : "/" + prefixBits);
+        try {
+            String address = InetAddress.getByAddress(network).getHostAddress();
+            return prefixBits == 8 * network.length ? address : address + "/" + prefixBits;
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("4 and 16 bytes always are an address", e);
+        }
     }
 }
