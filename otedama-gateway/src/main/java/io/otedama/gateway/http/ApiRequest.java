@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -181,27 +182,15 @@ public record ApiRequest(
     }
 
     public Optional<String> optionalBodyText(String name, int maxChars) {
-        JsonNode node = node(name);
-        if (node == null) {
-            return Optional.empty();
-        }
-        if (!node.isTextual()
-                || node.textValue().length() > maxChars
-                || node.textValue().isEmpty()) {
-            throw bad("'" + name + "' is a text of 1 to " + maxChars + " characters");
-        }
-        return Optional.of(node.textValue());
+        Predicate<String> fits = text -> !text.isEmpty() && text.length() <= maxChars;
+        String form = "a text of 1 to " + maxChars + " characters";
+        return field(name, form, node -> node.isTextual() && fits.test(node.textValue()))
+                .map(JsonNode::textValue);
     }
 
     public Optional<Long> bodyNumber(String name) {
-        JsonNode node = node(name);
-        if (node == null) {
-            return Optional.empty();
-        }
-        if (!node.isIntegralNumber() || !node.canConvertToLong()) {
-            throw bad("'" + name + "' is a whole number");
-        }
-        return Optional.of(node.longValue());
+        return field(name, "a whole number", node -> node.isIntegralNumber() && node.canConvertToLong())
+                .map(JsonNode::longValue);
     }
 
     /** What the body says in {@code seconds}. */
@@ -215,11 +204,9 @@ public record ApiRequest(
 
     /** True or false; false when the body does not say. */
     public boolean bodyFlag(String name) {
-        JsonNode node = node(name);
-        if (node != null && !node.isBoolean()) {
-            throw bad("'" + name + "' is true or false");
-        }
-        return node != null && node.booleanValue();
+        return field(name, "true or false", JsonNode::isBoolean)
+                .map(JsonNode::booleanValue)
+                .orElse(false);
     }
 
     /** A list of texts of the body. */
@@ -236,6 +223,15 @@ public record ApiRequest(
             texts.add(item.textValue());
         }
         return texts;
+    }
+
+    /** Empty when the body does not say; a value of another form is refused. */
+    private Optional<JsonNode> field(String name, String form, Predicate<JsonNode> hasForm) {
+        JsonNode node = node(name);
+        if (node != null && !hasForm.test(node)) {
+            throw bad("'" + name + "' is " + form);
+        }
+        return Optional.ofNullable(node);
     }
 
     private @Nullable JsonNode node(String name) {
