@@ -12,30 +12,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Puts the routes into a Vert.x router, and problems where there is no route. */
-public final class ApiRouter {
+public record ApiRouter(List<ApiRoute> routes, ApiTerms terms) {
     /** Paths that belong to the gateway, beside {@code /}. */
     private static final List<String> OWN = List.of("/api/*", "/health/*", "/users/*", "/pool/*");
 
-    private final List<ApiRoute> routes;
-    private final ApiDispatcher dispatcher;
-
-    /** Whose pages may read; none: CORS is off. */
-    private final List<String> corsOrigins;
-
-    public ApiRouter(List<ApiRoute> routes, ApiTerms terms) {
-        this.routes = List.copyOf(routes);
-        this.dispatcher = new ApiDispatcher(terms);
-        this.corsOrigins = terms.origins().allowed();
-    }
-
-    /** All operations. */
-    public List<ApiRoute> routes() {
-        return routes;
-    }
-
     public void mountOn(Router router) {
+        ApiDispatcher dispatcher = new ApiDispatcher(terms);
+        List<String> corsOrigins = terms.origins().allowed(); // whose pages may read; none: CORS is off
         if (!corsOrigins.isEmpty()) {
-            CorsHandler cors = cors();
+            CorsHandler cors = cors(corsOrigins);
             router.routeWithRegex("/(api|users|pool)/.*").handler(context -> {
                 String origin = context.request().getHeader("Origin");
                 if (origin != null && corsOrigins.contains(origin)) {
@@ -56,7 +41,7 @@ public final class ApiRouter {
         }
     }
 
-    private CorsHandler cors() {
+    private static CorsHandler cors(List<String> corsOrigins) {
         return CorsHandler.create()
                 .addOrigins(corsOrigins)
                 .allowedMethods(Set.of(HttpMethod.GET, HttpMethod.POST, HttpMethod.PUT, HttpMethod.DELETE))
