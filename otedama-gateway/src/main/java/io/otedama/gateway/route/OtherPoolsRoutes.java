@@ -39,8 +39,8 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
                 ApiRoute.read(
                         "/pool/pool.status",
                         Permission.POOL,
-                        request -> Reply.text(
-                                new CkpoolStatus(views).text(clock.epochMillis()), "text/plain; charset=utf-8")),
+                        request ->
+                                Reply.text(new CkpoolStatus().text(clock.epochMillis()), "text/plain; charset=utf-8")),
                 ApiRoute.get("/users/{account}", Permission.ACCOUNT, request -> ckpool(request.param("account"))),
                 ApiRoute.get(
                         "/api/client/{account}", Permission.ACCOUNT, request -> publicPool(request.param("account"))));
@@ -164,21 +164,14 @@ public record OtherPoolsRoutes(PoolViews views, PoolClock clock) {
      * The pool as ckpool's file {@code pool.status} tells it: three lines of JSON. A window that is not kept here has the figure of the next
      * shorter one.
      */
-    private static final class CkpoolStatus {
+    private final class CkpoolStatus {
         /** Of a share of difficulty 1 in SHA-256, as ckpool counts. */
         private static final double HASHES = 0x1p32;
 
-        private final PoolViews views;
-        private final PoolPicture picture;
-        private final List<WorkerSnapshot> workers;
-        private final double hashesOfOne;
-
-        CkpoolStatus(PoolViews views) {
-            this.views = views;
-            this.picture = views.coin().picture();
-            this.workers = picture.snapshot().workers();
-            this.hashesOfOne = HASHES / PoolViews.multiplier(picture.snapshot().algorithm());
-        }
+        private final PoolPicture picture = views.coin().picture();
+        private final List<WorkerSnapshot> workers = picture.snapshot().workers();
+        private final double hashesOfOne =
+                HASHES / PoolViews.multiplier(picture.snapshot().algorithm());
 
         /** Times are seconds. */
         record Presence(
