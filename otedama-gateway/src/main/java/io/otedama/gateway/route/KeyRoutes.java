@@ -51,14 +51,8 @@ public record KeyRoutes(Authenticator authenticator, PoolClock clock) {
             throw ApiRequest.bad("'expiresAt' is in the past");
         }
         requireToHave(request, scopes, expiresAt.orElse(Long.MAX_VALUE));
-        ApiKeys.Made made = authenticator
-                .keys()
-                .make(
-                        name,
-                        scopes,
-                        subject,
-                        expiresAt.orElse(null),
-                        request.caller().id());
+        String maker = request.caller().id();
+        ApiKeys.Made made = authenticator.keys().make(name, scopes, subject, expiresAt.orElse(null), maker);
         return Reply.created(made).about("made key " + made.id());
     }
 
@@ -131,9 +125,8 @@ public record KeyRoutes(Authenticator authenticator, PoolClock clock) {
         String subject = subject(request, scopes);
         Duration life = request.bodySeconds(Tokens.MAX_LIFE);
         requireToHave(request, scopes, clock.epochMillis() + life.toMillis());
-        Tokens.Made made = authenticator
-                .tokens()
-                .make(scopes, subject, life, request.caller().id());
+        String maker = request.caller().id();
+        Tokens.Made made = authenticator.tokens().make(scopes, subject, life, maker);
         return Reply.created(made).about("made token " + made.id());
     }
 

@@ -70,7 +70,8 @@ public final class PayoutRoutes {
 
     private PaymentViews.Payout payout(ApiRequest request) {
         PayoutRun payments = payments(request);
-        return PaymentViews.Payout.of(payments.status(), payments.plan());
+        return new PaymentViews.Payout(
+                PaymentViews.Status.of(payments.status()), PaymentViews.Plan.of(payments.plan()));
     }
 
     private static CompletableFuture<PayoutStatus> hold(PayoutRun run, ApiRequest request) {

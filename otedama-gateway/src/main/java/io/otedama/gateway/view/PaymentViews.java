@@ -47,11 +47,7 @@ public final class PaymentViews {
     }
 
     /** For the operator. */
-    public record Payout(Status status, Plan plan) {
-        public static Payout of(PayoutStatus status, PayoutPlan plan) {
-            return new Payout(Status.of(status), Plan.of(plan));
-        }
-    }
+    public record Payout(Status status, Plan plan) {}
 
     /** How payments are doing. */
     public record Status(
@@ -74,7 +70,7 @@ public final class PaymentViews {
 
     /** Whom a run would pay now. */
     public record Plan(int payees, long total, List<Item> items) {
-        static Plan of(PayoutPlan plan) {
+        public static Plan of(PayoutPlan plan) {
             return new Plan(
                     plan.payees(),
                     plan.total(),

@@ -2,7 +2,6 @@ package io.otedama.gateway.view;
 
 import io.otedama.ledger.BlockBook;
 import io.otedama.spi.StoredRound;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,13 +55,10 @@ public record RoundView(
             List<StoredRound> ended = rounds.stream()
                     .filter(round -> round.block() != null && round.luckPpm() > 0)
                     .toList();
-            List<PoolView.Luck> items = new ArrayList<>();
-            for (int count : ROUNDS) {
-                if (ended.size() >= count) {
-                    items.add(over(ended.subList(0, count)));
-                }
-            }
-            return new LuckView(List.copyOf(items));
+            return new LuckView(ROUNDS.stream()
+                    .filter(count -> count <= ended.size())
+                    .map(count -> over(ended.subList(0, count)))
+                    .toList());
         }
 
         /** Over the longest of these that there are rounds for. */

@@ -194,9 +194,7 @@ public final class LiveHub {
             if (message.hasNonNull("token")) {
                 authenticate(client, address, message.get("token"));
             }
-            for (String topic : topics(message, "unsubscribe")) {
-                client.unsubscribe(topic);
-            }
+            topics(message, "unsubscribe").forEach(client::unsubscribe);
             subscribe(client, message);
         } catch (ProblemException e) {
             client.say(LiveMessage.error(String.valueOf(e.getMessage())));
