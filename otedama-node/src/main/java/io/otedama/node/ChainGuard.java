@@ -58,19 +58,18 @@ final class ChainGuard {
         List<String> outages = new ArrayList<>();
         boolean soon = network != null;
         for (CoinDaemon daemon : daemons) {
+            String key = "node " + daemon.name();
             try {
-                Mismatch mismatch = daemon.recognised(this::mismatch);
+                Mismatch mismatch = daemon.mismatchUrgently();
                 if (mismatch != null) {
-                    strangers.add(new ConfigProblem("node " + daemon.name(), mismatch.problem(), mismatch.remedy()));
+                    strangers.add(new ConfigProblem(key, mismatch.problem(), mismatch.remedy()));
                 }
             } catch (UnauthorizedException e) {
                 refusals.add(new ConfigProblem(
-                        "node " + daemon.name(),
-                        "the node refuses the user and password or cookie (HTTP 401)",
-                        e.remedy()));
+                        key, "the node refuses the user and password or cookie (HTTP 401)", e.remedy()));
                 outages.add(e.getMessage());
             } catch (UndecidedChainException e) {
-                undecided.add(new ConfigProblem("node " + daemon.name(), String.valueOf(e.getMessage()), e.remedy()));
+                undecided.add(new ConfigProblem(key, String.valueOf(e.getMessage()), e.remedy()));
             } catch (NodeException e) {
                 outages.add(e.getMessage());
                 soon |= e.isTransient();

@@ -16,7 +16,6 @@ import io.otedama.node.rpc.RpcException;
 import io.otedama.spi.PoolClock;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -75,8 +74,8 @@ final class CoinDaemon implements AutoCloseable {
     }
 
     /** A judgement on its chain, asked for even of a node that did not answer lately: nothing works before the chain is known. */
-    <T extends @Nullable Object> T recognised(BiFunction<Hash256, CoinRpc, T> judge) {
-        return judge.apply(rpc.genesisUrgently(), rpc);
+    ChainGuard.@Nullable Mismatch mismatchUrgently() {
+        return guard.mismatch(rpc.genesisUrgently(), rpc);
     }
 
     /**

@@ -48,11 +48,9 @@ final class TemplateFeed implements TemplateSource {
     private static final String THREAD = "otedama-node-feed";
     private static final String LISTENER = "template listener";
 
-    private final List<CoinDaemon> daemons;
-    private final ChainGuard guard;
+    private final DaemonGroup daemons;
 
     private final LongPoll longPoll;
-    private final NodeTiming timing;
     private final PoolClock clock;
     private final ErrorHandler errors;
     private final PendingHint inbox;
@@ -71,17 +69,15 @@ final class TemplateFeed implements TemplateSource {
     private boolean lost;
     private volatile FeedState state = FeedState.NONE;
 
-    TemplateFeed(DaemonGroup group, LongPoll longPoll, PendingHint inbox, ErrorHandler errors, boolean emptyBlocks) {
-        this.daemons = group.all();
-        this.guard = group.guard();
+    TemplateFeed(DaemonGroup daemons, LongPoll longPoll, PendingHint inbox, ErrorHandler errors, boolean emptyBlocks) {
+        this.daemons = daemons;
 
         this.longPoll = longPoll;
         this.inbox = inbox;
-        this.timing = group.timing();
-        this.clock = group.clock();
+        this.clock = daemons.clock();
         this.errors = errors;
         this.emptyBlocks = emptyBlocks;
-        this.present = new CurrentTemplate(daemons, timing, clock);
+        this.present = new CurrentTemplate(daemons.all(), daemons.timing(), clock);
     }
 
     @Override
@@ -114,7 +110,7 @@ final class TemplateFeed implements TemplateSource {
     private void run() {
         try {
             while (!inbox.isClosed()) {
-                PendingHint.Pending pending = inbox.take(timing.poll().toNanos());
+                PendingHint.Pending pending = inbox.take(daemons.timing().poll().toNanos());
                 if (!inbox.isClosed()) {
                     errors.guard(THREAD, () -> step(pending));
                 }
@@ -127,7 +123,7 @@ final class TemplateFeed implements TemplateSource {
     /** Tries the nodes in the order of {@link #choose} until one is done with what is pending. */
     private void step(PendingHint.Pending pending) {
         NodeException last = null;
-        for (int attempt = 0; attempt < daemons.size() && !inbox.isClosed(); attempt++) {
+        for (int attempt = 0; attempt < daemons.all().size() && !inbox.isClosed(); attempt++) {
             CoinDaemon daemon = choose();
             if (daemon == null) {
                 break;
@@ -159,9 +155,9 @@ final class TemplateFeed implements TemplateSource {
         if (pending.hint() != null && !Objects.equals(pending.hint().tip(), known.previousBlock())) {
             return true;
         }
-        if (clock.nanoTime() - fetchedNs >= timing.refresh().toNanos()
+        if (clock.nanoTime() - fetchedNs >= daemons.timing().refresh().toNanos()
                 || present.isOrphaned(daemon)
-                || present.isDifficultyOver(guard.known(), known, fetchedNs)) {
+                || present.isDifficultyOver(daemons.guard().known(), known, fetchedNs)) {
             return true;
         }
         return pending.isEmpty() && !daemon.ask(rpc -> rpc.bestBlock()).equals(known.previousBlock());
@@ -177,7 +173,7 @@ final class TemplateFeed implements TemplateSource {
         if (!emptyBlocks || beginBy(daemon, named) || named == null) {
             return true;
         }
-        return daemons.stream()
+        return daemons.all().stream()
                 .filter(other -> other != daemon && other.probe().isUsable())
                 .noneMatch(other -> beginBy(other, named));
     }
@@ -244,7 +240,7 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private Network network() {
-        return Objects.requireNonNull(guard.known(), "a node is asked for work only after it was verified");
+        return Objects.requireNonNull(daemons.guard().known(), "a node is asked for work only after it was verified");
     }
 
     private void staleOffer(CoinDaemon daemon, BlockTemplate offered) {
@@ -298,7 +294,7 @@ final class TemplateFeed implements TemplateSource {
     /** The watch saw it before the feed did. */
     private NodeException unusable() {
         return new NodeException("no node gives work: "
-                + daemons.stream()
+                + daemons.all().stream()
                         .map(daemon -> daemon.probe().trouble())
                         .filter(trouble -> !trouble.isEmpty())
                         .collect(Collectors.joining("; ")));
@@ -315,11 +311,11 @@ final class TemplateFeed implements TemplateSource {
      */
     private @Nullable CoinDaemon choose() {
         long now = clock.nanoTime();
-        long returnAfterNs = timing.returnAfter().toNanos();
+        long returnAfterNs = daemons.timing().returnAfter().toNanos();
         boolean leave =
                 present.isContested() && active != null && active.probe().behind();
         if (active != null && isUsable(active, now) && !isStuck(active, now) && !leave) {
-            return daemons.stream()
+            return daemons.all().stream()
                     .takeWhile(d -> d != active)
                     .filter(d -> isUsable(d, now) && !d.probe().behind() && d.isGoodFor(returnAfterNs, now))
                     .findFirst()
@@ -331,7 +327,7 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private @Nullable CoinDaemon first(Predicate<CoinDaemon> condition) {
-        return daemons.stream().filter(condition).findFirst().orElse(null);
+        return daemons.all().stream().filter(condition).findFirst().orElse(null);
     }
 
     private static boolean isUsable(CoinDaemon daemon, long now) {
@@ -339,6 +335,6 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private boolean isStuck(CoinDaemon daemon, long now) {
-        return daemon.probe().isStuck(now, timing.stuckAfter().toNanos());
+        return daemon.probe().isStuck(now, daemons.timing().stuckAfter().toNanos());
     }
 }
