@@ -1,7 +1,5 @@
 package io.otedama.pool;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.node.CoreNode;
@@ -10,8 +8,8 @@ import io.otedama.pool.console.CommandGroup;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.LogFormat;
+import io.otedama.pool.console.LogSetup;
 import io.otedama.pool.console.PoolCommand;
-import io.otedama.pool.console.RatisLogFilter;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.console.UnpackedLibraries;
@@ -42,6 +40,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -81,7 +80,7 @@ public final class PoolMain extends CommandGroup {
             paramLabel = "LEVEL",
             scope = ScopeType.INHERIT,
             description = "error, warn, info (default), debug or trace.")
-    private @Nullable LogLevel logLevel;
+    private @Nullable Level logLevel;
 
     @Option(
             names = "--log-format",
@@ -90,15 +89,6 @@ public final class PoolMain extends CommandGroup {
             defaultValue = "${env:OTEDAMA_LOG_FORMAT:-text}",
             description = "text (default) or json, one object a line. Also from OTEDAMA_LOG_FORMAT.")
     private LogFormat logFormat = LogFormat.TEXT;
-
-    /** Levels as people write them. */
-    enum LogLevel {
-        ERROR,
-        WARN,
-        INFO,
-        DEBUG,
-        TRACE
-    }
 
     public PoolMain(CommandOutput output, StopSignal stop) {
         this.output = output;
@@ -202,12 +192,8 @@ public final class PoolMain extends CommandGroup {
         boolean liveLine = output.isTerminal()
                 && parsed.hasSubcommand()
                 && parsed.subcommand().commandSpec().name().equals("demo");
-        LogLevel level = logLevel != null ? logLevel : liveLine ? LogLevel.WARN : LogLevel.INFO;
-        if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root) {
-            root.setLevel(Level.toLevel(level.name()));
-            RatisLogFilter.addTo(root.getLoggerContext());
-        }
-        logFormat.apply();
+        Level level = logLevel != null ? logLevel : liveLine ? Level.WARN : Level.INFO;
+        LogSetup.adjust(level.name(), logFormat);
         try {
             PluginFolder.leftOut(System.getProperty("java.class.path", "")).forEach(output::tell);
             PluginFolder.requireOneOfEach(PoolMain.class.getClassLoader());

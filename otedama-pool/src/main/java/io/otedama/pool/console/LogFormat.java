@@ -17,7 +17,6 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import net.logstash.logback.decorate.JsonFactoryDecorator;
 import net.logstash.logback.encoder.LogstashEncoder;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.TypeConversionException;
 
 /** How log lines look. In both, one event is one line (and a stack trace, in text), and nothing a miner sends can forge another. */
@@ -41,13 +40,6 @@ public enum LogFormat {
         }
         throw new TypeConversionException(
                 "'" + text + "' is neither text nor json. Without the option OTEDAMA_LOG_FORMAT counts");
-    }
-
-    /** From now on. Harmless when there is another logging back end. */
-    public void apply() {
-        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-            apply(context);
-        }
     }
 
     /** Harmless when there is no appender of that name: the host has its own. */

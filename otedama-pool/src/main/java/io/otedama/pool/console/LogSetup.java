@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
+import org.slf4j.LoggerFactory;
 
 /**
  * The log of the runnable jar, which names this class as a service of Logback. It is code, since reading a {@code logback.xml} takes a
@@ -35,6 +36,15 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         }
         apply(context);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    /** As the command line says, from now on. Harmless when there is another logging back end. */
+    public static void adjust(String level, LogFormat format) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.toLevel(level));
+            RatisLogFilter.addTo(context);
+            format.apply(context);
+        }
     }
 
     static void apply(LoggerContext context) {
