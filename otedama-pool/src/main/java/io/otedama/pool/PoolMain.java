@@ -2,6 +2,7 @@ package io.otedama.pool;
 
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
+import io.otedama.internal.Directories;
 import io.otedama.node.CoreNode;
 import io.otedama.pool.check.CheckCommand;
 import io.otedama.pool.console.CommandGroup;
@@ -12,7 +13,6 @@ import io.otedama.pool.console.LogSetup;
 import io.otedama.pool.console.PoolCommand;
 import io.otedama.pool.console.ReadingCommand;
 import io.otedama.pool.console.StopSignal;
-import io.otedama.pool.console.UnpackedLibraries;
 import io.otedama.pool.console.WrongCommandLine;
 import io.otedama.pool.data.BackupCommand;
 import io.otedama.pool.data.FederationCommands;
@@ -33,8 +33,10 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.WrittenNumber;
 import io.otedama.pool.replica.ReplicaCommands;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -71,6 +73,9 @@ import picocli.CommandLine.ScopeType;
 public final class PoolMain extends CommandGroup {
     /** System property that names a file of chains. */
     private static final String CHAINS = "otedama.chains";
+
+    /** System properties that say where native libraries are unpacked. */
+    private static final List<String> UNPACKED_IN = List.of("fr.acinq.secp256k1.tmpdir", "org.sqlite.tmpdir");
 
     private final CommandOutput output;
     private final StopSignal stop;
@@ -110,7 +115,7 @@ public final class PoolMain extends CommandGroup {
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         // else Java sets its whole flight recorder up while miners wait for a pool that starts
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
-        StopSignal stop = StopSignal.ofProcess(UnpackedLibraries.makeDirectory());
+        StopSignal stop = StopSignal.ofProcess(makeLibraryDirectory());
         int code = ExitCode.FAILURE;
         try {
             code = new PoolMain(CommandOutput.ofProcess(), stop).execute(args);
@@ -118,6 +123,28 @@ public final class PoolMain extends CommandGroup {
             stop.finished(code); // after an Error too: else the process would wait for a pool that drains
         }
         System.exit(code);
+    }
+
+    /**
+     * To be called before a native library is loaded; returns what deletes the directory. Loaders leave their files for Java to delete when it
+     * ends, but {@link StopSignal} halts it before that. Where nothing can be written, the loaders say what to do.
+     */
+    private static Runnable makeLibraryDirectory() {
+        try {
+            Path directory = Files.createTempDirectory("otedama-lib");
+            UNPACKED_IN.forEach(name -> System.getProperties().putIfAbsent(name, directory.toString()));
+            return () -> deleteLibraries(directory);
+        } catch (IOException e) {
+            return () -> {};
+        }
+    }
+
+    private static void deleteLibraries(Path directory) {
+        try {
+            Directories.delete(directory);
+        } catch (IOException e) {
+            return; // some systems keep a library that is loaded
+        }
     }
 
     /** Runs one command to its end and returns the exit code. */
