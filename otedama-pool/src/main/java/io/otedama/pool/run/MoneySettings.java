@@ -60,16 +60,14 @@ final class MoneySettings {
             return;
         }
         PaymentPolicy policy = wallet.policy();
-        Map<String, Object> payments = Map.of(
-                "threshold", policy.threshold(),
-                "thresholds", thresholds(policy),
-                "interval", policy.interval().toSeconds() + " s",
-                "fee", policy.feePayer() == FeePayer.WALLET ? "pool" : "miners",
-                "maxFee", policy.maxFee(),
-                "confirmations", policy.confirmations(),
-                "approval", policy.approval());
-        payments.forEach((key, value) ->
-                all.put(prefix + "payments." + key, value.toString().toLowerCase(Locale.ROOT)));
+        String payments = prefix + "payments.";
+        all.put(payments + "threshold", String.valueOf(policy.threshold()));
+        all.put(payments + "thresholds", thresholds(policy));
+        all.put(payments + "interval", policy.interval().toSeconds() + " s");
+        all.put(payments + "fee", policy.feePayer() == FeePayer.WALLET ? "pool" : "miners");
+        all.put(payments + "maxFee", String.valueOf(policy.maxFee()));
+        all.put(payments + "confirmations", String.valueOf(policy.confirmations()));
+        all.put(payments + "approval", policy.approval().name().toLowerCase(Locale.ROOT));
     }
 
     /** There may be thousands. */
