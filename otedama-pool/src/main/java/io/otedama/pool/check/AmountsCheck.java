@@ -10,9 +10,9 @@ import io.otedama.node.rpc.RpcLimits;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.Problems;
+import io.otedama.pool.run.GatewayRun;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
-import java.math.BigDecimal;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -102,11 +102,9 @@ record AmountsCheck(PoolSettings settings, Problems hints) {
 
     private void findFee(String name, int basisPoints) {
         if (basisPoints > 0 && basisPoints <= SMALL_FEE) {
-            String percent =
-                    BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString();
             hints.add(
                     "payout",
-                    "takes a " + name + " of " + percent + " %",
+                    "takes a " + name + " of " + GatewayRun.percent(basisPoints),
                     "If you meant " + basisPoints + " %, write " + name + "=" + basisPoints + "%");
         }
     }

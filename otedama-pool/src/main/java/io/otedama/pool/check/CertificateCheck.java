@@ -1,6 +1,5 @@
 package io.otedama.pool.check;
 
-import io.otedama.error.PoolException;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.FederationSettings;
 import io.otedama.pool.settings.HttpPort;
@@ -30,21 +29,18 @@ record CertificateCheck(PoolSettings settings, Problems problems, Problems hints
     /** Says nothing when there is no certificate. */
     void check(Instant now) {
         TlsFiles tls = settings.ports().tls();
-        if (tls == null) {
-            return;
+        if (tls != null) {
+            problems.tryOut(KEY, () -> check(TlsMaterial.read(tls), now), "Give a certificate and its key");
         }
-        try {
-            TlsMaterial material = TlsMaterial.read(tls);
-            if (!material.isValidAt(now)) {
-                problems.add(KEY, "is a certificate that is not valid now: " + material, "Renew it");
-            } else if (TlsKeeper.expiresSoon(material, now)) {
-                hints.add(
-                        KEY, "expires on " + material.expiresAt(), "Renew it; the pool takes the new files by itself");
-            }
-            checkNames(names(material));
-        } catch (PoolException e) {
-            problems.add(KEY, String.valueOf(e.getMessage()), "Give a certificate and its key");
+    }
+
+    private void check(TlsMaterial material, Instant now) {
+        if (!material.isValidAt(now)) {
+            problems.add(KEY, "is a certificate that is not valid now: " + material, "Renew it");
+        } else if (TlsKeeper.expiresSoon(material, now)) {
+            hints.add(KEY, "expires on " + material.expiresAt(), "Renew it; the pool takes the new files by itself");
         }
+        checkNames(names(material));
     }
 
     private void checkNames(List<String> names) {

@@ -55,12 +55,13 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
             Problems hints = new Problems(options::written);
             StartCheck start = new StartCheck(settings, problems, hints);
             start.ofMachine(taken);
-            new JournalCheck(settings, problems, hints).checkStore();
+            JournalCheck books = new JournalCheck(settings, problems, hints);
+            books.checkStore();
             List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
             NodeReport.addFailures(reports, problems, hints);
             Network network = start.ofChain(reports);
             callMembers(settings.federation(), network);
-            start.ofBooks(network).ifPresent(change -> output().contract("check: payout: " + change));
+            books.check(network).ifPresent(change -> output().contract("check: payout: " + change));
             Stream.concat(hints.list().stream(), taken.list().stream()).forEach(hint -> output().tell(hint.toString()));
             if (problems.isEmpty()) {
                 compareBranches(settings);

@@ -80,11 +80,8 @@ record FilesCheck(PoolSettings settings, String user, Problems problems, Problem
 
     /** After one start by another user they may be that one's. */
     private void checkParts(Path data) {
-        Stream.of(
-                        DataDirectory.JOURNAL.in(data),
-                        DataDirectory.SNAPSHOTS.in(data),
-                        DataDirectory.GUARD.in(data),
-                        DataDirectory.BLOCKS.in(data))
+        Stream.of(DataDirectory.JOURNAL, DataDirectory.SNAPSHOTS, DataDirectory.GUARD, DataDirectory.BLOCKS)
+                .map(part -> part.in(data))
                 .filter(Files::exists)
                 .forEach(part -> checkDirectory("data", part));
     }

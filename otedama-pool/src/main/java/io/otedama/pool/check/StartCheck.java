@@ -33,7 +33,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,7 +74,7 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
                     .filter(Objects::nonNull)
                     .forEach(why -> problems.add("nodes", "no work yet: " + why, "Try again when there is some"));
         }
-        var unused = check.ofBooks(check.ofChain(reports));
+        var unused = new JournalCheck(settings, problems, check.hints).check(check.ofChain(reports));
         problems.throwIfAny();
     }
 
@@ -103,11 +102,6 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
         ofLaterWork(network, told);
         OpenPlugins.check(settings, network, problems, hints);
         return network;
-    }
-
-    /** Returns what the start would do to work that is not paid for; empty when nothing. */
-    Optional<String> ofBooks(@Nullable Network network) {
-        return new JournalCheck(settings, problems, hints).check(network);
     }
 
     private @Nullable Network commonChain(List<NodeReport> reports) {
@@ -214,7 +208,6 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
      * @param problems that keep it from being mined
      * @param hints at what may be over by itself
      */
-    @SuppressWarnings("removal")
     private record MergedCheck(MergedSettings coin, Problems problems, Problems hints) {
         private static final Logger LOG = LoggerFactory.getLogger(MergedCheck.class);
 

@@ -210,7 +210,8 @@ public final class GatewayRun implements AutoCloseable {
         return words.toString();
     }
 
-    private static String percent(int basisPoints) {
+    /** With its sign, such as {@code 1.5 %}. */
+    public static String percent(int basisPoints) {
         return BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString() + " %";
     }
 
@@ -229,10 +230,7 @@ public final class GatewayRun implements AutoCloseable {
 
     /** The dashboard; empty when HTTP is off. */
     Optional<String> url() {
-        Gateway open = gateway;
-        return open == null
-                ? Optional.empty()
-                : Optional.of((open.isTls() ? "https://" : "http://") + address(open) + "/");
+        return Optional.ofNullable(gateway).map(open -> (open.isTls() ? "https://" : "http://") + address(open) + "/");
     }
 
     /** The host as it was written with the port in use. */
