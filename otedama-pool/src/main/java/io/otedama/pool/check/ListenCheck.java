@@ -59,7 +59,7 @@ record ListenCheck(PoolSettings settings) {
         if (refusal == null) {
             return;
         }
-        String problem = ListenAddress.show(address, address.getPort()) + " cannot be taken: " + refusal;
+        String problem = ListenAddress.show(address) + " cannot be taken: " + refusal;
         if (!refusal.equals(refusalOfTaken(address.getAddress()))) {
             problems.add(key, problem, "Use an address of this machine, and a port above 1023");
         } else if (!own.contains(address.getPort())) {

@@ -61,6 +61,11 @@ public final class ListenAddress {
         return address;
     }
 
+    /** The host as it was written with its own port. */
+    public static String show(InetSocketAddress written) {
+        return show(written, written.getPort());
+    }
+
     /** The host as it was written with the port that is in use. */
     public static String show(InetSocketAddress written, int port) {
         return HostPorts.text(written.getHostString(), port);

@@ -69,12 +69,7 @@ public final class FederationNotes implements AutoCloseable {
     private void write(boolean starting) {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("key", federation.key());
-        all.put(
-                "listen",
-                federation
-                        .address()
-                        .map(address -> ListenAddress.show(address, address.getPort()))
-                        .orElse(null));
+        all.put("listen", federation.address().map(ListenAddress::show).orElse(null));
         all.put("members", starting ? List.of() : federation.members());
         if (starting) {
             all.put(STARTING, true);
