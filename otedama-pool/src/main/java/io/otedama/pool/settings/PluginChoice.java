@@ -48,8 +48,8 @@ public record PluginChoice<O>(String key, String origin, O opener, PluginParamet
     private record Written(String name, Map<String, String> given) {}
 
     /** Those of one key, each written as {@code payout} is: {@code NAME:key=value,key=value}. Every mistake is noted. */
-    static <O, P extends Plugin<O>> List<PluginChoice<O>> read(
-            Section root, String setting, Class<P> kind, Problems problems) {
+    static <O, P extends Plugin<O>> List<PluginChoice<O>> read(Section root, String setting, Class<P> kind) {
+        Problems problems = root.problems();
         List<PluginChoice<O>> chosen = new ArrayList<>();
         String before = "";
         for (Written one : written(root, setting)) {

@@ -4,7 +4,6 @@ import io.otedama.event.PoolListener;
 import io.otedama.plugin.ListenerPlugin;
 import io.otedama.plugin.LoginPlugin;
 import io.otedama.plugin.MetricsPlugin;
-import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
 import io.otedama.spi.MetricsSink;
 import io.otedama.spi.MinerAuthenticator;
@@ -30,12 +29,12 @@ public record PluginSettings(
     }
 
     /** @param host null for a command that runs no pool: it needs neither their jars nor their variables */
-    static PluginSettings read(Section root, Problems problems, @Nullable OfHost host) {
+    static PluginSettings read(Section root, @Nullable OfHost host) {
         if (host == null) {
             root.skip("login", "listeners", "metrics");
             return NONE;
         }
-        List<PluginChoice<LoginPlugin.Opener>> logins = PluginChoice.read(root, "login", LoginPlugin.class, problems);
+        List<PluginChoice<LoginPlugin.Opener>> logins = PluginChoice.read(root, "login", LoginPlugin.class);
         if (logins.size() > 1) {
             root.wrong("login", "names " + logins.size() + " plug-ins", "Name one");
         } else if (!logins.isEmpty() && host.login() != null) {
@@ -43,8 +42,8 @@ public record PluginSettings(
         }
         return new PluginSettings(
                 logins.isEmpty() ? null : logins.get(0),
-                PluginChoice.read(root, "listeners", ListenerPlugin.class, problems),
-                PluginChoice.read(root, "metrics", MetricsPlugin.class, problems),
+                PluginChoice.read(root, "listeners", ListenerPlugin.class),
+                PluginChoice.read(root, "metrics", MetricsPlugin.class),
                 host);
     }
 }

@@ -73,7 +73,7 @@ public record SettingsReader(
         read.put("merged", MergedSettings.read(root));
 
         readPlaces(read);
-        read.put("plugins", PluginSettings.read(root, problems, host));
+        read.put("plugins", PluginSettings.read(root, host));
         PoolSettings written = root.part(PoolSettings.defaults(), Map.of(), read);
         root.end();
         PoolSettings settings = withPortsApart(written);
@@ -236,7 +236,7 @@ public record SettingsReader(
         holder(address, taken)
                 .ifPresent(other -> problems.add(
                         key,
-                        ListenAddress.show(address, address.getPort()) + " is taken by " + problems.written(other),
+                        ListenAddress.show(address) + " is taken by " + problems.written(other),
                         "Give one of the two another port"));
         taken.put(key, address);
     }
