@@ -12,7 +12,6 @@ import io.otedama.stratum.proxy.ProxyConfig;
 import io.otedama.stratum.proxy.ProxyCounts;
 import io.otedama.stratum.proxy.UpstreamAddress;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -71,13 +70,10 @@ final class ProxyCommand extends PoolCommand {
         Problems problems = new Problems(options);
         InetSocketAddress address = problems.attempt(key -> key, () -> ListenAddress.parse(listen));
         ProofOfWork pow = problems.attempt(key -> key, () -> ProofOfWorks.byName(algorithm));
-        List<UpstreamAddress> pools = new ArrayList<>();
-        for (String text : upstreams) {
-            UpstreamAddress pool = problems.attempt(key -> key, () -> UpstreamAddress.parse(text.strip()));
-            if (pool != null) {
-                pools.add(pool);
-            }
-        }
+        List<UpstreamAddress> pools = upstreams.stream()
+                .map(text -> problems.attempt(key -> key, () -> UpstreamAddress.parse(text.strip())))
+                .filter(Objects::nonNull)
+                .toList();
         problems.throwIfAny();
         try (EdgeProxy proxy = new EdgeProxy(ProxyConfig.of(Objects.requireNonNull(address), pools)
                 .withAlgorithm(Objects.requireNonNull(pow), hashrate))) {

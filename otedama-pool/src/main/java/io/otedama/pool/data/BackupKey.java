@@ -41,20 +41,18 @@ final class BackupKey {
 
     /** A directory as the key says: encrypted when there is one. */
     NioDisk disk(Path directory) throws IOException {
-        if (file == null) {
-            String variable = variable(System.getenv());
-            return variable == null ? new NioDisk(directory) : new EncryptedDisk(directory, () -> Hex.decode(variable));
-        }
-        String text = SavedText.decode(content(file)).strip();
-        if (!TEXT.matcher(text).matches()) {
-            throw noKey(OPTION, file + " holds no key");
-        }
-        return new EncryptedDisk(directory, () -> Hex.decode(text));
+        String text = file == null ? variable(System.getenv()) : read(file);
+        return text == null ? new NioDisk(directory) : new EncryptedDisk(directory, () -> Hex.decode(text));
     }
 
-    private static byte[] content(Path file) throws IOException {
+    private static String read(Path file) throws IOException {
         try {
-            return SecretFile.read(file, WHAT, MAX_FILE_BYTES);
+            String text = SavedText.decode(SecretFile.read(file, WHAT, MAX_FILE_BYTES))
+                    .strip();
+            if (!TEXT.matcher(text).matches()) {
+                throw noKey(OPTION, file + " holds no key");
+            }
+            return text;
         } catch (NoSuchFileException e) {
             throw new ConfigurationException(
                     OPTION, file + " does not exist", "Name the key that the backup was made with");

@@ -51,20 +51,20 @@ public final class LedgerShowCommand extends LedgerDataCommand {
     }
 
     private void show(OfflineLedger ledger, List<Balance> balances) {
+        List<Row> rows = balances.stream()
+                .map(one -> new Row(one.account(), one.miner(), Amounts.of(one)))
+                .toList();
         if (isJson()) {
-            List<Row> rows = balances.stream()
-                    .map(one -> new Row(one.account(), one.miner(), Amounts.of(one)))
-                    .toList();
             output().json(new All(unit(ledger), ledger.sequence(), rows));
             return;
         }
         TextTable table = new TextTable("account", ">immature", ">payable", ">paid");
-        for (Balance balance : balances) {
+        for (Row row : rows) {
             table.row(
-                    balance.account(),
-                    Amount.toCoins(balance.immature()),
-                    Amount.toCoins(owed(balance)),
-                    Amount.toCoins(balance.paid()));
+                    row.account,
+                    Amount.toCoins(row.amounts.immature),
+                    Amount.toCoins(row.amounts.payable),
+                    Amount.toCoins(row.amounts.paid));
         }
         output().table(table);
     }
@@ -77,14 +77,12 @@ public final class LedgerShowCommand extends LedgerDataCommand {
     private record Row(
             String account, boolean miner, @JsonUnwrapped Amounts amounts) {}
 
+    /**
+     * @param payable with payments that are under way
+     */
     private record Amounts(long immature, long payable, long paid) {
         static Amounts of(Balance balance) {
-            return new Amounts(balance.immature(), owed(balance), balance.paid());
+            return new Amounts(balance.immature(), Math.addExact(balance.payable(), balance.paying()), balance.paid());
         }
-    }
-
-    /** With payments that are under way. */
-    private static long owed(Balance balance) {
-        return Math.addExact(balance.payable(), balance.paying());
     }
 }

@@ -2,6 +2,7 @@ package io.otedama.pool.run;
 
 import io.otedama.Pool;
 import io.otedama.PoolState;
+import io.otedama.error.ConfigProblem;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.notify.Notifier;
@@ -141,10 +142,8 @@ public final class PoolRun implements AutoCloseable {
     /** A port that somebody else has is no mistake in the settings. */
     private static PoolException translate(ConfigurationException e) {
         boolean onlyPort = e.problems().stream().allMatch(p -> LISTEN.contains(p.key()));
-        return onlyPort
-                ? new PoolException(e.problems().get(0).problem() + ". "
-                        + e.problems().get(0).remedy())
-                : e;
+        ConfigProblem first = e.problems().get(0);
+        return onlyPort ? new PoolException(first.problem() + ". " + first.remedy()) : e;
     }
 
     /** What miners connect to. */

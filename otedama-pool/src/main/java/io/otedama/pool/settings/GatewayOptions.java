@@ -6,6 +6,7 @@ import io.otedama.pool.input.Section;
 import io.otedama.pool.input.YamlFile;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -61,10 +62,7 @@ public final class GatewayOptions {
         }
         root.end();
         root.problems().throwIfAny();
-        if (server == null || port == null) {
-            throw new IllegalStateException("a mistake was not told");
-        }
-        return new Settings(server, port);
+        return new Settings(Objects.requireNonNull(server), Objects.requireNonNull(port));
     }
 
     /** A key as the user wrote it. */
