@@ -85,10 +85,7 @@ final class AuxBlockCalls {
 
     private synchronized boolean submit(RpcArguments arguments) {
         Hash256 hash = arguments.hash(0, "hash");
-        RegtestBlock block = made.get(hash);
-        if (block == null) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "block hash unknown");
-        }
+        RegtestBlock block = RpcError.found(made.get(hash), RpcError.BAD_PARAMETER, "block hash unknown");
         byte[] proof = proof(arguments.text(1, "auxpow"));
         String fault = chain.locked(s -> s.tree.rules.fault(proof, block));
         if (!fault.isEmpty()) {

@@ -42,10 +42,9 @@ record ChainCalls(ChainState state) {
 
     private String getBlockHash(RpcArguments arguments) {
         ChainEntry entry = state.best().at(arguments.integer(0, "height"));
-        if (entry == null) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "Block height out of range");
-        }
-        return entry.hash.toString();
+        return RpcError.found(entry, RpcError.BAD_PARAMETER, "Block height out of range")
+                .hash
+                .toString();
     }
 
     private Object getBlockHeader(RpcArguments arguments) {
@@ -60,19 +59,12 @@ record ChainCalls(ChainState state) {
         JsonNode given = arguments.at(1);
         int verbosity = given.isBoolean() ? given.asInt() : arguments.integer(1, "verbosity", 1);
         ChainEntry entry = find(hash);
-        RegtestBlock block = entry.block();
-        if (block == null) {
-            throw new RpcError(RpcError.MISC, "Block not available (not fully downloaded)");
-        }
+        RegtestBlock block = RpcError.found(entry.block(), RpcError.MISC, "Block not available (not fully downloaded)");
         return verbosity <= 0 ? Hex.encode(block.toBytes()) : describe(entry, block);
     }
 
     private ChainEntry find(Hash256 hash) {
-        ChainEntry entry = state.tree.find(hash);
-        if (entry == null) {
-            throw new RpcError(RpcError.UNKNOWN_KEY, "Block not found");
-        }
-        return entry;
+        return RpcError.found(state.tree.find(hash), RpcError.UNKNOWN_KEY, "Block not found");
     }
 
     private JsonNode blockchain() {
@@ -199,10 +191,8 @@ record ChainCalls(ChainState state) {
 
     private JsonNode getEntry(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
-        MempoolEntry entry = state.mempool.find(txid);
-        if (entry == null) {
-            throw new RpcError(RpcError.UNKNOWN_KEY, "Transaction not in mempool");
-        }
+        MempoolEntry entry =
+                RpcError.found(state.mempool.find(txid), RpcError.UNKNOWN_KEY, "Transaction not in mempool");
         ObjectNode out = Json.object();
         out.put("vsize", RelayRules.virtualBytes(entry.transaction()));
         out.put("weight", entry.transaction().weight());

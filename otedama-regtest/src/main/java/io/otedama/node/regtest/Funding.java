@@ -156,11 +156,9 @@ final class Funding {
 
     private void take(TxInput input) {
         Coin coin = state.mempool.find(input.previous());
-        if (coin == null) {
-            throw new RpcError(RpcError.WALLET, "Unable to find UTXO for external input");
-        }
+        inputValue += RpcError.found(coin, RpcError.WALLET, "Unable to find UTXO for external input")
+                .value();
         inputs.add(input);
-        inputValue += coin.value();
     }
 
     private long fee(RegtestTransaction raw, int extraBytes) {

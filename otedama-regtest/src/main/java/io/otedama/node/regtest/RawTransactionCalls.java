@@ -112,12 +112,8 @@ record RawTransactionCalls(ChainState state) {
     private Object get(RpcArguments arguments) {
         Hash256 txid = arguments.hash(0, "txid");
         JsonNode verbose = arguments.at(1);
-        FoundTransaction found = state.wallet.find(txid);
-        if (found == null) {
-            throw new RpcError(
-                    RpcError.UNKNOWN_KEY,
-                    "No such mempool or blockchain transaction. Use gettransaction for wallet transactions.");
-        }
+        String unknown = "No such mempool or blockchain transaction. Use gettransaction for wallet transactions.";
+        FoundTransaction found = RpcError.found(state.wallet.find(txid), RpcError.UNKNOWN_KEY, unknown);
         String hex = Hex.encode(found.transaction().sharedBytes());
         if (!verbose.asBoolean(false)) {
             return hex;

@@ -1,5 +1,7 @@
 package io.otedama.node.regtest.rpc;
 
+import org.jspecify.annotations.Nullable;
+
 /** A call that fails with a code and a message of Bitcoin Core. */
 public final class RpcError extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -25,6 +27,14 @@ public final class RpcError extends RuntimeException {
     public RpcError(int code, String message) {
         super(message, null, false, false);
         this.code = code;
+    }
+
+    /** What a call has looked for; it fails with this code and message when there is none. */
+    public static <T> T found(@Nullable T value, int code, String message) {
+        if (value == null) {
+            throw new RpcError(code, message);
+        }
+        return value;
     }
 
     public int code() {

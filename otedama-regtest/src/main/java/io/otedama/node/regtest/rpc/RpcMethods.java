@@ -58,10 +58,8 @@ public record RpcMethods(Map<String, RpcMethod> methods) {
         if (request.hasNonNull("params") && !parameters.isArray()) {
             throw new RpcError(RpcError.INVALID_REQUEST, "Params must be an array");
         }
-        RpcMethod method = methods.get(request.path("method").textValue());
-        if (method == null) {
-            throw new RpcError(RpcError.METHOD_NOT_FOUND, "Method not found");
-        }
+        String name = request.path("method").textValue();
+        RpcMethod method = RpcError.found(methods.get(name), RpcError.METHOD_NOT_FOUND, "Method not found");
         return method.call(new RpcArguments(parameters));
     }
 
