@@ -1,5 +1,7 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.rpc.RpcError.badParameterIf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -140,9 +142,7 @@ record ChainCalls(ChainState state) {
     /** As a real node on regtest: it has seen too few blocks to know. */
     private static JsonNode estimateSmartFee(RpcArguments arguments) {
         int blocks = arguments.integer(0, "conf_target");
-        if (blocks < 1 || blocks > 1_008) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "Invalid conf_target, must be between 1 and 1008");
-        }
+        badParameterIf(blocks < 1 || blocks > 1_008, "Invalid conf_target, must be between 1 and 1008");
         ObjectNode out = Json.object();
         out.putArray("errors").add("Insufficient data or no feerate found");
         out.put("blocks", Math.max(2, blocks));
@@ -168,9 +168,7 @@ record ChainCalls(ChainState state) {
 
     private JsonNode testAccept(RpcArguments arguments) {
         JsonNode given = arguments.at(0);
-        if (given.size() != 1) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "Array must contain exactly one raw transaction");
-        }
+        badParameterIf(given.size() != 1, "Array must contain exactly one raw transaction");
         RegtestTransaction transaction = RawTransactionCalls.transaction(new RpcArguments(given));
         ArrayNode out = Json.array();
         ObjectNode one = out.addObject();

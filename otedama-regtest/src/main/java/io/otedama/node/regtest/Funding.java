@@ -1,5 +1,7 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.rpc.RpcError.badParameterIf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Hex;
@@ -93,12 +95,12 @@ final class Funding {
                 throw new RpcError(RpcError.WRONG_TYPE, "Unexpected key " + name);
             }
         });
-        if (options.has("feeRate") && options.has("fee_rate")) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "Cannot specify both fee_rate (sat/vB) and feeRate (BTC/kvB)");
-        }
-        if (options.has("changeAddress") && options.has("change_type")) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "Cannot specify both change address and address type options");
-        }
+        badParameterIf(
+                options.has("feeRate") && options.has("fee_rate"),
+                "Cannot specify both fee_rate (sat/vB) and feeRate (BTC/kvB)");
+        badParameterIf(
+                options.has("changeAddress") && options.has("change_type"),
+                "Cannot specify both change address and address type options");
     }
 
     private ObjectNode finish(RegtestTransaction raw, List<Integer> payers) {
@@ -113,9 +115,7 @@ final class Funding {
         }
         if (change >= dust) {
             position = options.path("changePosition").asInt(outputs.size());
-            if (position < 0 || position > outputs.size()) {
-                throw new RpcError(RpcError.BAD_PARAMETER, "changePosition out of bounds");
-            }
+            badParameterIf(position < 0 || position > outputs.size(), "changePosition out of bounds");
             outputs.add(position, new TxOutput(change, changeScript()));
         }
         RegtestTransaction funded = new RegtestTransaction(raw.version(), inputs, outputs, raw.lockTime());
@@ -142,9 +142,7 @@ final class Funding {
     private void subtract(long fee, List<Integer> payers) {
         for (int i = 0; i < payers.size(); i++) {
             int index = payers.get(i);
-            if (index < 0 || index >= outputs.size()) {
-                throw new RpcError(RpcError.BAD_PARAMETER, "Invalid parameter, value out of bounds: " + index);
-            }
+            badParameterIf(index < 0 || index >= outputs.size(), "Invalid parameter, value out of bounds: " + index);
             TxOutput output = outputs.get(index);
             long value = output.value() - fee / payers.size() - (i == 0 ? fee % payers.size() : 0);
             if (value < 0) {

@@ -1,5 +1,7 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.rpc.RpcError.badParameterIf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.otedama.chain.Hash256;
@@ -50,9 +52,7 @@ final class MiningCalls {
         if (mode.equals("proposal")) {
             return propose(request.path("data").asText(""));
         }
-        if (!mode.equals("template")) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "Invalid mode");
-        }
+        badParameterIf(!mode.equals("template"), "Invalid mode");
         checkRules(request.path("rules"));
         if (request.path("longpollid").isTextual()) {
             awaitNews(request.path("longpollid").asText());
@@ -128,9 +128,7 @@ final class MiningCalls {
 
     private List<String> generateToAddress(RpcArguments arguments) {
         int count = arguments.integer(0, "nblocks");
-        if (count < 0 || count > MAX_GENERATED) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "nblocks must be 0 to " + MAX_GENERATED);
-        }
+        badParameterIf(count < 0 || count > MAX_GENERATED, "nblocks must be 0 to " + MAX_GENERATED);
         byte[] script = RpcArguments.script(
                 arguments.text(1, "address"), chain.network(), RpcError.UNKNOWN_KEY, "Error: Invalid address");
         List<String> hashes = new ArrayList<>();

@@ -1,5 +1,7 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.rpc.RpcError.badParameterIf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -118,9 +120,9 @@ record WalletCalls(ChainState state) {
     static OutPoint outPoint(JsonNode one) {
         Hash256 txid = RpcArguments.hash(one.path("txid").asText(""), "txid");
         JsonNode index = one.path("vout");
-        if (!index.isIntegralNumber() || !index.canConvertToInt() || index.intValue() < 0) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "Invalid parameter, missing vout key");
-        }
+        badParameterIf(
+                !index.isIntegralNumber() || !index.canConvertToInt() || index.intValue() < 0,
+                "Invalid parameter, missing vout key");
         return new OutPoint(txid, index.intValue());
     }
 
@@ -129,9 +131,7 @@ record WalletCalls(ChainState state) {
     private List<ObjectNode> listTransactions(RpcArguments arguments) {
         int count = arguments.integer(1, "count", DEFAULT_COUNT);
         int skip = arguments.integer(2, "skip", 0);
-        if (count < 0 || skip < 0) {
-            throw new RpcError(RpcError.BAD_PARAMETER, count < 0 ? "Negative count" : "Negative from");
-        }
+        badParameterIf(count < 0 || skip < 0, count < 0 ? "Negative count" : "Negative from");
         List<ObjectNode> newestFirst = collect((long) count + skip);
         List<ObjectNode> page =
                 new ArrayList<>(newestFirst.stream().skip(skip).limit(count).toList());
@@ -183,9 +183,8 @@ record WalletCalls(ChainState state) {
     private boolean lockUnspent(RpcArguments arguments) {
         boolean unlock = arguments.flag(0, "unlock", false);
         JsonNode given = arguments.at(1);
-        if (arguments.flag(2, "persistent", false)) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "Invalid parameter, this wallet keeps no lock over a restart");
-        }
+        badParameterIf(
+                arguments.flag(2, "persistent", false), "Invalid parameter, this wallet keeps no lock over a restart");
         if (unlock && given.isMissingNode()) {
             state.wallet.locked.clear();
         }
@@ -199,24 +198,14 @@ record WalletCalls(ChainState state) {
     }
 
     private void check(OutPoint outPoint, boolean unlock) {
-        FoundTransaction found = state.wallet.find(outPoint.txid());
-        if (found == null) {
-            throw invalid("unknown transaction");
-        }
-        if (outPoint.index() >= found.transaction().outputs().size()) {
-            throw invalid("vout index out of bounds");
-        }
-        if (state.mempool.find(outPoint) == null) {
-            throw invalid("expected unspent output");
-        }
+        String invalid = "Invalid parameter, ";
+        FoundTransaction found = RpcError.found(
+                state.wallet.find(outPoint.txid()), RpcError.BAD_PARAMETER, invalid + "unknown transaction");
+        badParameterIf(outPoint.index() >= found.transaction().outputs().size(), invalid + "vout index out of bounds");
+        badParameterIf(state.mempool.find(outPoint) == null, invalid + "expected unspent output");
         boolean isLocked = state.wallet.locked.contains(outPoint);
-        if (unlock != isLocked) {
-            throw invalid(unlock ? "expected locked output" : "output already locked");
-        }
-    }
-
-    private static RpcError invalid(String problem) {
-        return new RpcError(RpcError.BAD_PARAMETER, "Invalid parameter, " + problem);
+        badParameterIf(unlock && !isLocked, invalid + "expected locked output");
+        badParameterIf(!unlock && isLocked, invalid + "output already locked");
     }
 
     // ---- the wallet as a whole

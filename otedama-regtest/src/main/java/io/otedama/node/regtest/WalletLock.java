@@ -1,5 +1,7 @@
 package io.otedama.node.regtest;
 
+import static io.otedama.node.regtest.rpc.RpcError.badParameterIf;
+
 import io.otedama.node.regtest.rpc.RpcError;
 import io.otedama.spi.PoolClock;
 import java.nio.charset.StandardCharsets;
@@ -41,12 +43,8 @@ final class WalletLock {
      */
     void unlock(String given, long seconds) {
         requireEncrypted("walletpassphrase");
-        if (seconds < 0) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "Timeout cannot be negative.");
-        }
-        if (given.isEmpty()) {
-            throw new RpcError(RpcError.BAD_PARAMETER, "passphrase cannot be empty");
-        }
+        badParameterIf(seconds < 0, "Timeout cannot be negative.");
+        badParameterIf(given.isEmpty(), "passphrase cannot be empty");
         if (!MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), passphrase)) {
             throw new RpcError(RpcError.WRONG_PASSPHRASE, "Error: The wallet passphrase entered was incorrect.");
         }

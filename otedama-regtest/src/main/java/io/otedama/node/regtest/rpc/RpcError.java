@@ -29,6 +29,13 @@ public final class RpcError extends RuntimeException {
         this.code = code;
     }
 
+    /** A rule for parameters: the call fails with {@link #BAD_PARAMETER} when it is broken. */
+    public static void badParameterIf(boolean broken, String message) {
+        if (broken) {
+            throw new RpcError(BAD_PARAMETER, message);
+        }
+    }
+
     /** What a call has looked for; it fails with this code and message when there is none. */
     public static <T> T found(@Nullable T value, int code, String message) {
         if (value == null) {
