@@ -43,10 +43,9 @@ record ChainCalls(ChainState state) {
     }
 
     private String getBlockHash(RpcArguments arguments) {
-        ChainEntry entry = state.best().at(arguments.integer(0, "height"));
-        return RpcError.found(entry, RpcError.BAD_PARAMETER, "Block height out of range")
-                .hash
-                .toString();
+        int height = arguments.integer(0, "height");
+        ChainEntry entry = RpcError.found(state.best().at(height), RpcError.BAD_PARAMETER, "Block height out of range");
+        return entry.hash.toString();
     }
 
     private Object getBlockHeader(RpcArguments arguments) {
@@ -123,7 +122,7 @@ record ChainCalls(ChainState state) {
 
     private List<String> waitingIds() {
         return state.mempool.entries().stream()
-                .map(entry -> entry.transaction().txid().toString())
+                .map(entry -> entry.txid().toString())
                 .toList();
     }
 
@@ -208,7 +207,7 @@ record ChainCalls(ChainState state) {
             ObjectNode answer = outPoint.toJson();
             out.add(answer);
             if (spender != null) {
-                answer.put("spendingtxid", spender.transaction().txid().toString());
+                answer.put("spendingtxid", spender.txid().toString());
             }
         }
         return out;

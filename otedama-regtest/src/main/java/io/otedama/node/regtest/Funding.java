@@ -153,10 +153,10 @@ final class Funding {
     }
 
     private void take(TxInput input) {
-        Coin coin = state.mempool.find(input.previous());
-        inputValue += RpcError.found(coin, RpcError.WALLET, "Unable to find UTXO for external input")
-                .value();
+        String unknown = "Unable to find UTXO for external input";
+        Coin coin = RpcError.found(state.mempool.find(input.previous()), RpcError.WALLET, unknown);
         inputs.add(input);
+        inputValue += coin.value();
     }
 
     private long fee(RegtestTransaction raw, int extraBytes) {

@@ -152,8 +152,7 @@ final class Mempool {
     }
 
     private boolean hasChild(MempoolEntry entry) {
-        Hash256 txid = entry.transaction().txid();
-        return spenders.keySet().stream().anyMatch(spent -> spent.txid().equals(txid));
+        return spenders.keySet().stream().anyMatch(spent -> spent.txid().equals(entry.txid()));
     }
 
     /** After a change of the chain: transactions of blocks that were left come first, then those that waited. */
@@ -179,7 +178,7 @@ final class Mempool {
     void add(MempoolEntry entry) {
         RegtestTransaction transaction = entry.transaction();
         for (MempoolEntry rival : rivals(transaction)) {
-            entries.remove(rival.transaction().txid());
+            entries.remove(rival.txid());
             rival.transaction().inputs().forEach(input -> spenders.remove(input.previous()));
         }
         entries.put(transaction.txid(), entry);

@@ -10,6 +10,10 @@ import java.util.stream.Stream;
  * @param sigopCost its share of a block's signature operation budget
  */
 record MempoolEntry(RegtestTransaction transaction, long fee, int sigopCost) {
+    Hash256 txid() {
+        return transaction.txid();
+    }
+
     /** The transactions whose outputs it spends. */
     Stream<Hash256> parents() {
         return transaction.inputs().stream().map(input -> input.previous().txid());

@@ -35,11 +35,7 @@ record SyntheticPayments(SplittableRandom random, int scriptBytes) {
     private MempoolEntry next(List<MempoolEntry> earlier) {
         boolean chained = !earlier.isEmpty() && random.nextInt(CHAINED_ONE_IN) == 0;
         OutPoint first = chained
-                ? new OutPoint(
-                        earlier.get(random.nextInt(earlier.size()))
-                                .transaction()
-                                .txid(),
-                        0)
+                ? new OutPoint(earlier.get(random.nextInt(earlier.size())).txid(), 0)
                 : unknownOutput();
         int kind = random.nextInt(100);
         List<TxInput> inputs = new ArrayList<>();

@@ -233,8 +233,7 @@ record WalletCalls(ChainState state) {
         for (MempoolEntry entry : state.mempool.entries()) {
             for (int i = 0; i < entry.transaction().outputs().size(); i++) {
                 TxOutput output = entry.transaction().outputs().get(i);
-                boolean free =
-                        !state.mempool.isSpent(new OutPoint(entry.transaction().txid(), i));
+                boolean free = !state.mempool.isSpent(new OutPoint(entry.txid(), i));
                 waiting += free && state.wallet.owns(output.script()) ? output.value() : 0;
             }
         }
