@@ -58,12 +58,7 @@ public final class AllocationCase extends CaseCommand {
                 .withDuplicates(2 * seconds * MOST_PER_SECOND, SHARES_PER_BLOCK);
         try (ScratchDirectory data = new ScratchDirectory(null);
                 MeasuredPool pool = new MeasuredPool(
-                        chain,
-                        server,
-                        Difficulty.MIN,
-                        settings -> settings.pipeline(pipeline)
-                                .journal(data.journal())
-                                .dataDirectory(data.path()))) {
+                        chain, server, Difficulty.MIN, settings -> data.keep(settings.pipeline(pipeline)))) {
             return measure(server.localAddress());
         }
     }

@@ -44,11 +44,7 @@ public final class BlockCase extends BlocksCase {
 
         StratumServer server = new StratumServer(MeasuredPool.server().build());
         try (ScratchDirectory data = new ScratchDirectory(directory);
-                MeasuredPool pool = new MeasuredPool(
-                        chain,
-                        server,
-                        MeasuredPool.EVERY_HASH,
-                        settings -> settings.journal(data.journal()).dataDirectory(data.path()));
+                MeasuredPool pool = new MeasuredPool(chain, server, MeasuredPool.EVERY_HASH, data::keep);
                 BlockFinder miner = new BlockFinder(server.localAddress());
                 BareHop floor = new BareHop()) {
             return measure(pool.node, miner, floor);

@@ -1,5 +1,6 @@
 package io.otedama.bench.run;
 
+import io.otedama.PoolBuilder;
 import io.otedama.internal.Directories;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
@@ -22,6 +23,11 @@ public final class ScratchDirectory implements AutoCloseable {
 
     public Path path() {
         return path;
+    }
+
+    /** Lets a pool keep its journal and all other data here. */
+    public PoolBuilder keep(PoolBuilder pool) {
+        return pool.journal(journal()).dataDirectory(path);
     }
 
     /** A new journal in it, as pools have them. */
