@@ -29,13 +29,11 @@ final class Summary {
         speed();
         results.find("jmh").ifPresent(this::pieces);
         both("fanout-otedama", "fanout-bare", this::fanout);
-        one(
-                "tip",
-                tip -> row(
-                        "tip",
-                        f("a new block of the daemon, until the last of %,.0f miners has work on it", connections(tip)),
-                        tip(tip),
-                        ""));
+        one("tip", it -> {
+            String what =
+                    f("a new block of the daemon, until the last of %,.0f miners has work on it", connections(it));
+            row("tip", what, tip(it), "");
+        });
         one("storm-otedama", this::storm);
         cases();
         one("restart", this::restart);
@@ -46,14 +44,10 @@ final class Summary {
 
     private void processorTime() {
         both("load-50x1-otedama", "load-50x1-bare", (ours, bare) -> againstBare(ours, bare, "1 in flight", ""));
-        both(
-                "load-50x1-alone",
-                "load-50x1-bare",
-                (alone, bare) -> row(
-                        "load",
-                        "the same with `http: off`: no pages, no store for them, no metrics",
-                        micros(alone),
-                        f("%.2f × `bare`", cpu(alone) / cpu(bare))));
+        both("load-50x1-alone", "load-50x1-bare", (alone, bare) -> {
+            String what = "the same with `http: off`: no pages, no store for them, no metrics";
+            row("load", what, micros(alone), f("%.2f × `bare`", cpu(alone) / cpu(bare)));
+        });
         both("load-50x8-otedama", "load-50x8-bare", (ours, bare) -> againstBare(ours, bare, "8 in flight", ""));
         both("load-15000-otedama", "load-15000-bare", (ours, bare) -> {
             double few = cpu(results.get("load-50x1-otedama"));
@@ -145,13 +139,11 @@ final class Summary {
     }
 
     private void cases() {
-        one(
-                "sessions",
-                it -> row(
-                        "cases",
-                        f("memory with %,.0f sessions", it.parameter("sessions")),
-                        f("%.0f MiB resident", it.number("residentBeforeCollectionMiB")),
-                        f("%.0f MiB of heap after a collection", it.number("heapMiB"))));
+        one("sessions", it -> {
+            String what = f("memory with %,.0f sessions", it.parameter("sessions"));
+            String beside = f("%.0f MiB of heap after a collection", it.number("heapMiB"));
+            row("cases", what, f("%.0f MiB resident", it.number("residentBeforeCollectionMiB")), beside);
+        });
         one("allocation", it -> {
             String what = "allocated per accepted share, from decoding to the answer";
             row("cases", what, f("%.2f bytes", it.number("poolBytesPerShare")), "");
@@ -171,7 +163,7 @@ final class Summary {
     private void restart(Result it) {
         String what =
                 f("start with %,.0f shares in the journal, until the first accepted share", it.parameter("shares"));
-        Function<String, String> time = start -> f("%.1f s", it.thousands(start + "FirstShareMillis"));
+        Function<String, String> time = start -> seconds(it, start + "FirstShareMillis");
         row("cases", what, time.apply("withoutSnapshots"), "from a snapshot " + time.apply("fromSnapshot"));
         what = "memory of that start, resident at most, and heap in use";
         Function<String, String> memory =
@@ -180,14 +172,11 @@ final class Summary {
     }
 
     private void restartUnderMiners(Result it) {
-        row(
-                "cases",
-                f(
-                        "restart under %,.0f miners: from the stop signal to the next accepted share",
-                        it.parameter("miners")),
-                f("%.1f s", it.thousands("signalToFirstShareMillis")),
-                f("99 %% are back after %.1f s", it.thousands("signalTo99PercentBackMillis"))
-                        + f("; a bare JVM starts in %.1f s", it.thousands("bareJvmStartMillis")));
+        String what = f(
+                "restart under %,.0f miners: from the stop signal to the next accepted share", it.parameter("miners"));
+        String back = "99 % are back after " + seconds(it, "signalTo99PercentBackMillis");
+        String bare = "; a bare JVM starts in " + seconds(it, "bareJvmStartMillis");
+        row("cases", what, seconds(it, "signalToFirstShareMillis"), back + bare);
     }
 
     private void otherPool() {
@@ -195,11 +184,8 @@ final class Summary {
             both("ckpool-50x" + depth + "-otedama", "ckpool-50x" + depth + "-ckpool", (ours, theirs) -> {
                 String what =
                         "beside ckpool: processor time per accepted share, 50 connections, " + depth + " in flight";
-                row(
-                        "ckpool",
-                        what,
-                        micros(ours),
-                        f("ckpool %s, %.1f times as much", micros(theirs), cpu(theirs) / cpu(ours)));
+                String beside = f("ckpool %s, %.1f times as much", micros(theirs), cpu(theirs) / cpu(ours));
+                row("ckpool", what, micros(ours), beside);
                 what = "beside ckpool: most accepted shares per second, " + depth + " in flight";
                 row("ckpool", what, f("%,.0f", perSecond(ours)), f("ckpool %,.0f", perSecond(theirs)));
             });
@@ -208,6 +194,10 @@ final class Summary {
             String what = "beside ckpool: a new block, until the last of 500 miners has work on it";
             row("ckpool", what, tip(ours), "ckpool " + tip(theirs));
         });
+    }
+
+    static String seconds(Result it, String millis) {
+        return f("%.1f s", it.thousands(millis));
     }
 
     private static String tip(Result it) {

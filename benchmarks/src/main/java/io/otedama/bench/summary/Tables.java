@@ -49,7 +49,7 @@ final class Tables {
         it.json().at("/numbers/faults").fieldNames().forEachRemaining(fault -> {
             String at = "faults/" + fault;
             String times = Stream.of("/electedMedianMs", "/medianMs", "/in90PercentMs", "/longestMs")
-                    .map(time -> f(" | %.1f s", it.thousands(at + time)))
+                    .map(time -> " | " + Summary.seconds(it, at + time))
                     .collect(Collectors.joining());
             table.row("%s | %.0f%s", fault, it.number(at + "/rounds"), times);
         });
