@@ -120,7 +120,7 @@ final class BlockTree {
         if (entries.size() >= MAX_ENTRIES) {
             throw new IllegalStateException("this chain keeps " + MAX_ENTRIES + " blocks and is full");
         }
-        ChainEntry entry = new ChainEntry(block, parent);
+        ChainEntry entry = new ChainEntry(block, parent, parent.height + 1, parent.work);
         entries.put(entry.hash, entry);
         return entry;
     }

@@ -23,10 +23,6 @@ final class ChainEntry {
 
     private @Nullable List<CoinSet.Change> undo;
 
-    ChainEntry(RegtestBlock block, ChainEntry parent) {
-        this(block, parent, parent.height + 1, parent.work);
-    }
-
     /**
      * @param parent null: block 0, or a block whose parent is not kept with it
      * @param before the work of its branch without it
