@@ -3,6 +3,8 @@ package io.otedama.bench.miner;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.otedama.bench.miner.AssignedJob.Notice;
+import io.otedama.bench.miner.AssignedJob.Tip;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Target;
 import io.otedama.internal.RecentMap;
@@ -72,7 +74,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
     private byte[] extranonce1 = NOTHING;
     private int extranonce2Size;
     private Target target = Target.MAX;
-    private AssignedJob.Tip tip = new AssignedJob.Tip(Hash256.ZERO, 0, 0);
+    private Tip tip = new Tip(Hash256.ZERO, 0, 0);
     private long jobId;
     private int version;
 
@@ -190,13 +192,7 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
                 OpenExtendedMiningChannelSuccess opened = message.read(OpenExtendedMiningChannelSuccess.class);
                 onOpened(opened.channelId(), opened.target(), opened.extranoncePrefix(), opened.extranonceSize());
             }
-            case NEW_MINING_JOB -> {
-                NewMiningJob job = message.read(NewMiningJob.class);
-                onJob(
-                        job.jobId(),
-                        job.minNtime(),
-                        new AssignedJob.Notice((int) job.version(), job.merkleRoot(), NOTHING, NOTHING, List.of()));
-            }
+            case NEW_MINING_JOB -> onJob(message.read(NewMiningJob.class));
             case NEW_EXTENDED_MINING_JOB -> onJob(message.read(NewExtendedMiningJob.class));
             case SET_NEW_PREV_HASH -> onNewBlock(message.read(SetNewPrevHash.class));
             case SET_TARGET -> target = message.read(SetTarget.class).maximumTarget();
@@ -224,20 +220,23 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
         extranonce2Size = size;
     }
 
-    private void onJob(NewExtendedMiningJob job) {
-        onJob(
-                job.jobId(),
-                job.minNtime(),
-                new AssignedJob.Notice(
-                        (int) job.version(), null, job.coinbaseTxPrefix(), job.coinbaseTxSuffix(), job.merklePath()));
+    private void onJob(NewMiningJob job) {
+        Notice notice = new Notice((int) job.version(), job.merkleRoot(), NOTHING, NOTHING, List.of());
+        onJob(job.jobId(), job.minNtime(), notice);
     }
 
-    private void onJob(long id, long minTime, AssignedJob.Notice notice) {
+    private void onJob(NewExtendedMiningJob job) {
+        Notice notice =
+                new Notice((int) job.version(), null, job.coinbaseTxPrefix(), job.coinbaseTxSuffix(), job.merklePath());
+        onJob(job.jobId(), job.minNtime(), notice);
+    }
+
+    private void onJob(long id, long minTime, Notice notice) {
         AssignedJob job = new AssignedJob(notice, tip, extranonce1, extranonce2Size, target);
         if (minTime == FrameWriter.ABSENT) {
             future.put(id, job);
         } else {
-            activate(id, job, new AssignedJob.Tip(tip.previousBlock(), (int) minTime, tip.bits()));
+            activate(id, job, new Tip(tip.previousBlock(), (int) minTime, tip.bits()));
         }
     }
 
@@ -247,13 +246,12 @@ final class V2Socket extends MinerSocket implements FrameSink, Handshake.Result 
         if (job == null) {
             close("not understood: SetNewPrevHash names job " + block.jobId() + ", which has not come");
         } else {
-            activate(block.jobId(), job, new AssignedJob.Tip(block.prevHash(), (int) block.minNtime(), (int)
-                    block.nbits()));
+            activate(block.jobId(), job, new Tip(block.prevHash(), (int) block.minNtime(), (int) block.nbits()));
         }
     }
 
     /** A job keeps the extranonce that held when it came, and gets the target of now. */
-    private void activate(long id, AssignedJob job, AssignedJob.Tip on) {
+    private void activate(long id, AssignedJob job, Tip on) {
         jobId = id;
         tip = on;
         version = job.notice().version();
