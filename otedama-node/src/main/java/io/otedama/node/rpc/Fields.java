@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Hex;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Calls;
 import io.otedama.internal.MalformedAnswerException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -52,21 +53,15 @@ record Fields(String where, JsonNode object) {
     }
 
     Hash256 hash(String name) {
-        try {
-            return Hash256.ofDisplay(text(name));
-        } catch (IllegalArgumentException e) {
-            throw wrong(name, "is not a hash of 64 hex digits");
-        }
+        return Calls.parsed(() -> Hash256.ofDisplay(text(name)))
+                .orElseThrow(() -> wrong(name, "is not a hash of 64 hex digits"));
     }
 
     /** Expected hashes of a chain up to a block, 0 when the node does not tell. */
     BigInteger work() {
         String work = object.path("chainwork").asText("0");
-        try {
-            return new BigInteger(work, 16);
-        } catch (NumberFormatException e) {
-            throw wrong("chainwork", "is '" + RpcMessage.excerpt(work) + "', not hexadecimal");
-        }
+        return Calls.parsed(() -> new BigInteger(work, 16))
+                .orElseThrow(() -> wrong("chainwork", "is '" + RpcMessage.excerpt(work) + "', not hexadecimal"));
     }
 
     byte[] bytes(String name) {
@@ -83,11 +78,7 @@ record Fields(String where, JsonNode object) {
     }
 
     byte[] decode(String name, String hex) {
-        try {
-            return Hex.decode(hex);
-        } catch (IllegalArgumentException e) {
-            throw wrong(name, "is not hexadecimal");
-        }
+        return Calls.parsed(() -> Hex.decode(hex)).orElseThrow(() -> wrong(name, "is not hexadecimal"));
     }
 
     JsonNode array(String name) {

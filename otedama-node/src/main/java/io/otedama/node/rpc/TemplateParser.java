@@ -9,6 +9,7 @@ import io.otedama.chain.Network;
 import io.otedama.chain.Target;
 import io.otedama.chain.TemplateTransaction;
 import io.otedama.error.NodeException;
+import io.otedama.internal.Calls;
 import io.otedama.job.WitnessCommitment;
 import io.otedama.session.SessionTerms;
 import java.io.ByteArrayOutputStream;
@@ -183,12 +184,8 @@ final class TemplateParser {
     /** {@code target}, when given, must be what {@code bits} means. */
     private int bits() {
         int bits = fields.bits();
-        Target meant;
-        try {
-            meant = Target.ofCompact(bits);
-        } catch (IllegalArgumentException e) {
-            throw fields.wrong("bits", "is not a valid target: " + Hex.encode8(bits));
-        }
+        Target meant = Calls.parsed(() -> Target.ofCompact(bits))
+                .orElseThrow(() -> fields.wrong("bits", "is not a valid target: " + Hex.encode8(bits)));
         if (fields.has("target") && !fields.hash("target").toString().equals(meant.toString())) {
             throw fields.wrong("target", "is not what bits " + Hex.encode8(bits) + " means");
         }
