@@ -64,7 +64,10 @@ final class ProfileCommand extends PoolCommand {
     @Override
     public Integer call() throws InterruptedException, IOException {
         new ConfigChecks("--").range("seconds", seconds, 1, MAX_SECONDS).throwIfAny();
-        long process = pid == null ? theOnlyPool() : pid;
+        if (ModuleLayer.boot().findModule("jdk.attach").isEmpty()) {
+            throw new PoolException("this Java lacks the module jdk.attach. Run this command with a JDK");
+        }
+        long process = pid == null ? FlightRecorder.theOnlyPool() : pid;
         Path target = (file == null ? Path.of("otedama-" + process + ".jfr") : file).toAbsolutePath();
         create(target);
         output().note("recording process " + process + " for " + seconds + " s");
@@ -95,29 +98,7 @@ final class ProfileCommand extends PoolCommand {
         }
     }
 
-    private static long theOnlyPool() {
-        long self = ProcessHandle.current().pid();
-        List<Long> pools = VirtualMachine.list().stream()
-                .filter(machine -> isPool(machine.displayName()))
-                .map(machine -> Long.parseLong(machine.id()))
-                .filter(id -> id != self)
-                .toList();
-        if (pools.size() != 1) {
-            throw new PoolException(
-                    pools.isEmpty()
-                            ? "no pool of this user runs here; start one, or name its process with --pid"
-                            : "several pools run here, " + pools + "; choose one with --pid");
-        }
-        return pools.get(0);
-    }
-
-    /** A JVM's main class or jar and its arguments. */
-    private static boolean isPool(String commandLine) {
-        String program = commandLine.split(" ", 2)[0];
-        return program.endsWith("otedama-pool.jar") || program.equals(PoolMain.class.getName());
-    }
-
-    /** Makes recordings of another JVM of this user. */
+    /** Makes recordings of another JVM of this user. It alone names what a JRE lacks: the command is loaded for every help. */
     private static final class FlightRecorder {
         private static final String SETTINGS = "profile";
         private static final String BEAN = "jdk.management.jfr:type=FlightRecorder";
@@ -137,6 +118,28 @@ final class ProfileCommand extends PoolCommand {
                 "SocketWrite");
 
         private FlightRecorder() {}
+
+        static long theOnlyPool() {
+            long self = ProcessHandle.current().pid();
+            List<Long> pools = VirtualMachine.list().stream()
+                    .filter(machine -> isPool(machine.displayName()))
+                    .map(machine -> Long.parseLong(machine.id()))
+                    .filter(id -> id != self)
+                    .toList();
+            if (pools.size() != 1) {
+                throw new PoolException(
+                        pools.isEmpty()
+                                ? "no pool of this user runs here; start one, or name its process with --pid"
+                                : "several pools run here, " + pools + "; choose one with --pid");
+            }
+            return pools.get(0);
+        }
+
+        /** A JVM's main class or jar and its arguments. */
+        private static boolean isPool(String commandLine) {
+            String program = commandLine.split(" ", 2)[0];
+            return program.endsWith("otedama-pool.jar") || program.equals(PoolMain.class.getName());
+        }
 
         /**
          * Records for so long, or until the signal to stop, and writes the recording to a file. Blocks meanwhile.

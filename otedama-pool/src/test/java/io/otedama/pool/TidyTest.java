@@ -27,7 +27,7 @@ class TidyTest {
     private static final int MAX_METHOD_LINES = 40;
 
     /** Of the main code of all modules, without comments and blanks. Whoever raises it says why in the commit. */
-    private static final long MAX_LINES_OF_CODE = 109_290;
+    private static final long MAX_LINES_OF_CODE = 109_293;
 
     /** Longer than their kind may be: file name without {@code .java}, and why. */
     private static final Map<String, String> LONG_FILES = Map.of();
