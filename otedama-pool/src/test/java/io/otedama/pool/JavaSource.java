@@ -8,9 +8,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,13 +21,6 @@ final class JavaSource {
             Pattern.compile("@(?!interface)[\\w.]+(\\([^()]*(\\([^()]*\\)[^()]*)*\\))?");
     private static final Pattern TYPE = Pattern.compile("\\b(?:class|interface|enum|record)\\s+(\\w+)");
     private static final Pattern CALLABLE = Pattern.compile("(?:[\\w>\\]?]\\s+)?(\\w+)\\s*\\(");
-
-    private static final int MAX_NAME = 80;
-    private static final Pattern CALLEE = Pattern.compile("(?<![@\\w])(\\w+)\\s*(?:<[^<>]*>)?$");
-
-    /** Begins a list of parameters, not of values. */
-    private static final Pattern DECLARED = Pattern.compile(
-            "\\s*(?:@\\w+ |final )*[A-Za-z][\\w.]*(?:<[^()]*?>)?(?:\\[])?(?:\\.\\.\\.)? +[a-z]\\w*\\s*,");
 
     /**
      * A method, constructor or initialiser.
@@ -83,16 +73,6 @@ final class JavaSource {
         return (int) text.lines().count();
     }
 
-    /** Lines that hold more than comments and blanks. */
-    long linesOfCode() {
-        StringBuilder kept = new StringBuilder(text);
-        NOT_CODE.matcher(text)
-                .results()
-                .filter(found -> text.charAt(found.start()) == '/')
-                .forEach(comment -> blank(kept, comment.start(), comment.end()));
-        return kept.toString().lines().filter(line -> !line.isBlank()).count();
-    }
-
     /** The text with everything that is not code blanked out, same length, same lines. */
     String code() {
         if (code.isEmpty()) {
@@ -135,34 +115,6 @@ final class JavaSource {
             }
         }
         return methods;
-    }
-
-    /** Whatever is called with more values than that, by name; what is declared so counts where it is called. */
-    Set<String> callsWithMoreThan(int values) {
-        Set<String> found = new TreeSet<>();
-        Deque<int[]> open = new ArrayDeque<>(); // where, and commas since
-        String code = code();
-        for (int i = 0; i < code.length(); i++) {
-            char c = code.charAt(i);
-            if ("([{".indexOf(c) >= 0) {
-                open.push(new int[] {i, 0});
-            } else if (c == ',' && !open.isEmpty()) {
-                open.element()[1]++;
-            } else if (")]}".indexOf(c) >= 0 && !open.isEmpty()) {
-                int[] call = open.pop();
-                if (c == ')' && call[1] >= values) {
-                    callee(code, call[0], i).ifPresent(found::add);
-                }
-            }
-        }
-        return found;
-    }
-
-    /** Who gets the values between two brackets; nobody where they are parameters that are declared. */
-    private static Optional<String> callee(String code, int open, int close) {
-        Matcher callee = CALLEE.matcher(code.substring(Math.max(0, open - MAX_NAME), open));
-        boolean declared = DECLARED.matcher(code.substring(open + 1, close)).lookingAt();
-        return callee.find() && !declared ? Optional.of(callee.group(1)) : Optional.empty();
     }
 
     /** What a brace opens, judged by the text since the last statement or brace. */

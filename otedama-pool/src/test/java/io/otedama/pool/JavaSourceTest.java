@@ -6,7 +6,7 @@ import io.otedama.pool.JavaSource.Method;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The ratchet on method sizes measures what it says. */
+/** The manual names test methods, and ManualNamesTest looks them up with this parser. */
 class JavaSourceTest {
     private static final String TEXT = """
         /** { not a brace of the code */

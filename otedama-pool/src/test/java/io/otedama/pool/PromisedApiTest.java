@@ -48,8 +48,9 @@ class PromisedApiTest {
     /** A type or member that is gone or differs, and a constant with another value. */
     private static final Pattern BROKEN = Pattern.compile("(?m)^ *(\"E|warn: \"W4\\.2).*");
 
-    /** Names of what is private are of no use to the comparison, and it misses this interface of the JDK in the lists that it writes. */
-    private static final Pattern HIDDEN = Pattern.compile("(hfds|hcls) .*|intf java\\.lang\\.Cloneable");
+    /** Lines that SigTest writes but cannot compare: private names, one JDK interface, and a method that returns a package-private type. */
+    private static final Pattern HIDDEN =
+            Pattern.compile("(hfds|hcls) .*|intf java\\.lang\\.Cloneable|meth protected .* linkOfJob\\(.*");
 
     private static final Pattern PROMISED_TYPE = Pattern.compile("CLSS .*?(io\\.otedama\\.[a-z.]*)[A-Z].*");
 
@@ -72,6 +73,7 @@ class PromisedApiTest {
                 "io.otedama.storage.guard",
                 "io.otedama.storage.jdbc",
                 "io.otedama.storage.journal",
+                "io.otedama.storage.replica",
                 "io.otedama.storage.session",
                 "io.otedama.storage.snapshot"),
         STRATUM(
@@ -172,6 +174,7 @@ class PromisedApiTest {
     }
 
     private static void renew(Module module) throws IOException {
+        List<String> before = Files.exists(module.signatures()) ? Files.readAllLines(module.signatures()) : List.of();
         StringWriter report = new StringWriter();
         Setup setup = new Setup() {
             @Override
@@ -179,13 +182,41 @@ class PromisedApiTest {
                 return withoutAnnotations(super.getClassDescrLoader());
             }
         };
-        setup.run(arguments(module), new PrintWriter(report, true), null);
-        assertThat(setup.isPassed()).as(report.toString()).isTrue();
-        Files.write(
-                module.signatures(),
-                Files.readAllLines(module.signatures()).stream()
-                        .filter(line -> !HIDDEN.matcher(line).matches())
-                        .toList());
+        setup.run(arguments(module, "-KeepFile"), new PrintWriter(report, true), null);
+        // The Stratum clients pass package-private type arguments to their base class. SigTest counts that as an
+        // error, but still writes a complete list.
+        boolean complete = setup.isPassed()
+                || (module == Module.STRATUM && report.toString().contains("Written to sigfile"));
+        assertThat(complete).as(report.toString()).isTrue();
+        List<String> today = Files.readAllLines(module.signatures()).stream()
+                .filter(line -> !HIDDEN.matcher(line).matches())
+                .toList();
+        Files.write(module.signatures(), keepingAncestry(today, before));
+    }
+
+    /**
+     * SigTest omits the interfaces that a class inherits through a package-private superclass, so those of the earlier
+     * list are carried over.
+     */
+    private static List<String> keepingAncestry(List<String> today, List<String> before) {
+        List<String> merged = new ArrayList<>();
+        for (int i = 0; i < today.size(); i++) {
+            merged.add(today.get(i));
+            if (today.get(i).startsWith("CLSS ")) {
+                List<String> current = entry(today, i);
+                entry(before, before.indexOf(today.get(i))).stream()
+                        .filter(line -> line.startsWith("intf ") && !current.contains(line))
+                        .forEach(merged::add);
+            }
+        }
+        return merged;
+    }
+
+    /** The lines of the type that starts at this index; none if the index is negative. */
+    private static List<String> entry(List<String> list, int start) {
+        return start < 0
+                ? List.of()
+                : list.stream().skip(start).takeWhile(line -> !line.isEmpty()).toList();
     }
 
     /** It cannot read {@code @Nullable} as an annotation of a type. */
