@@ -85,6 +85,36 @@ public record PoolConfig(
                 PipelineConfig.forCores(Runtime.getRuntime().availableProcessors()));
     }
 
+    /** Returns a copy with another address for the pool's block rewards. */
+    public PoolConfig withPayoutAddress(@Nullable String payoutAddress) {
+        return with(draft -> draft.payoutAddress = payoutAddress);
+    }
+
+    /** Returns a copy with another proof of work; null selects the chain's own. */
+    public PoolConfig withAlgorithm(@Nullable ProofOfWork algorithm) {
+        return with(draft -> draft.algorithm = algorithm);
+    }
+
+    /** Returns a copy with the check of the algorithm against the chain switched on or off. */
+    public PoolConfig withStrictAlgorithm(boolean strictAlgorithm) {
+        return with(draft -> draft.strictAlgorithm = strictAlgorithm);
+    }
+
+    /** Returns a copy with another payout scheme; null sends every reward to the payout address. */
+    public PoolConfig withPayout(@Nullable PayoutTerms payout) {
+        return with(draft -> draft.payout = payout);
+    }
+
+    /** Returns a copy with another text in the coinbase. */
+    public PoolConfig withCoinbaseTag(String coinbaseTag) {
+        return with(draft -> draft.coinbaseTag = coinbaseTag);
+    }
+
+    /** Returns a copy with another coinbase maturity, in confirmations; null selects the chain's own. */
+    public PoolConfig withMaturity(@Nullable Integer maturity) {
+        return with(draft -> draft.maturity = maturity);
+    }
+
     PoolConfig with(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);
@@ -92,7 +122,7 @@ public record PoolConfig(
                 draft.name,
                 draft.payoutAddress,
                 draft.algorithm,
-                strictAlgorithm,
+                draft.strictAlgorithm,
                 draft.payout,
                 draft.coinbaseTag,
                 draft.startTimeout,
@@ -104,7 +134,7 @@ public record PoolConfig(
                 draft.pipeline);
     }
 
-    /** The values for which {@link PoolBuilder} has a method, while it changes one. Any other component needs no field here. */
+    /** A mutable copy of the components, used while one of them is changed. */
     final class Draft {
         String name = name();
 
@@ -113,6 +143,8 @@ public record PoolConfig(
 
         @Nullable
         ProofOfWork algorithm = algorithm();
+
+        boolean strictAlgorithm = strictAlgorithm();
 
         @Nullable
         PayoutTerms payout = payout();

@@ -31,7 +31,7 @@ final class NotifyTestCommand extends PoolCommand implements ReadingCommand {
 
     @Override
     public Integer call() {
-        List<NotifyTarget> targets = PoolOptions.ofFile(config).load().news();
+        List<NotifyTarget> targets = PoolOptions.ofFile(config).load().notifyTargets();
         if (targets.isEmpty()) {
             return fail(ExitCode.CONFIGURATION, "nobody is named. Write 'notify' into pool.yaml");
         }

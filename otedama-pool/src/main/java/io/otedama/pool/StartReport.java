@@ -15,7 +15,7 @@ import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
-import io.otedama.pool.settings.PoolSettings.ShareDifficulty;
+import io.otedama.pool.settings.ShareDifficulty;
 import io.otedama.pool.settings.Sv2Port;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.MiningJob;

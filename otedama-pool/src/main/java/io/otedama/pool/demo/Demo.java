@@ -16,7 +16,6 @@ import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.MergedSettings;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,8 +49,8 @@ final class Demo extends DemoRun {
         try (DemoChain chain = new DemoChain(settings, terms, gate);
                 DemoDaemon coin = settings.merged() ? openMerged(terms) : null) {
             List<MergedSettings> coins = coin == null ? List.of() : List.of(settingsOf(coin));
-            PoolRun run =
-                    new PoolRun(PoolAssembly.of(settings.on(chain, terms, Map.of("merged", coins))), output, stop);
+            PoolRun run = new PoolRun(
+                    PoolAssembly.of(settings.on(chain, terms).merged(coins).build()), output, stop);
             List<MergedCoinStatus> merged = List.of();
             PoolSnapshot first = null;
             PoolSnapshot last = null;

@@ -13,7 +13,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +56,7 @@ final class DemoMembers extends DemoRun {
     private int run(Path home) throws IOException {
         ChainTerms terms = terms(null, settings.miners());
         try (DemoChain chain = new DemoChain(settings, terms, gate)) {
-            PoolSettings pool = settings.on(chain, terms, Map.of());
+            PoolSettings pool = settings.on(chain, terms).build();
             members.addAll(DemoMember.group(
                     home,
                     count,

@@ -14,7 +14,6 @@ import io.otedama.pool.settings.FederationSettings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -72,12 +71,9 @@ final class DemoPool implements AutoCloseable {
                 .filter(other -> other != this)
                 .map(DemoPool::asMember)
                 .toList();
-        PoolAssembly assembly = PoolAssembly.of(settings.on(
-                chain,
-                terms,
-                Map.of(
-                        "federation",
-                        new FederationSettings(keyFile, new InetSocketAddress(LOOPBACK, 0), "demo", members))));
+        PoolAssembly assembly = PoolAssembly.of(settings.on(chain, terms)
+                .federation(new FederationSettings(keyFile, new InetSocketAddress(LOOPBACK, 0), "demo", members))
+                .build());
         run = new PoolRun(assembly, output.ofOneAmongSeveral(name()), stop);
         if (!run.start()) {
             return false;

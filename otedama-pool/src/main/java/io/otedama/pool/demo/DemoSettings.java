@@ -2,19 +2,17 @@ package io.otedama.pool.demo;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Target;
-import io.otedama.internal.RecordCopy;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.PoolSettings;
-import io.otedama.pool.settings.PoolSettings.ShareDifficulty;
+import io.otedama.pool.settings.PoolSettingsBuilder;
+import io.otedama.pool.settings.ShareDifficulty;
 import io.otedama.pool.settings.Sv2Port;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.session.VardiffConfig;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -38,43 +36,38 @@ record DemoSettings(PoolSettings pool, int miners, @Nullable Integer maturity, b
 
     /** Of one of several pools: ports and directories beside each other, on a chain that ends when all do. */
     DemoSettings forPool(int place) {
-        Map<String, Object> own = new HashMap<>();
-        own.put("listen", beside(pool.listen(), place));
+        PoolSettingsBuilder own = pool.toBuilder().listen(beside(pool.listen(), place));
         Sv2Port sv2 = pool.sv2();
         if (sv2 != null) {
-            own.put("sv2", RecordCopy.with(sv2, Map.of("listen", beside(sv2.listen(), place))));
+            own.sv2(sv2.withListen(beside(sv2.listen(), place)));
         }
         HttpPort http = pool.http();
         if (http != null) {
-            own.put("http", RecordCopy.with(http, Map.of("listen", beside(http.listen(), place))));
+            own.http(http.withListen(beside(http.listen(), place)));
         }
         if (pool.data() != null) {
-            own.put("data", DataDirectory.demoPool(pool.data(), place));
+            own.data(DataDirectory.demoPool(pool.data(), place));
         }
-        return new DemoSettings(RecordCopy.with(pool, own), miners, maturity, merged, 0, place);
+        return new DemoSettings(own.build(), miners, maturity, merged, 0, place);
     }
 
     private static InetSocketAddress beside(InetSocketAddress first, int place) {
         return first.getPort() == 0 ? first : new InetSocketAddress(first.getAddress(), first.getPort() + place);
     }
 
-    /**
-     * The pool on a chain of these terms.
-     *
-     * @param more settings by their names
-     */
-    PoolSettings on(DemoChain chain, ChainTerms terms, Map<String, ?> more) {
-        Map<String, Object> own = new HashMap<>(more);
-        own.put("nodes", List.of(chain.daemon.endpoint()));
-        int maturity = terms.maturity() + 1; // as wallets count
-        own.put("engine", RecordCopy.with(pool.engine(), Map.of("payoutAddress", chain.address, "maturity", maturity)));
+    /** Returns the pool's settings with the node, payout address and wallet of the demo chain filled in. */
+    PoolSettingsBuilder on(DemoChain chain, ChainTerms terms) {
+        int confirmations = terms.maturity() + 1; // wallets count the block itself
+        PoolSettingsBuilder own = pool.toBuilder()
+                .nodes(List.of(chain.daemon.endpoint()))
+                .engine(pool.engine().withPayoutAddress(chain.address).withMaturity(confirmations));
         if (pool.difficulty().fixed() == null) {
-            own.put("difficulty", difficulty(terms.bits()));
+            own.difficulty(difficulty(terms.bits()));
         }
         if (pool.payout() != null) {
-            own.put("wallet", chain.daemon.wallet());
+            own.wallet(chain.daemon.wallet());
         }
-        return RecordCopy.with(pool, own);
+        return own;
     }
 
     private ShareDifficulty difficulty(int bits) {

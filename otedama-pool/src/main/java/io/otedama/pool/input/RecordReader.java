@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -34,10 +35,19 @@ import org.jspecify.annotations.Nullable;
  *   limits:                     StratumLimits(
  *     idleMillis: 600000   --&gt;      int idleMillis, …)     the type says how the value is written
  * </pre>
- *
- * @param names how the file calls a component or constant, if otherwise: {@code a.b} stands in a section of its own, and what has an empty name cannot be written
  */
-record RecordReader(Section section, Map<String, String> names) {
+final class RecordReader {
+    private final Section section;
+    private final Map<String, String> names;
+
+    /**
+     * @param names how the file calls a component or constant, if otherwise: {@code a.b} stands in a section of its own, and what has an empty name cannot be written
+     */
+    RecordReader(Section section, Map<String, String> names) {
+        this.section = section;
+        this.names = names;
+    }
+
     /** How a value of one type is written. */
     private interface Form {
         /**
@@ -68,12 +78,12 @@ record RecordReader(Section section, Map<String, String> names) {
     private static final Pattern NEXT_WORD = Pattern.compile("_(.)");
 
     /**
-     * @param known what was read otherwise, by component
+     * @param unbound components that keep their value in {@code unset}
      */
-    <T extends Record> T read(T unset, Map<String, @Nullable Object> known) {
-        Map<String, @Nullable Object> values = new HashMap<>(known);
+    <T extends Record> T read(T unset, Set<String> unbound) {
+        Map<String, @Nullable Object> values = new HashMap<>();
         for (RecordComponent component : unset.getClass().getRecordComponents()) {
-            if (!known.containsKey(component.getName())) {
+            if (!unbound.contains(component.getName())) {
                 values.put(component.getName(), value(component, RecordCopy.value(component, unset)));
             }
         }

@@ -333,7 +333,7 @@ public final class Section {
      * @param names how the file calls a component or a constant, if otherwise; empty: it cannot be written
      */
     public <T extends Record> T record(T unset, Map<String, String> names) {
-        T read = part(unset, names, Map.of());
+        T read = part(unset, names, Set.of());
         end();
         return read;
     }
@@ -341,10 +341,10 @@ public final class Section {
     /**
      * The same without ending the section, which the record may share with another one.
      *
-     * @param known what was read otherwise, by component
+     * @param unbound components that keep their value in {@code unset}, whatever the section says
      */
-    public <T extends Record> T part(T unset, Map<String, String> names, Map<String, @Nullable Object> known) {
-        return new RecordReader(this, names).read(unset, known);
+    public <T extends Record> T part(T unset, Map<String, String> names, Set<String> unbound) {
+        return new RecordReader(this, names).read(unset, unbound);
     }
 
     /** Notes a mistake in what is written there. */

@@ -65,10 +65,10 @@ final class FollowerWork implements AutoCloseable {
         projector = store == null ? null : new StoreProjector(journal, store);
         http = new GatewayRun(settings);
         page = new FollowerPage(member, new TroubleTimes());
-        news = settings.news().isEmpty()
+        news = settings.notifyTargets().isEmpty()
                 ? null
                 : new FollowerNotifier(
-                        page::health, page::follows, journal, settings.news(), DataDirectory.NEWS.in(data));
+                        page::health, page::follows, journal, settings.notifyTargets(), DataDirectory.NEWS.in(data));
     }
 
     /**

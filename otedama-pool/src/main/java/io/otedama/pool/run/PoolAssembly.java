@@ -13,7 +13,7 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.FederationSettings;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
-import io.otedama.pool.settings.PoolSettings.ShareDifficulty;
+import io.otedama.pool.settings.ShareDifficulty;
 import io.otedama.pool.store.CoinStore;
 import io.otedama.security.AddressRange;
 import io.otedama.security.RepeatLog;
@@ -150,9 +150,11 @@ public record PoolAssembly(
     /** One that tells people what happens; null when nobody asked for it. */
     @Nullable
     Notifier newNotifier() {
-        return journal == null || settings.data() == null || settings.news().isEmpty()
+        return journal == null
+                        || settings.data() == null
+                        || settings.notifyTargets().isEmpty()
                 ? null
-                : new Notifier(pool, journal, settings.news(), DataDirectory.NEWS.in(settings.data()));
+                : new Notifier(pool, journal, settings.notifyTargets(), DataDirectory.NEWS.in(settings.data()));
     }
 
     private static StratumServer server(PoolSettings settings) {

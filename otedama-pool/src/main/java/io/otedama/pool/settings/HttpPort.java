@@ -51,9 +51,12 @@ public record HttpPort(
         links = List.copyOf(links);
     }
 
+    public HttpPort withListen(InetSocketAddress address) {
+        return new HttpPort(address, chosen, access, tls, origins, proxies, links);
+    }
+
     public HttpPort onFreePort() {
-        return new HttpPort(
-                new InetSocketAddress(listen.getAddress(), 0), chosen, access, tls, origins, proxies, links);
+        return withListen(new InetSocketAddress(listen.getAddress(), 0));
     }
 
     /** True when the address is the trouble, and nothing else. */

@@ -1,26 +1,19 @@
 package io.otedama.pool.settings;
 
 import io.otedama.PoolConfig;
-import io.otedama.chain.Difficulty;
 import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.gateway.notify.NotifyTarget;
-import io.otedama.internal.RecordCopy;
 import io.otedama.node.CoreNodeBuilder;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payout.PayoutTerms;
-import io.otedama.pool.input.ListenAddress;
-import io.otedama.pool.input.Section;
 import io.otedama.pow.ProofOfWork;
-import io.otedama.session.PoissonVardiff;
-import io.otedama.session.VardiffConfig;
 import io.otedama.storage.journal.Durability;
 import io.otedama.stratum.StratumPort;
 import io.otedama.stratum.template.TemplateProviderConfig;
 import io.otedama.stratum.transport.StratumLimits;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param emptyBlocks on a new block miners begin without transactions, until a node has built a template
  * @param federation other pools, null: none
  * @param replica the machines that run this pool together; null: this one alone
- * @param news who hears of blocks, payments and trouble
+ * @param notifyTargets who hears of blocks, payments and trouble
  * @param plugins login, listeners and metrics of third parties
  */
 public record PoolSettings(
@@ -76,7 +69,7 @@ public record PoolSettings(
 
         @Nullable FederationSettings federation,
         @Nullable ReplicaSettings replica,
-        List<NotifyTarget> news,
+        List<NotifyTarget> notifyTargets,
         PluginSettings plugins) {
     static final String DEFAULT_LISTEN = "127.0.0.1:3333";
 
@@ -84,33 +77,22 @@ public record PoolSettings(
         nodes = List.copyOf(nodes);
         zmq = List.copyOf(zmq);
         merged = List.copyOf(merged);
-        news = List.copyOf(news);
+        notifyTargets = List.copyOf(notifyTargets);
     }
 
-    /** Of a pool that has no node and no address yet. */
+    /** The default settings, which have no node and no payout address yet. */
     public static PoolSettings defaults() {
-        return new PoolSettings(
-                RecordCopy.with(PoolConfig.defaults(), Map.of("strictAlgorithm", true)),
-                List.of(),
-                List.of(),
-                null,
-                ListenAddress.parse(DEFAULT_LISTEN),
-                PortSettings.PLAIN,
-                null,
-                null,
-                ShareDifficulty.DEFAULT,
-                null,
-                Durability.EVERY_BATCH,
-                JournalSettings.DEFAULT,
-                null,
-                null,
-                List.of(),
-                true,
-                StratumLimits.defaults(),
-                null,
-                null,
-                List.of(),
-                PluginSettings.NONE);
+        return builder().build();
+    }
+
+    /** Returns a builder that starts from the defaults. */
+    public static PoolSettingsBuilder builder() {
+        return new PoolSettingsBuilder();
+    }
+
+    /** Returns a builder that starts from these settings. */
+    public PoolSettingsBuilder toBuilder() {
+        return new PoolSettingsBuilder(this);
     }
 
     /**
@@ -180,79 +162,6 @@ public record PoolSettings(
             places.put("http", http.listen());
         }
         return places;
-    }
-
-    /**
-     * How hard shares are.
-     *
-     * @param fixed the same for everybody; null: follows each miner as {@code vardiff} says
-     * @param min lowest share difficulty
-     * @param max highest share difficulty; the network's is a ceiling in any case
-     */
-    public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff, Difficulty min, Difficulty max) {
-        private static final String KEY = "difficulty";
-
-        /** Follows each miner. */
-        public static final ShareDifficulty DEFAULT = of(VardiffConfig.defaults(), null, Difficulty.MAX);
-
-        /** Follows each miner; without a minimum it is the policy's own. */
-        public static ShareDifficulty of(VardiffConfig vardiff, @Nullable Difficulty min, Difficulty max) {
-            Difficulty floor = min == null ? new PoissonVardiff(vardiff).floorDifficulty() : min;
-            return new ShareDifficulty(null, vardiff, floor, max);
-        }
-
-        public static ShareDifficulty fixed(Difficulty difficulty) {
-            return new ShareDifficulty(difficulty, VardiffConfig.defaults(), difficulty, difficulty);
-        }
-
-        /** The section as it is written. */
-        private record Terms(
-                @Nullable Difficulty fixed,
-                @Nullable Difficulty start,
-                @Nullable Difficulty min,
-                @Nullable Difficulty max,
-                Duration interval) {
-            static final Terms UNSET = new Terms(null, null, null, null, VardiffConfig.DEFAULT_INTERVAL);
-        }
-
-        /** A number is fixed for everybody; a section has {@code start}, {@code min}, {@code max} and {@code interval}, or {@code fixed}. */
-        static ShareDifficulty read(Section root) {
-            if (root.isSection(KEY)) {
-                return fromSection(root.section(KEY));
-            }
-            Difficulty fixed = root.difficulty(KEY);
-            return fixed == null ? DEFAULT : ShareDifficulty.fixed(fixed);
-        }
-
-        private static ShareDifficulty fromSection(Section section) {
-            Terms terms = section.record(Terms.UNSET);
-            Difficulty max = terms.max() == null ? Difficulty.MAX : terms.max();
-            for (String other : new String[] {"start", "min", "max", "interval"}) {
-                if (section.has("fixed") && section.has(other)) {
-                    section.wrong(other, "stands beside " + section.key("fixed"), "Remove one of the two");
-                }
-            }
-            if (terms.min() != null && terms.min().compareTo(max) > 0) {
-                section.wrong("min", terms.min() + " is above " + section.key("max") + " " + max, "Swap them");
-            }
-            VardiffConfig vardiff = section.attempt(
-                    "interval",
-                    () -> new VardiffConfig(
-                            terms.interval(), terms.start() == null ? VardiffConfig.DEFAULT_START : terms.start()));
-            if (terms.fixed() != null) {
-                return ShareDifficulty.fixed(terms.fixed());
-            }
-            ShareDifficulty read =
-                    ShareDifficulty.of(vardiff == null ? VardiffConfig.defaults() : vardiff, terms.min(), max);
-            if (terms.min() == null && read.min().compareTo(max) > 0) {
-                section.wrong(
-                        "max",
-                        max + " is far below the difficulty that miners start with, "
-                                + read.vardiff().startDifficulty(),
-                        "Write " + section.key("start") + " too, at most " + max);
-            }
-            return read;
-        }
     }
 
     /** Null when none is set. */

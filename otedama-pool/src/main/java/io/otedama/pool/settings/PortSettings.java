@@ -2,7 +2,6 @@ package io.otedama.pool.settings;
 
 import io.otedama.chain.Difficulty;
 import io.otedama.pool.input.Section;
-import io.otedama.pool.settings.PoolSettings.ShareDifficulty;
 import io.otedama.security.TlsFiles;
 import io.otedama.session.PoissonVardiff;
 import io.otedama.session.PortDifficulty;

@@ -4,7 +4,6 @@ import io.otedama.PoolConfig;
 import io.otedama.chain.Address;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.notify.NotifyTarget;
-import io.otedama.internal.RecordCopy;
 import io.otedama.node.CoreNode;
 import io.otedama.node.rpc.NodeEndpoint;
 import io.otedama.payment.PaymentPolicy;
@@ -12,10 +11,10 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
-import io.otedama.pool.settings.PoolSettings.ShareDifficulty;
+import io.otedama.storage.journal.Durability;
 import io.otedama.stratum.template.TemplateProviderConfig;
+import io.otedama.stratum.transport.StratumLimits;
 import io.otedama.stratum.v2.Sv2Settings;
-import java.lang.reflect.RecordComponent;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -23,7 +22,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,25 +32,49 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the root of the settings. Every mistake is noted; what is wrong or missing has its default meanwhile.
- *
- * @param unnamed where payouts are kept when no directory is named; null: nowhere
  */
-public record SettingsReader(
-        Section root, Problems problems, @Nullable Path unnamed) {
+public final class SettingsReader {
     private static final String ADDRESS_REMEDY = "Copy it again from your wallet, the address alone."
             + " The chain of a coin that is not built in is described with chains";
 
     private static final String SV2_REMEDY = "Say with sv2 where Stratum V2 is spoken";
 
-    /** Where the file has other names than the engine. */
-    private static final Map<String, String> NAMES = Map.of("workerShares", "worker.shares");
+    /** Components of {@link PoolConfig} whose key differs from their name. */
+    private static final Map<String, String> ENGINE_KEYS = Map.of("workerShares", "worker.shares");
 
-    /** What a file cannot say. */
-    private static final Set<String> OF_HOSTS =
-            Set.of("name", "strictAlgorithm", "maturity", "versionMask", "maxWorkers");
+    /** Components of {@link PoolConfig} that only the Java API can set, or that {@link #engine} reads itself. */
+    private static final Set<String> ENGINE_NOT_BOUND = Set.of(
+            "name",
+            "strictAlgorithm",
+            "maturity",
+            "versionMask",
+            "maxWorkers",
+            "payoutAddress",
+            "payout",
+            "coinbaseTag");
+
+    /** Stands in for an invalid {@code listen} while the other keys are checked; it conflicts with no port. */
+    private static final InetSocketAddress ANY_FREE_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     /** A longer time was probably written in milliseconds. */
     private static final int MAX_SECONDS = 86_400;
+
+    private final Section root;
+    private final Problems problems;
+    private final @Nullable Path unnamed;
+
+    /**
+     * @param unnamed where payouts are kept when no directory is named; null: nowhere
+     */
+    public SettingsReader(Section root, Problems problems, @Nullable Path unnamed) {
+        this.root = root;
+        this.problems = problems;
+        this.unnamed = unnamed;
+    }
+
+    public SettingsReader(Section root, Problems problems) {
+        this(root, problems, DataDirectory.UNNAMED);
+    }
 
     /**
      * @throws io.otedama.error.ConfigurationException with every mistake
@@ -63,20 +85,19 @@ public record SettingsReader(
 
     PoolSettings read(PluginSettings.@Nullable OfHost host) {
         chains(); // first: addresses may be of one
-        Map<String, @Nullable Object> read = new HashMap<>();
         List<NodeEndpoint> nodes = NodeReader.nodes(root);
-        read.put("nodes", nodes);
-        read.put("zmq", NodeReader.zmq(root, nodes));
-        read.put("templateProvider", templateProvider());
-        read.put("engine", engine());
-        read.put("wallet", PayingWallet.read(root, PaymentPolicy.defaults(), false));
-        read.put("merged", MergedSettings.read(root));
-
-        readPlaces(read);
-        read.put("plugins", PluginSettings.read(root, host));
-        PoolSettings written = root.part(PoolSettings.defaults(), Map.of(), read);
+        PoolSettingsBuilder builder = PoolSettings.builder()
+                .nodes(nodes)
+                .zmq(NodeReader.zmq(root, nodes))
+                .templateProvider(templateProvider())
+                .engine(engine())
+                .wallet(PayingWallet.read(root, PaymentPolicy.defaults(), false))
+                .merged(MergedSettings.read(root));
+        readPortsAndStorage(builder);
+        builder.plugins(PluginSettings.read(root, host));
+        readPlainKeys(builder);
         root.end();
-        PoolSettings settings = withPortsApart(written);
+        PoolSettings settings = withPortsApart(builder.build());
         problems.addFurther(settings.problemsAsWritten());
         problems.throwIfAny();
         return settings;
@@ -90,8 +111,23 @@ public record SettingsReader(
         }
     }
 
-    /** Where others connect, and where everything is kept. */
-    private void readPlaces(Map<String, @Nullable Object> read) {
+    /** Top-level keys that need no reader of their own: the type of each component defines its syntax. */
+    private record PlainKeys(
+            Durability durability, JournalSettings journal, boolean emptyBlocks, StratumLimits limits) {}
+
+    private void readPlainKeys(PoolSettingsBuilder builder) {
+        PoolSettings defaults = PoolSettings.defaults();
+        PlainKeys keys = root.part(
+                new PlainKeys(defaults.durability(), defaults.journal(), defaults.emptyBlocks(), defaults.limits()),
+                Map.of(),
+                Set.of());
+        builder.durability(keys.durability())
+                .journal(keys.journal())
+                .emptyBlocks(keys.emptyBlocks())
+                .limits(keys.limits());
+    }
+
+    private void readPortsAndStorage(PoolSettingsBuilder builder) {
         Path data = !root.has("data") && root.has("payout") ? unnamed : root.path("data");
         if (data == null && !root.has("data")) {
             root.refuseWithout("a journal on disk", "Name its directory with data", "durability", "journal");
@@ -104,16 +140,16 @@ public record SettingsReader(
         Sv2Port sv2 = sv2(listen, data);
         HttpPort http = HttpPort.read(root, ports.tls());
         FederationSettings federation = FederationSettings.read(root, data);
-        read.put("data", data);
-        read.put("store", StoreServer.read(root, data));
-        read.put("difficulty", difficulty);
-        read.put("listen", listen);
-        read.put("ports", ports);
-        read.put("sv2", sv2);
-        read.put("http", http);
-        read.put("federation", federation);
-        read.put("replica", ReplicaSettings.read(root, data));
-        read.put("news", news(data != null));
+        builder.data(data)
+                .store(StoreServer.read(root, data))
+                .difficulty(difficulty)
+                .listen(listen == null ? ANY_FREE_PORT : listen)
+                .ports(ports)
+                .sv2(sv2)
+                .http(http)
+                .federation(federation)
+                .replica(ReplicaSettings.read(root, data))
+                .notifyTargets(notifyTargets(data != null));
     }
 
     private @Nullable TemplateProviderConfig templateProvider() {
@@ -132,20 +168,14 @@ public record SettingsReader(
 
     private PoolConfig engine() {
         PoolConfig unset = PoolSettings.defaults().engine();
-        Map<String, @Nullable Object> read = new HashMap<>();
-        for (RecordComponent part : PoolConfig.class.getRecordComponents()) {
-            if (OF_HOSTS.contains(part.getName())) {
-                read.put(part.getName(), RecordCopy.value(part, unset));
-            }
-        }
         String address = root.text("address");
         if (address != null) {
             checkAddress("address", address);
         }
-        read.put("payoutAddress", address);
-        read.put("payout", payout());
-        read.put("coinbaseTag", Objects.requireNonNullElse(root.exact("coinbaseTag"), unset.coinbaseTag()));
-        PoolConfig engine = root.part(unset, NAMES, read);
+        PoolConfig read = unset.withPayoutAddress(address)
+                .withPayout(payout())
+                .withCoinbaseTag(Objects.requireNonNullElse(root.exact("coinbaseTag"), unset.coinbaseTag()));
+        PoolConfig engine = root.part(read, ENGINE_KEYS, ENGINE_NOT_BOUND);
         checkSeconds("startTimeout", engine.startTimeout());
         checkSeconds("workTimeout", engine.workTimeout());
         return engine;
@@ -190,7 +220,7 @@ public record SettingsReader(
     /**
      * @param hasData whether the pool keeps a journal on disk, which news are read from
      */
-    private List<NotifyTarget> news(boolean hasData) {
+    private List<NotifyTarget> notifyTargets(boolean hasData) {
         List<NotifyTarget> targets = new ArrayList<>();
         List<?> elements = root.elements("notify", "to");
         for (int i = 0; i < elements.size(); i++) {
@@ -214,25 +244,18 @@ public record SettingsReader(
         return terms;
     }
 
-    public SettingsReader(Section root, Problems problems) {
-        this(root, problems, DataDirectory.UNNAMED);
-    }
-
     /** Each port can be had once: an address that an earlier key has is a mistake, but HTTP gives way if nobody asked for its address. */
     private PoolSettings withPortsApart(PoolSettings settings) {
         Map<String, InetSocketAddress> taken = new LinkedHashMap<>();
         settings.places().forEach((key, address) -> take(key, address, taken));
         HttpPort http = settings.http();
         if (http != null && !http.chosen() && holder(http.listen(), taken).isPresent()) {
-            return RecordCopy.with(settings, Map.of("http", http.onFreePort()));
+            return settings.toBuilder().http(http.onFreePort()).build();
         }
         return settings;
     }
 
-    private void take(String key, @Nullable InetSocketAddress address, Map<String, InetSocketAddress> taken) {
-        if (address == null) { // it has a mistake, which was noted
-            return;
-        }
+    private void take(String key, InetSocketAddress address, Map<String, InetSocketAddress> taken) {
         holder(address, taken)
                 .ifPresent(other -> problems.add(
                         key,

@@ -28,6 +28,10 @@ public record Sv2Port(InetSocketAddress listen, @Nullable Path keyFile, int ackn
 
     private static final Logger LOG = LoggerFactory.getLogger(Sv2Port.class);
 
+    public Sv2Port withListen(InetSocketAddress address) {
+        return new Sv2Port(address, keyFile, acknowledgedShares);
+    }
+
     /** False, and a line in the log, where the curve's native library does not run: on other systems than Linux. */
     public static boolean isPossible() {
         try {

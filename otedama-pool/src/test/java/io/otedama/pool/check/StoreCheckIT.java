@@ -6,7 +6,6 @@ import io.otedama.StoreProjector;
 import io.otedama.chain.Hash256;
 import io.otedama.error.ConfigProblem;
 import io.otedama.internal.LittleEndian;
-import io.otedama.internal.RecordCopy;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
@@ -20,7 +19,6 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,7 +52,7 @@ class StoreCheckIT {
     private static List<ConfigProblem> check(Path data, String url) {
         Problems problems = new Problems(key -> key);
         PoolSettings settings =
-                RecordCopy.with(PoolSettings.defaults(), Map.of("data", data, "store", new StoreServer(url)));
+                PoolSettings.builder().data(data).store(new StoreServer(url)).build();
         new JournalCheck(settings, problems, new Problems(key -> key)).checkStore();
         return problems.list();
     }

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.PoolConfig;
 import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
-import io.otedama.internal.RecordCopy;
 import io.otedama.p2p.MemberState;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.StopSignal;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.settings.ShareDifficulty;
 import io.otedama.pool.testkit.CommandRun;
 import io.otedama.pool.testkit.StepMiner;
 import io.otedama.pow.Sha256dProofOfWork;
@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,17 +37,12 @@ class FederationIT {
     private final List<DemoPool> pools = new ArrayList<>();
 
     private DemoSettings settings() {
-        PoolSettings pool = RecordCopy.with(
-                PoolSettings.defaults(),
-                Map.of(
-                        "listen",
-                        new InetSocketAddress("127.0.0.1", 0),
-                        "engine",
-                        RecordCopy.with(PoolConfig.defaults(), Map.of("algorithm", new Sha256dProofOfWork())),
-                        "difficulty",
-                        PoolSettings.ShareDifficulty.fixed(Difficulty.MIN),
-                        "data",
-                        data));
+        PoolSettings pool = PoolSettings.builder()
+                .listen(new InetSocketAddress("127.0.0.1", 0))
+                .engine(PoolConfig.defaults().withAlgorithm(new Sha256dProofOfWork()))
+                .difficulty(ShareDifficulty.fixed(Difficulty.MIN))
+                .data(data)
+                .build();
         return new DemoSettings(pool, 0, null, false, 0, 0);
     }
 

@@ -67,7 +67,7 @@ class EnvironmentSettingsTest {
         assertThat(settings.ports().further())
                 .singleElement()
                 .satisfies(port -> assertThat(port.listen().getPort()).isEqualTo(4444));
-        assertThat(settings.news())
+        assertThat(settings.notifyTargets())
                 .singleElement()
                 .satisfies(target -> assertThat(target.form()).isEqualTo(Form.TELEGRAM));
         assertThat(settings.http()).as("an empty variable is none").isNotNull();
@@ -88,7 +88,7 @@ class EnvironmentSettingsTest {
 
         PoolSettings settings = read(Map.of());
         assertThat(settings.nodes()).extracting(NodeEndpoint::toString).containsExactly("http://127.0.0.1:1/ (a:***)");
-        assertThat(settings.news()).hasSize(1);
+        assertThat(settings.notifyTargets()).hasSize(1);
         assertThat(settings.ports().further()).hasSize(1);
 
         variables.remove("OTEDAMA_NODES_URL");

@@ -65,7 +65,7 @@ class SettingsTest {
 
         assertThat(settings.listen().getPort()).isEqualTo(3333);
         assertThat(settings.engine().algorithm()).isNull();
-        assertThat(settings.difficulty()).isEqualTo(PoolSettings.ShareDifficulty.DEFAULT);
+        assertThat(settings.difficulty()).isEqualTo(ShareDifficulty.DEFAULT);
         assertThat(settings.engine().coinbaseTag()).isEqualTo("/Otedama/");
         assertThat(settings.engine().startTimeout()).isEqualTo(Duration.ofSeconds(60));
         assertThat(settings.engine().workTimeout()).isEqualTo(Duration.ofMinutes(5));
@@ -314,7 +314,7 @@ class SettingsTest {
         assertThat(read(GOOD + "difficulty: 1e-7").difficulty().fixed()).isEqualTo(Difficulty.of("0.0000001"));
         assertThat(read(GOOD + "difficulty: { fixed: 65536 }").difficulty().fixed())
                 .isEqualTo(Difficulty.of(65536));
-        PoolSettings.ShareDifficulty follows = read(GOOD + "difficulty: { start: 8, min: 2, max: 64, interval: 10 }")
+        ShareDifficulty follows = read(GOOD + "difficulty: { start: 8, min: 2, max: 64, interval: 10 }")
                 .difficulty();
         assertThat(follows.fixed()).isNull();
         assertThat(follows.vardiff().interval()).isEqualTo(Duration.ofSeconds(10));

@@ -1,0 +1,198 @@
+package io.otedama.pool.settings;
+
+import io.otedama.PoolConfig;
+import io.otedama.gateway.notify.NotifyTarget;
+import io.otedama.node.rpc.NodeEndpoint;
+import io.otedama.pool.input.ListenAddress;
+import io.otedama.storage.journal.Durability;
+import io.otedama.stratum.template.TemplateProviderConfig;
+import io.otedama.stratum.transport.StratumLimits;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds a {@link PoolSettings} in typed code. Each method sets the component of the same name, which the record
+ * documents; every other component keeps its default, or its value in the settings that were copied. The builder does
+ * not validate: see {@link PoolSettings#problems}. Not thread-safe.
+ */
+public final class PoolSettingsBuilder {
+    private PoolConfig engine = PoolConfig.defaults().withStrictAlgorithm(true);
+    private List<NodeEndpoint> nodes = List.of();
+    private List<String> zmq = List.of();
+    private @Nullable TemplateProviderConfig templateProvider;
+    private InetSocketAddress listen = ListenAddress.parse(PoolSettings.DEFAULT_LISTEN);
+    private PortSettings ports = PortSettings.PLAIN;
+    private @Nullable Sv2Port sv2;
+    private @Nullable HttpPort http;
+    private ShareDifficulty difficulty = ShareDifficulty.DEFAULT;
+    private @Nullable Path data;
+    private Durability durability = Durability.EVERY_BATCH;
+    private JournalSettings journal = JournalSettings.DEFAULT;
+    private @Nullable StoreServer store;
+    private @Nullable PayingWallet wallet;
+    private List<MergedSettings> merged = List.of();
+    private boolean emptyBlocks = true;
+    private StratumLimits limits = StratumLimits.defaults();
+    private @Nullable FederationSettings federation;
+    private @Nullable ReplicaSettings replica;
+    private List<NotifyTarget> notifyTargets = List.of();
+    private PluginSettings plugins = PluginSettings.NONE;
+
+    PoolSettingsBuilder() {}
+
+    PoolSettingsBuilder(PoolSettings from) {
+        engine = from.engine();
+        nodes = from.nodes();
+        zmq = from.zmq();
+        templateProvider = from.templateProvider();
+        listen = from.listen();
+        ports = from.ports();
+        sv2 = from.sv2();
+        http = from.http();
+        difficulty = from.difficulty();
+        data = from.data();
+        durability = from.durability();
+        journal = from.journal();
+        store = from.store();
+        wallet = from.wallet();
+        merged = from.merged();
+        emptyBlocks = from.emptyBlocks();
+        limits = from.limits();
+        federation = from.federation();
+        replica = from.replica();
+        notifyTargets = from.notifyTargets();
+        plugins = from.plugins();
+    }
+
+    public PoolSettingsBuilder engine(PoolConfig engine) {
+        this.engine = engine;
+        return this;
+    }
+
+    public PoolSettingsBuilder nodes(List<NodeEndpoint> nodes) {
+        this.nodes = nodes;
+        return this;
+    }
+
+    public PoolSettingsBuilder zmq(List<String> zmq) {
+        this.zmq = zmq;
+        return this;
+    }
+
+    public PoolSettingsBuilder templateProvider(@Nullable TemplateProviderConfig templateProvider) {
+        this.templateProvider = templateProvider;
+        return this;
+    }
+
+    public PoolSettingsBuilder listen(InetSocketAddress listen) {
+        this.listen = listen;
+        return this;
+    }
+
+    public PoolSettingsBuilder ports(PortSettings ports) {
+        this.ports = ports;
+        return this;
+    }
+
+    public PoolSettingsBuilder sv2(@Nullable Sv2Port sv2) {
+        this.sv2 = sv2;
+        return this;
+    }
+
+    public PoolSettingsBuilder http(@Nullable HttpPort http) {
+        this.http = http;
+        return this;
+    }
+
+    public PoolSettingsBuilder difficulty(ShareDifficulty difficulty) {
+        this.difficulty = difficulty;
+        return this;
+    }
+
+    public PoolSettingsBuilder data(@Nullable Path data) {
+        this.data = data;
+        return this;
+    }
+
+    public PoolSettingsBuilder durability(Durability durability) {
+        this.durability = durability;
+        return this;
+    }
+
+    public PoolSettingsBuilder journal(JournalSettings journal) {
+        this.journal = journal;
+        return this;
+    }
+
+    public PoolSettingsBuilder store(@Nullable StoreServer store) {
+        this.store = store;
+        return this;
+    }
+
+    public PoolSettingsBuilder wallet(@Nullable PayingWallet wallet) {
+        this.wallet = wallet;
+        return this;
+    }
+
+    public PoolSettingsBuilder merged(List<MergedSettings> merged) {
+        this.merged = merged;
+        return this;
+    }
+
+    public PoolSettingsBuilder emptyBlocks(boolean emptyBlocks) {
+        this.emptyBlocks = emptyBlocks;
+        return this;
+    }
+
+    public PoolSettingsBuilder limits(StratumLimits limits) {
+        this.limits = limits;
+        return this;
+    }
+
+    public PoolSettingsBuilder federation(@Nullable FederationSettings federation) {
+        this.federation = federation;
+        return this;
+    }
+
+    public PoolSettingsBuilder replica(@Nullable ReplicaSettings replica) {
+        this.replica = replica;
+        return this;
+    }
+
+    public PoolSettingsBuilder notifyTargets(List<NotifyTarget> notifyTargets) {
+        this.notifyTargets = notifyTargets;
+        return this;
+    }
+
+    public PoolSettingsBuilder plugins(PluginSettings plugins) {
+        this.plugins = plugins;
+        return this;
+    }
+
+    public PoolSettings build() {
+        return new PoolSettings(
+                engine,
+                nodes,
+                zmq,
+                templateProvider,
+                listen,
+                ports,
+                sv2,
+                http,
+                difficulty,
+                data,
+                durability,
+                journal,
+                store,
+                wallet,
+                merged,
+                emptyBlocks,
+                limits,
+                federation,
+                replica,
+                notifyTargets,
+                plugins);
+    }
+}

@@ -1,0 +1,81 @@
+package io.otedama.pool.settings;
+
+import io.otedama.chain.Difficulty;
+import io.otedama.pool.input.Section;
+import io.otedama.session.PoissonVardiff;
+import io.otedama.session.VardiffConfig;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How hard shares are.
+ *
+ * @param fixed the same for everybody; null: follows each miner as {@code vardiff} says
+ * @param min lowest share difficulty
+ * @param max highest share difficulty; the network's is a ceiling in any case
+ */
+public record ShareDifficulty(@Nullable Difficulty fixed, VardiffConfig vardiff, Difficulty min, Difficulty max) {
+    private static final String KEY = "difficulty";
+
+    /** Follows each miner. */
+    public static final ShareDifficulty DEFAULT = of(VardiffConfig.defaults(), null, Difficulty.MAX);
+
+    /** Follows each miner; without a minimum it is the policy's own. */
+    public static ShareDifficulty of(VardiffConfig vardiff, @Nullable Difficulty min, Difficulty max) {
+        Difficulty floor = min == null ? new PoissonVardiff(vardiff).floorDifficulty() : min;
+        return new ShareDifficulty(null, vardiff, floor, max);
+    }
+
+    public static ShareDifficulty fixed(Difficulty difficulty) {
+        return new ShareDifficulty(difficulty, VardiffConfig.defaults(), difficulty, difficulty);
+    }
+
+    /** The section as it is written. */
+    private record Terms(
+            @Nullable Difficulty fixed,
+            @Nullable Difficulty start,
+            @Nullable Difficulty min,
+            @Nullable Difficulty max,
+            Duration interval) {
+        static final Terms UNSET = new Terms(null, null, null, null, VardiffConfig.DEFAULT_INTERVAL);
+    }
+
+    /** A number is fixed for everybody; a section has {@code start}, {@code min}, {@code max} and {@code interval}, or {@code fixed}. */
+    static ShareDifficulty read(Section root) {
+        if (root.isSection(KEY)) {
+            return fromSection(root.section(KEY));
+        }
+        Difficulty fixed = root.difficulty(KEY);
+        return fixed == null ? DEFAULT : ShareDifficulty.fixed(fixed);
+    }
+
+    private static ShareDifficulty fromSection(Section section) {
+        Terms terms = section.record(Terms.UNSET);
+        Difficulty max = terms.max() == null ? Difficulty.MAX : terms.max();
+        for (String other : new String[] {"start", "min", "max", "interval"}) {
+            if (section.has("fixed") && section.has(other)) {
+                section.wrong(other, "stands beside " + section.key("fixed"), "Remove one of the two");
+            }
+        }
+        if (terms.min() != null && terms.min().compareTo(max) > 0) {
+            section.wrong("min", terms.min() + " is above " + section.key("max") + " " + max, "Swap them");
+        }
+        VardiffConfig vardiff = section.attempt(
+                "interval",
+                () -> new VardiffConfig(
+                        terms.interval(), terms.start() == null ? VardiffConfig.DEFAULT_START : terms.start()));
+        if (terms.fixed() != null) {
+            return ShareDifficulty.fixed(terms.fixed());
+        }
+        ShareDifficulty read =
+                ShareDifficulty.of(vardiff == null ? VardiffConfig.defaults() : vardiff, terms.min(), max);
+        if (terms.min() == null && read.min().compareTo(max) > 0) {
+            section.wrong(
+                    "max",
+                    max + " is far below the difficulty that miners start with, "
+                            + read.vardiff().startDifficulty(),
+                    "Write " + section.key("start") + " too, at most " + max);
+        }
+        return read;
+    }
+}
