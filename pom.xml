@@ -686,6 +686,17 @@
         <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
       </properties>
     </profile>
+    <!-- only the JMH suites, each once and briefly: ./mvnw -Pjmh-test verify -pl benchmarks -am -->
+    <profile>
+      <id>jmh-test</id>
+      <properties>
+        <test>NoUnitTest</test>
+        <it.test>JmhSmokeIT</it.test>
+        <test.jvm.quick>-XX:+UseSerialGC -Xmx2g -Dotedama.long-runs=true</test.jvm.quick>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
     <!-- only the real daemons, of all coins; writes their table in docs/chains.md: ./mvnw -Pdaemons-test verify -pl examples -am -->
     <profile>
       <id>daemons-test</id>

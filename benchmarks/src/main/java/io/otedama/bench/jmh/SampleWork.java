@@ -1,71 +1,132 @@
 package io.otedama.bench.jmh;
 
+import io.otedama.chain.BlockTemplate;
+import io.otedama.chain.Difficulty;
 import io.otedama.chain.Hash256;
+import io.otedama.chain.ShareTarget;
+import io.otedama.chain.TemplateTransaction;
 import io.otedama.internal.ByteArrays;
 import io.otedama.job.Job;
 import io.otedama.spi.ClientClass;
 import io.otedama.spi.JobVariant;
+import io.otedama.spi.ShareRecord;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 
-/** Work as pools have it, the same bytes in every run. */
-final class SampleWork {
+/** Realistic jobs, templates, shares and hashes for the JMH suites. Every run gets the same bytes. */
+public final class SampleWork {
     /** Bytes of the coinbase that miners complete, extranonces included: one output for the pool, a commitment. */
-    static final int COINBASE_BYTES = 250;
+    public static final int COINBASE_BYTES = 250;
 
     /** Nodes of the merkle branch of a block of 2,048 to 4,095 transactions. */
-    static final int BRANCH_NODES = 12;
+    public static final int BRANCH_NODES = 12;
 
     /** Both extranonces. */
-    static final int EXTRANONCE_BYTES = 12;
+    public static final int EXTRANONCE_BYTES = 12;
 
     /** Header time of every sample, seconds since 1970. */
-    static final long CUR_TIME = 1_750_000_000;
+    public static final long CUR_TIME = 1_750_000_000;
 
     /** Subsidy and fees, base units. */
-    static final long COINBASE_VALUE = 314_000_000;
+    public static final long COINBASE_VALUE = 314_000_000;
 
     /** Real difficulty: hardly any hash is a block. */
-    static final int NETWORK_BITS = 0x1702_4371;
+    public static final int NETWORK_BITS = 0x1702_4371;
 
     private static final int PREFIX_BYTES = 65;
+    private static final int TRANSACTION_BYTES = 190;
 
     private SampleWork() {}
 
-    /** A hash like no other number's. */
-    static Hash256 hash(long number) {
+    /** Returns a distinct, reproducible hash for each number. */
+    public static Hash256 hash(long number) {
         return Hash256.ofInternal(bytes(number, Hash256.BYTES));
     }
 
-    /** Bytes like no other number's. */
-    static byte[] bytes(long number, int count) {
+    /** Returns distinct, reproducible bytes for each number. */
+    public static byte[] bytes(long number, int count) {
         return ByteArrays.random(new Random(number), count);
     }
 
-    /** Another hash for every number, far above any network's target; its first bytes are as random as a real one's. */
-    static void stamp(byte[] hash, long number) {
-        long mixed = (number + 1) * 0x9e37_79b9_7f4a_7c15L;
-        mixed = (mixed ^ (mixed >>> 30)) * 0xbf58_476d_1ce4_e5b9L;
-        ByteBuffer.wrap(hash).putLong(0, mixed ^ (mixed >>> 27)).putLong(Long.BYTES, number);
+    /** Writes a distinct hash for each number that is far above any network target and starts with well-mixed bytes. */
+    public static void stamp(byte[] hash, long number) {
+        ByteBuffer.wrap(hash).putLong(0, mix(number)).putLong(Long.BYTES, number);
         hash[Hash256.BYTES - 1] = 1;
     }
 
-    /** A job on a block of its own, with a coinbase of {@link #COINBASE_BYTES} and a branch of {@link #BRANCH_NODES}. */
-    static Job job(long number, int bits) {
+    /** Writes the first 16 bytes of a distinct hash for each number into a buffer, without allocating. */
+    public static void stamp(ByteBuffer buffer, int offset, long number) {
+        buffer.putLong(offset, mix(number)).putLong(offset + Long.BYTES, number);
+    }
+
+    private static long mix(long number) {
+        long mixed = (number + 1) * 0x9e37_79b9_7f4a_7c15L;
+        mixed = (mixed ^ (mixed >>> 30)) * 0xbf58_476d_1ce4_e5b9L;
+        return mixed ^ (mixed >>> 27);
+    }
+
+    /** Returns a job that is the only one on its previous block. */
+    public static Job job(long number, int bits) {
+        return job(number, number, bits);
+    }
+
+    /**
+     * A job with a coinbase of {@link #COINBASE_BYTES} and a branch of {@link #BRANCH_NODES}.
+     *
+     * @param previousBlock names the block it builds on
+     */
+    public static Job job(long number, long previousBlock, int bits) {
         int suffix = COINBASE_BYTES - PREFIX_BYTES - EXTRANONCE_BYTES;
         JobVariant variant = new JobVariant(ClientClass.STANDARD, "", 0, bytes(1, PREFIX_BYTES), bytes(2, suffix));
         return Job.builder()
                 .number(number)
-                .header(0x2000_0000, hash(-number), bits, 900_000)
+                .header(0x2000_0000, hash(-previousBlock), bits, 900_000)
                 .times(CUR_TIME - 600, CUR_TIME)
                 .coinbaseValue(COINBASE_VALUE)
-                .merkleBranch(LongStream.range(0, BRANCH_NODES)
-                        .mapToObj(SampleWork::hash)
-                        .toList())
+                .merkleBranch(hashes(BRANCH_NODES))
                 .variants(List.of(variant))
                 .solutions(solution -> {})
+                .build();
+    }
+
+    /** A share of work 1 that misses the network's target. */
+    public static ShareRecord share(int worker) {
+        return new ShareRecord()
+                .encode(
+                        ByteBuffer.allocate(ShareRecord.BYTES).order(ByteOrder.LITTLE_ENDIAN),
+                        CUR_TIME,
+                        1,
+                        worker,
+                        0,
+                        new byte[Hash256.BYTES],
+                        ShareTarget.of(Difficulty.ONE, 1),
+                        NETWORK_BITS);
+    }
+
+    /** That many different hashes. */
+    public static List<Hash256> hashes(int count) {
+        return LongStream.range(0, count).mapToObj(SampleWork::hash).toList();
+    }
+
+    /** A template with that many transactions, all with a witness, of the size that fills a block with 5,000. */
+    public static BlockTemplate template(int transactions) {
+        List<TemplateTransaction> all = new ArrayList<>();
+        for (int i = 0; i < transactions; i++) {
+            all.add(new TemplateTransaction(
+                    bytes(i, TRANSACTION_BYTES), hash(2L * i), hash(2L * i + 1), 500, 4L * TRANSACTION_BYTES));
+        }
+        return BlockTemplate.builder()
+                .previousBlock(hash(-1))
+                .height(900_000)
+                .bits(NETWORK_BITS)
+                .minTime(CUR_TIME - 600)
+                .curTime(CUR_TIME)
+                .coinbaseValue(COINBASE_VALUE)
+                .transactions(all)
                 .build();
     }
 }

@@ -11,7 +11,7 @@ import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 
-/** scrypt(1024, 1, 1) of a block header, as Litecoin and Dogecoin ask for it. */
+/** Measures scrypt(1024, 1, 1) of a block header, the proof of work of Litecoin and Dogecoin. */
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class ScryptBenchmark extends ShortRuns {
     private static final int COST = 1024;

@@ -10,7 +10,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** How the JMH benchmarks run unless they say otherwise: eight seconds each, for the calls in a millisecond. */
+/**
+ * The default settings of a JMH suite: one fork, three seconds of warm-up and five of measurement, in operations per
+ * millisecond.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

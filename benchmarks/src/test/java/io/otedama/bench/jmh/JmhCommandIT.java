@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.otedama.bench.BenchMain;
 import io.otedama.bench.BenchProcess;
-import io.otedama.bench.jmh.JmhCommand.JmhSmoke;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

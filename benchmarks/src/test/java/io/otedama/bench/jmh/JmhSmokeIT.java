@@ -2,7 +2,9 @@ package io.otedama.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.bench.jmh.JmhCommand.JmhSmoke;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,11 +14,32 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.RunnerException;
 
 class JmhSmokeIT {
-    @Test
-    void everyBenchmarkRuns() throws RunnerException {
-        Set<String> all = JmhSmoke.select(List.of()).stream()
+    private static final Path RELEASED = Path.of("src/test/resources/jmh-suites.txt");
+
+    private static Set<String> benchmarks(List<String> patterns) {
+        return JmhSmoke.select(patterns).stream()
                 .map(BenchmarkListEntry::getUsername)
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(JmhSmoke.run(List.of())).isEqualTo(all);
+    }
+
+    /** Every build runs one suite; the profiles {@code jmh-test} and {@code long-runs} run them all. */
+    @Test
+    void everyBenchmarkRuns() throws RunnerException {
+        List<String> patterns = Boolean.getBoolean("otedama.long-runs") ? List.of() : List.of("Pipeline");
+        assertThat(JmhSmoke.run(patterns)).isNotEmpty().isEqualTo(benchmarks(patterns));
+    }
+
+    @Test
+    void everyReleasedNameSelectsItsBenchmark() throws IOException {
+        Set<String> today = benchmarks(List.of());
+        Set<String> released = Files.readAllLines(RELEASED).stream()
+                .filter(line -> !line.startsWith("#"))
+                .collect(Collectors.toCollection(TreeSet::new));
+        assertThat(released).isNotEmpty().map(JmhCommand::withCurrentSuiteName).isSubsetOf(today);
+
+        if (Boolean.getBoolean("promise.renew")) {
+            released.addAll(today);
+            Files.writeString(RELEASED, "# JMH benchmarks of all releases\n" + String.join("\n", released) + "\n");
+        }
     }
 }

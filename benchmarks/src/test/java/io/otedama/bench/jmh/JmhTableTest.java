@@ -2,7 +2,6 @@ package io.otedama.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.bench.jmh.JmhCommand.JmhTable;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

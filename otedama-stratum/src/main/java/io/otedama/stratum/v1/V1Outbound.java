@@ -10,9 +10,13 @@ final class V1Outbound extends Outbound {
     private final byte[] scratch;
 
     V1Outbound(Channel channel, V1Loop loop) {
+        this(channel, new IdTable(loop.terms().limits().maxOddIds()), loop.replyHead);
+    }
+
+    V1Outbound(Channel channel, IdTable ids, byte[] scratch) {
         super(channel);
-        this.ids = new IdTable(loop.terms().limits().maxOddIds());
-        this.scratch = loop.replyHead;
+        this.ids = ids;
+        this.scratch = scratch;
     }
 
     /** The ids of requests that have no answer yet. */

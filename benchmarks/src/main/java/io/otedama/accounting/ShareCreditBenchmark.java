@@ -1,0 +1,79 @@
+package io.otedama.accounting;
+
+import io.otedama.bench.jmh.SampleWork;
+import io.otedama.bench.jmh.ShortRuns;
+import io.otedama.spi.InMemoryJournal;
+import io.otedama.spi.ShareRecord;
+import java.util.HashMap;
+import java.util.Map;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+
+/**
+ * Measures appending one share to an in-memory journal and crediting it, with 1,000 miners. The payout window is full,
+ * so each new share also evicts the oldest one.
+ */
+public class ShareCreditBenchmark extends ShortRuns {
+    private static final int MINERS = 1_000;
+
+    /** Work 2^21: a hundredth of it is a window of 20,971 shares. */
+    private static final int NETWORK_BITS = 0x1e08_0000;
+
+    private static final int TO_FILL_WINDOWS = 200_000;
+
+    /** Books with a payout scheme. */
+    @State(Scope.Benchmark)
+    public static class Books {
+        @Param({"solo", "prop", "pps:reserve=100000000000", "pplns:window=0.01", "tides:window=0.01"})
+        private String terms;
+
+        private SampleBooks books;
+
+        @Setup
+        public void setUp() {
+            books = new SampleBooks(MINERS, NETWORK_BITS, terms);
+            for (int i = 0; i < TO_FILL_WINDOWS; i++) {
+                books.share();
+            }
+        }
+
+        @TearDown
+        public void tearDown() {
+            books.close();
+        }
+    }
+
+    /** The same journal, and a map. */
+    @State(Scope.Benchmark)
+    public static class Plain {
+        private final InMemoryJournal journal = new InMemoryJournal();
+        private final ShareRecord[] shares = new ShareRecord[MINERS];
+        private final Map<Integer, Long> work = new HashMap<>();
+        private int next;
+
+        public Plain() {
+            for (int i = 0; i < MINERS; i++) {
+                shares[i] = SampleWork.share(i);
+            }
+        }
+    }
+
+    @Benchmark
+    public long credit(Books books) {
+        return books.books.share();
+    }
+
+    /** What a counter of shares takes. */
+    @Benchmark
+    public long baselineMap(Plain plain) {
+        plain.next = (plain.next + 1) % MINERS;
+        ShareRecord share = plain.shares[plain.next];
+        long sequence = plain.journal.append(share);
+        plain.work.merge(share.workerId(), share.workLo(), Long::sum);
+        return sequence;
+    }
+}
