@@ -19,10 +19,11 @@ final class RealDaemon implements AutoCloseable {
     private final Thread lastResort = new Thread(() -> nodes.forEach(LitecoinNode::kill), "daemon-last-resort");
 
     /** Starts nothing yet. */
-    RealDaemon(Path executable, Path directory, RealCoin coin) throws IOException {
+    RealDaemon(Path executable, Path directory, RealCoin coin, String... moreOptions) throws IOException {
         Path settings = Files.writeString(Files.createDirectories(directory).resolve("coin.conf"), SETTINGS);
         List<String> options = new ArrayList<>(List.of("-conf=" + settings, "-connect=0"));
         options.addAll(coin.options());
+        options.addAll(List.of(moreOptions));
         for (int i = 0; i < (coin.needsPeer() ? 2 : 1); i++) {
             nodes.add(new LitecoinNode(executable, directory.resolve("node" + i), options));
         }

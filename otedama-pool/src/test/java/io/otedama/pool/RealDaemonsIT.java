@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(600)
 class RealDaemonsIT {
-    private static final String COINS = System.getProperty("otedama.coins", "dash,ecash,namecoin");
+    private static final String COINS = System.getProperty("otedama.coins", "bitcoin,dash,ecash,namecoin");
     private static final String MINER = "76a914f5bf48b397dae70be82b3cca4793f8eb2b6cdac988ac";
     private static final String MERGED_MINER = "76a91476a04053bda0a88bda5177b86a15c3b29f55987388ac";
     private static final String STAKER = "76a914798038c8969512b74e82124a9a7364192893237188ac";

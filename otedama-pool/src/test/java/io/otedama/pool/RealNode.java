@@ -19,6 +19,9 @@ final class RealNode {
     /** Names a litecoind that is not on the {@code PATH}. */
     static final String VARIABLE = "OTEDAMA_LITECOIND";
 
+    /** Names a bitcoind, such as the Bitcoin Knots that {@code .ci/run} unpacks. */
+    static final String BITCOIND = "OTEDAMA_BITCOIND";
+
     /** Names a folder that has a folder {@code COIN-VERSION} for each daemon. */
     static final String FOLDER = "OTEDAMA_DAEMONS";
 
@@ -62,7 +65,7 @@ final class RealNode {
                                 .flatMap(RealNode::list)
                                 .filter(file -> file.getName().endsWith("d"))
                                 .map(File::toPath),
-                        coin.equals("litecoin") ? locate(environment).stream() : Stream.empty())
+                        installed(coin, environment).stream())
                 .filter(daemon -> runs(daemon, home))
                 .findFirst();
         if (found.isEmpty()) {
@@ -75,9 +78,21 @@ final class RealNode {
         return found;
     }
 
+    private static Optional<Path> installed(String coin, Map<String, String> environment) {
+        return switch (coin) {
+            case "litecoin" -> locate(environment);
+            case "bitcoin" ->
+                Optional.ofNullable(environment.get(BITCOIND))
+                        .filter(path -> !path.isBlank())
+                        .map(Path::of);
+            default -> Optional.empty();
+        };
+    }
+
     /** Skips the calling test; never returns. */
     static <T> T skipWithout(String coin) {
-        return Assumptions.abort(FOLDER + " has no daemon of " + coin + " that runs here");
+        return Assumptions.abort("No " + coin + " daemon that runs on this host was found. Set "
+                + (coin.equals("bitcoin") ? BITCOIND + " or " : "") + FOLDER + ".");
     }
 
     private static Stream<File> list(File folder) {
