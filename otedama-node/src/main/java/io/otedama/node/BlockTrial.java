@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a daemon says to one block that the pool makes of its template (BIP 23, {@code mode: proposal}). That settles whom else a coinbase
- * must pay, however a daemon names it.
+ * The result of proposing a block built from a daemon's own template ({@code getblocktemplate} with {@code mode:
+ * proposal}, BIP 23). It shows whether the pool's coinbase pays everyone the chain requires, whatever the daemon calls
+ * those payees.
  *
- * @param said in the daemon's words, empty when it would take the block
- *
- * @deprecated public for the pool's own modules alone; the command {@code check} tries a block
+ * @param said the daemon's reason for rejection; empty if it would accept the block
+ * @deprecated public only for the pool's own modules; use the {@code check} command to test a block
  */
 @Deprecated(forRemoval = true)
 @SuppressWarnings("removal")
@@ -29,11 +29,14 @@ public record BlockTrial(Outcome outcome, String said) {
         TAKEN,
         REFUSED,
 
-        /** The daemon judges no proposals, or has another best block by now, or mined blocks differ in what it does not judge. */
+        /**
+         * Inconclusive: the daemon does not support proposals, its tip has changed, or mined blocks differ in a part
+         * that it does not validate.
+         */
         OPEN
     }
 
-    /** Shows the daemon a block. One that does not answer in time has not refused it. */
+    /** Proposes a block built from the template. A time-out does not count as a rejection. */
     public static BlockTrial of(CoinRpc rpc, BlockTemplate template) {
         try {
             String word = rpc.proposeBlock(BlockProposal.of(template, ANYBODY, CoinbaseSplit.POOL_ONLY));
@@ -52,7 +55,10 @@ public record BlockTrial(Outcome outcome, String said) {
         }
     }
 
-    /** As {@link #of(CoinRpc, BlockTemplate)}. Daemons look at a chain's number in the version only together with the work. */
+    /**
+     * Like {@link #of(CoinRpc, BlockTemplate)}, and also considers unknown version bits: daemons check the chain ID in
+     * the version only together with the proof of work, so a proposal cannot confirm it.
+     */
     public static BlockTrial of(CoinRpc rpc, NodeTemplate answer) {
         BlockTrial trial = of(rpc, answer.template());
         if (trial.outcome != Outcome.TAKEN || answer.unknownBits() == 0) {
@@ -60,25 +66,25 @@ public record BlockTrial(Outcome outcome, String said) {
         }
         return new BlockTrial(
                 Outcome.OPEN,
-                "if those bits are the chain's number, it takes none. Then write chainId, and no versionMask, into the"
-                        + " description of the chain");
+                "if those bits are the chain ID, mined blocks will be rejected. In that case set chainId, and"
+                        + " no versionMask, in the chain definition");
     }
 
-    /** What there is to say of a template whose block was tried, without the daemon's name; empty when all is well. */
+    /** Describes the result for the operator, without the daemon's name; empty if there is no problem. */
     public String about(NodeTemplate tried) {
         List<String> parts = unknownParts(tried);
         String unknown = parts.isEmpty()
                 ? ""
                 : "its template has fields that this pool does not know: " + String.join(", ", parts);
         return switch (outcome) {
-            case TAKEN -> unknown.isEmpty() ? "" : unknown + ". It takes the pool's blocks all the same";
-            case REFUSED -> "it refuses the pool's blocks: " + said + (unknown.isEmpty() ? "" : "; " + unknown);
+            case TAKEN -> unknown.isEmpty() ? "" : unknown + ". It accepts the pool's blocks nevertheless";
+            case REFUSED -> "it rejects the pool's blocks: " + said + (unknown.isEmpty() ? "" : "; " + unknown);
             case OPEN ->
-                unknown.isEmpty() ? "" : unknown + ". Whether it takes the pool's blocks it does not say: " + said;
+                unknown.isEmpty() ? "" : unknown + ". Could not verify that it accepts the pool's blocks: " + said;
         };
     }
 
-    /** What only the daemon can judge. */
+    /** Lists the parts of a template that the pool does not understand and only the daemon can validate. */
     static List<String> unknownParts(NodeTemplate answer) {
         List<String> parts = new ArrayList<>(answer.unknownFields());
         if (answer.unknownBits() != 0) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which chain the pool mines and lets no node of another chain in. The chain is recognised at the
- * first node that answers; from then on it never changes. Any thread.
+ * Identifies the chain that the pool mines and rejects daemons of any other chain. The first daemon that responds
+ * determines the chain, which never changes afterwards. Thread-safe.
  */
 final class ChainGuard {
     private final @Nullable Network forced;
@@ -66,7 +66,7 @@ final class ChainGuard {
                 }
             } catch (UnauthorizedException e) {
                 refusals.add(new ConfigProblem(
-                        key, "the node refuses the user and password or cookie (HTTP 401)", e.remedy()));
+                        key, "the node rejects the RPC user and password or cookie (HTTP 401)", e.remedy()));
                 outages.add(e.getMessage());
             } catch (UndecidedChainException e) {
                 undecided.add(new ConfigProblem(key, String.valueOf(e.getMessage()), e.remedy()));
@@ -83,13 +83,13 @@ final class ChainGuard {
             throw new ConfigurationException(strangers);
         }
         if (network == null && !(soon && tolerant)) {
-            outage = "no node tells which chain it is on: " + String.join("; ", outages);
+            outage = "cannot identify the chain on any node: " + String.join("; ", outages);
             throw soon ? new NotReadyException(outage) : new NodeException(outage);
         }
         return network;
     }
 
-    /** What is wrong with a node, and what to do about it. */
+    /** Why a daemon is on the wrong or an unknown chain, and the remedy. */
     record Mismatch(String problem, String remedy) {}
 
     /**
@@ -112,7 +112,9 @@ final class ChainGuard {
         if (mined == null && found.isEmpty()) {
             return new Mismatch(
                     "its chain is unknown (block 0 is " + genesis + UnknownChain.difference(genesis) + ")",
-                    rpc == null ? "Describe it" : UnknownChain.remedy(rpc, genesis));
+                    rpc == null
+                            ? "Describe the chain in a chain definition file (setting chains)"
+                            : UnknownChain.remedy(rpc, genesis));
         }
         Mismatch mismatch = compare(genesis, found);
         return mismatch == null || rpc == null || found.isPresent()
@@ -136,7 +138,7 @@ final class ChainGuard {
             String other = found.map(Network::name).orElse("an unknown chain");
             return new Mismatch(
                     "it is on " + other + " (block 0 is " + genesis + "), the pool mines " + mined.name(),
-                    "All nodes must be of one chain");
+                    "All nodes must be on the same chain");
         }
         network = mined;
         return null;

@@ -15,8 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of the known chains a daemon is on. Block 0 decides where one chain alone has it; of several, the daemon has the block that only
- * one of them has, or takes only one's addresses, or says that it is on a regtest.
+ * Identifies which known chain a daemon is on. The genesis hash decides if it is unique. Chains that share a genesis
+ * block are told apart by a block that only one of them has, by the addresses that the daemon accepts, or by the daemon
+ * reporting regtest.
  */
 public final class ChainSearch {
     private static final String KEY_HASH = "00".repeat(20);
@@ -28,13 +29,14 @@ public final class ChainSearch {
     }
 
     /**
-     * Asks the daemon as often as is needed, mostly not at all.
+     * Identifies the chain, making RPC calls only if the genesis hash is not conclusive.
      *
-     * @param genesis hash of its block 0
-     * @param expected what it should be, if that is known: it is, unless the daemon says otherwise
-     * @return empty when no known chain is like that
-     * @throws UndecidedChainException when several are left, or one that nothing speaks for, and the daemon does not tell
-     * @throws NodeException when the daemon does not answer
+     * @param genesis hash of the daemon's block 0
+     * @param expected the expected chain, if known; it is assumed unless the daemon contradicts it
+     * @return empty if no known chain matches
+     * @throws UndecidedChainException if several candidates remain, or one without evidence, and the daemon cannot
+     *     settle it
+     * @throws NodeException if the daemon does not respond
      */
     public Optional<Network> find(Hash256 genesis, @Nullable Network expected) {
         if (expected != null && expected.genesis().equals(genesis) && isOwn(expected)) {
@@ -70,7 +72,10 @@ public final class ChainSearch {
         return found.or(() -> possible.stream().filter(n -> n.equals(expected)).findFirst());
     }
 
-    /** The chain as it is asked for work where that algorithm is set; as it is when none is set, or one that it does not know. */
+    /**
+     * Returns the variant of a multi-algorithm chain that is mined with {@code algorithm}, or {@code found} itself if
+     * the algorithm is null or unknown to the chain.
+     */
     public static Network minedWith(Network found, @Nullable String algorithm) {
         return algorithm != null && found.rules().algorithms().contains(algorithm) ? found.minedWith(algorithm) : found;
     }

@@ -20,8 +20,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One configured coin daemon: its connection, what the watch saw of it, and when it may be asked for work again. Calls
- * from any thread; the retry times are written by the feed and cleared by the watch.
+ * One configured coin daemon: its RPC connection, its latest {@link Probe}, and the time at which it may be asked for a
+ * template again after a failure. Thread-safe; {@link TemplateFeed} sets the retry times and {@link DaemonWatch} clears
+ * them.
  */
 final class CoinDaemon implements AutoCloseable {
     private final JsonRpcClient client;
@@ -104,7 +105,7 @@ final class CoinDaemon implements AutoCloseable {
         ours = mismatch == null;
         if (mismatch != null) {
             throw new NodeException(
-                    name() + " is not used: " + mismatch.problem(), "Name a daemon of that chain", null);
+                    name() + " is not used: " + mismatch.problem(), "Configure a daemon of the pool's chain", null);
         }
         verified = true;
     }
@@ -163,10 +164,10 @@ final class CoinDaemon implements AutoCloseable {
 
     private Hash256 awaitOtherThan(Hash256 known) {
         if (System.nanoTime() - waitBusyUntilNs < 0) {
-            throw new NodeException(name() + " may be busy with an earlier wait");
+            throw new NodeException(name() + " may still be busy with an earlier long poll");
         }
         if (cannotWait) {
-            throw new NodeException(name() + " cannot wait for blocks");
+            throw new NodeException(name() + " does not support long polling for blocks");
         }
         while (true) {
             long askedNs = System.nanoTime();
@@ -175,7 +176,7 @@ final class CoinDaemon implements AutoCloseable {
                 return tip;
             }
             if (System.nanoTime() - askedNs < pieceNs / 2) {
-                throw new NodeException(name() + " does not wait for a new block");
+                throw new NodeException(name() + " ended the long poll without waiting for a new block");
             }
         }
     }

@@ -30,12 +30,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One or several daemons of a merged chain (Dogecoin Core, Namecoin Core and their like), by {@code createauxblock} and {@code
- * submitauxblock}. Make one with {@link CoreNodeBuilder#buildMerged}. Work comes from one of them until it fails, then from the next,
- * or until it falls behind, then from the one whose chain has the most work.
+ * A {@link MergedNode} backed by one or more daemons of a merge-mined chain (such as Dogecoin Core or Namecoin Core),
+ * using {@code createauxblock} and {@code submitauxblock}. Create one with {@link CoreNodeBuilder#buildMerged}. If the
+ * active daemon fails, the next one takes over; if it falls behind, the one with the most chain work does.
  *
- * <p>A daemon takes proofs only for blocks that it has made itself, so each goes to that one. Nobody else may call {@code getauxblock}
- * on it: that frees what {@code createauxblock} has made.
+ * <p>A daemon accepts proofs only for blocks that it created, so each proof is submitted to that daemon. No other
+ * client may call {@code getauxblock} on it, because that discards the blocks made by {@code createauxblock}.
  */
 @SuppressWarnings("removal")
 public final class CoreMergedNode implements MergedNode {
@@ -89,10 +89,11 @@ public final class CoreMergedNode implements MergedNode {
     }
 
     /**
-     * The network, recognised by block 0. Some chains share theirs: the id in {@link MergedWork} tells them apart.
+     * Returns the network, identified by its genesis block. Chains that share one are told apart by the chain ID in
+     * {@link MergedWork}.
      *
-     * @throws NodeException when no daemon answers
-     * @throws io.otedama.error.ConfigurationException when the chain is unknown or the daemons disagree
+     * @throws NodeException if no daemon responds
+     * @throws io.otedama.error.ConfigurationException if the chain is unknown or the daemons disagree
      */
     public Network network() {
         return daemons.network();
@@ -163,7 +164,7 @@ public final class CoreMergedNode implements MergedNode {
         }
     }
 
-    /** The daemon says so at once where it has {@code waitfornewblock}; it is asked each second besides. */
+    /** Waits for a new tip, using {@code waitfornewblock} where the daemon has it and also polling once a second. */
     @Override
     public void awaitChange(Hash256 previousBlock, Duration longest) throws InterruptedException {
         CoinDaemon daemon = active;
@@ -179,7 +180,7 @@ public final class CoreMergedNode implements MergedNode {
             }
             long restNs = POLL.toNanos() - (System.nanoTime() - askedNs);
             if (closed.await(restNs, TimeUnit.NANOSECONDS)) {
-                throw new NodeException(daemon.name() + " is not asked any more: the pool closes");
+                throw new NodeException(daemon.name() + " was not called because the pool is shutting down");
             }
         }
     }
@@ -192,7 +193,7 @@ public final class CoreMergedNode implements MergedNode {
         if (best == null || best == present) {
             return present;
         }
-        LOG.warn("{} is behind {}, which gives the work from now on", present, best);
+        LOG.warn("Merged-mining daemon {} has fallen behind; failing over to {}", present, best);
         return best;
     }
 
@@ -200,7 +201,7 @@ public final class CoreMergedNode implements MergedNode {
         try {
             return daemon.ask(CoinRpc::chainState);
         } catch (NodeException e) {
-            LOG.debug("{} does not say where it stands: {}", daemon, e.getMessage());
+            LOG.debug("Could not get the chain state of {}: {}", daemon, e.getMessage());
             return null;
         }
     }
@@ -219,7 +220,7 @@ public final class CoreMergedNode implements MergedNode {
         try {
             return maker.submit(rpc -> rpc.submitAuxBlock(block, proof))
                     ? SubmitResult.ACCEPTED
-                    : new SubmitResult(Outcome.REJECTED, "refused; the daemon's debug.log has the reason");
+                    : new SubmitResult(Outcome.REJECTED, "rejected; the daemon's debug.log has the reason");
         } catch (RpcException e) {
             if (e.isTransient()) {
                 throw e;
@@ -245,7 +246,7 @@ public final class CoreMergedNode implements MergedNode {
         return daemons.submitters();
     }
 
-    /** Breaks every call under way. */
+    /** Aborts all calls in progress. */
     @Override
     public void close() {
         closed.countDown();

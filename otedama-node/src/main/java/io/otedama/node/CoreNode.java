@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * One or several Bitcoin-family daemons (Bitcoin Core, Litecoin Core and others) of the same chain, with failover. Make one with
- * {@link #builder}.
+ * A {@link CoinNode} backed by one or more Bitcoin-family daemons (Bitcoin Core, Litecoin Core and others) of the same
+ * chain, with failover. Create one with {@link #builder}.
  *
  * <pre>{@code
  * Pool.builder().node(CoreNode.builder()
@@ -25,14 +25,14 @@ import java.util.concurrent.atomic.AtomicReference;
  *         .build());
  * }</pre>
  *
- * <p>Threads, all daemon, named {@code otedama-node-…}, gone after {@link #close}: {@code feed} (fetches templates and
- * calls the listeners), {@code watch} (looks after every node), {@code longpoll}, and with ZMQ {@code zmq} and two of
- * its library.
+ * <p>It owns daemon threads named {@code otedama-node-…}, which end with {@link #close}: {@code feed} (fetches
+ * templates and calls the listeners), {@code watch} (monitors every node), {@code longpoll}, and with ZMQ {@code zmq}
+ * plus two library threads.
  *
- * <p>{@code start} fails when no node takes the credentials, the chain is unknown, the nodes are of different chains, or no
- * node answers at all. It does not fail because a node starts, has no peers or downloads the chain, or because one of several
- * refuses the credentials: work comes once it can, and {@link #health} says what is missing. Whatever happens later shows
- * in health only, and passes by itself.
+ * <p>{@code start} fails if no node accepts the credentials, the chain is unknown, the nodes are on different chains,
+ * or no node responds at all. It succeeds while a node is starting, has no peers or is in initial block download, or if
+ * only some nodes reject the credentials: templates follow as soon as possible, and {@link #health} reports what is
+ * missing. Later failures appear only in the health status, and recovery is automatic.
  */
 public final class CoreNode implements CoinNode {
     static final String NAME = "node";
@@ -80,11 +80,11 @@ public final class CoreNode implements CoinNode {
         return daemons.network();
     }
 
-    /** Blocks while it asks every node once, up to the connect or response time-out of each. */
+    /** Queries every node once, blocking for up to the connect or response time-out of each. */
     @Override
     public void start() {
         if (stage.get() != Stage.NEW) {
-            throw new IllegalStateException("a node is started once");
+            throw new IllegalStateException("this node has already been started");
         }
         try {
             daemons.guard().identify(daemons.all(), true);
@@ -93,7 +93,7 @@ public final class CoreNode implements CoinNode {
             throw e;
         }
         if (!stage.compareAndSet(Stage.NEW, Stage.STARTED)) {
-            throw new NodeException("the node was closed while it started");
+            throw new NodeException("the node was closed during startup");
         }
         watch.start();
         longPoll.start();
@@ -127,7 +127,7 @@ public final class CoreNode implements CoinNode {
                 : ComponentHealth.down(NAME, "closed");
     }
 
-    /** Breaks every call under way, so that it takes a moment even while a node hangs. */
+    /** Aborts all calls in progress, so it returns promptly even if a daemon hangs. */
     @Override
     public void close() {
         Stage before = stage.getAndSet(Stage.CLOSED);

@@ -30,11 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Settings of a {@link CoreNode}. Every setter may be called once or not at all, {@code endpoint} and {@code zmqBlocks}
- * as often as there are nodes; {@link #build} names every mistake at once.
+ * Builds a {@link CoreNode} or {@link CoreMergedNode}. Call {@code endpoint} and {@code zmqBlocks} once per daemon, and
+ * every other setter at most once. {@link #build} reports all configuration errors together.
  */
 public final class CoreNodeBuilder {
-    /** More nodes than this are certainly a mistake. */
+    /** The maximum number of endpoints. */
     public static final int MAX_NODES = 16;
 
     private static final Logger LOG = LoggerFactory.getLogger(CoreNode.class);
@@ -59,10 +59,10 @@ public final class CoreNodeBuilder {
     CoreNodeBuilder() {}
 
     /**
-     * Adds a node, {@code http://user:password@host:port}. The first one is preferred, the others take over in this
-     * order.
+     * Adds a daemon as {@code http://user:password@host:port}. The first one is preferred; the others are failover
+     * targets in the order added.
      *
-     * @throws ConfigurationException when the URL is wrong
+     * @throws ConfigurationException if the URL is invalid
      */
     public CoreNodeBuilder endpoint(String url) {
         return endpoint(NodeEndpoint.parse(url));
@@ -80,7 +80,10 @@ public final class CoreNodeBuilder {
         return this;
     }
 
-    /** A file that describes the nodes' chain where it is not built in; {@link Chains} says how. The whole process knows it then. */
+    /**
+     * Loads a chain definition file, for a chain that is not built in; {@link Chains} describes the format. The
+     * definitions are registered for the whole process.
+     */
     public CoreNodeBuilder chains(Path file) {
         try {
             Chains.add(file.toString(), SavedText.decode(Files.readAllBytes(file)));
@@ -88,44 +91,48 @@ public final class CoreNodeBuilder {
             throw new ConfigurationException(
                     file.toString(),
                     Files.exists(file) ? "cannot be read: " + e : "does not exist",
-                    "Name a file that describes chains");
+                    "Give the path of a chain definition file");
         }
         return this;
     }
 
-    /** The work that is wanted on a chain that is mined with several algorithms, DigiByte for example; on others it means nothing. */
+    /** Selects the proof-of-work algorithm on a multi-algorithm chain such as DigiByte. Ignored on other chains. */
     public CoreNodeBuilder algorithm(String name) {
         algorithm = Objects.requireNonNull(name, "name");
         return this;
     }
 
-    /** The chain that the nodes must be of; else any that is known. */
+    /** Requires the daemons to be on this chain. By default any known chain is accepted. */
     public CoreNodeBuilder network(Network required) {
         network = Objects.requireNonNull(required, "required");
         return this;
     }
 
-    /** How often the node in use is asked for its best block when nothing notified us; one second by default. */
+    /**
+     * Sets how often the active daemon is polled for its tip in the absence of notifications; one second by default.
+     */
     public CoreNodeBuilder pollInterval(Duration interval) {
         timing = timing.with(interval, timing.stuckAfter(), timing.returnAfter());
         return this;
     }
 
-    /** How long a node may stand still while another is higher; 60 s by default. */
+    /**
+     * Sets how long a daemon's tip may stay unchanged while another daemon is ahead, before failover; 60 s by default.
+     */
     public CoreNodeBuilder stuckAfter(Duration duration) {
         timing = timing.with(timing.poll(), duration, timing.returnAfter());
         return this;
     }
 
-    /** How long a preferred node must have been good before work comes from it again; 30 s by default. */
+    /** Sets how long a preferred daemon must be healthy before the pool fails back to it; 30 s by default. */
     public CoreNodeBuilder returnAfter(Duration duration) {
         timing = timing.with(timing.poll(), timing.stuckAfter(), duration);
         return this;
     }
 
     /**
-     * Whether miners begin on a new block at once, without transactions, until a node has built a template; true by default. Only
-     * where the chain's rules tell all that such a block needs.
+     * Sets whether miners get a coinbase-only job on a new tip until a daemon returns a template; true by default. It
+     * applies only to chains whose rules determine everything that such a block needs.
      */
     public CoreNodeBuilder emptyBlocks(boolean allowed) {
         emptyBlocks = allowed;
@@ -137,13 +144,16 @@ public final class CoreNodeBuilder {
         return this;
     }
 
-    /** Told when a listener throws or the last node stops giving work; logs by default. */
+    /**
+     * Sets the handler that is called when a listener throws or the last daemon stops providing templates. The default
+     * logs the error.
+     */
     public CoreNodeBuilder errorHandler(ErrorHandler handler) {
         errors = Objects.requireNonNull(handler, "handler");
         return this;
     }
 
-    /** Makes the random part of the backoff repeatable. */
+    /** Seeds the backoff jitter, to make it reproducible. */
     public CoreNodeBuilder randomSeed(long value) {
         seed = value;
         return this;
@@ -170,9 +180,9 @@ public final class CoreNodeBuilder {
     }
 
     /**
-     * The same daemons as those of a chain that is mined along; notifications by ZMQ are not used.
+     * Builds a node for a merge-mined chain from the configured daemons. ZMQ notifications are not used.
      *
-     * @throws ConfigurationException listing every mistake
+     * @throws ConfigurationException listing every error
      */
     public CoreMergedNode buildMerged() {
         return new CoreMergedNode(daemons(new SplittableRandom()));
@@ -203,7 +213,7 @@ public final class CoreNodeBuilder {
         }
         for (String address : zmqAddresses) {
             String problem =
-                    "not an address to connect to: " + LOGIN.matcher(address).replaceFirst("…@");
+                    "not a valid ZMQ address: " + LOGIN.matcher(address).replaceFirst("…@");
             checks.require(isZmqAddress(address), "zmq", problem, "Write it as tcp://127.0.0.1:28332");
         }
         checkDuration(checks, "pollInterval", timing.poll());

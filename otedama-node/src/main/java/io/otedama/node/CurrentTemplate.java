@@ -16,7 +16,10 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The work that miners have, who gave it, and what may take its place. Feed thread. */
+/**
+ * Holds the template that miners are working on and the daemon that provided it, and decides which templates may
+ * replace it. Confined to the feed thread.
+ */
 final class CurrentTemplate {
     /** After a change of difficulty a header may be at most so many seconds older than the one before (BIP 54, BIP 94). */
     private static final long MAX_SECONDS_BACK = 600;

@@ -17,10 +17,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a daemon knows all rules of its chain, now and in the next weeks: an older one can follow a branch that others refuse, and
- * give work on it. Its version is asked once, and judged whenever somebody wants to know. Immutable.
+ * Checks whether a daemon's version supports its chain's consensus rules, both now and in the coming weeks. An outdated
+ * daemon can follow a branch that the network rejects and provide templates for it. The version is fetched once and
+ * evaluated on demand. Immutable.
  *
- * @deprecated public for the pool's own modules alone; the health of a node names a daemon that is too old
+ * @deprecated public only for the pool's own modules; a node's health status reports an outdated daemon
  */
 @Deprecated(forRemoval = true)
 public final class DaemonAge {
@@ -33,14 +34,14 @@ public final class DaemonAge {
     /** No later day is believed of the system's clock. The build sets it, so that no test depends on the calendar. */
     private static final LocalDate LAST_DAY = LocalDate.parse(System.getProperty("otedama.lastDay", "9999-12-31"));
 
-    /** What can be the matter, the worst first. */
+    /** The kinds of version problem, most severe first. */
     public enum Kind {
         TOO_OLD("a node is too old for its network", "Install a newer version of the coin daemon"),
         SOON_TOO_OLD("a node will soon be too old for its network", "Install a newer version of the coin daemon"),
         NOT_KNOWN(
-                "the file of a chain is too old",
-                "Take the chain's file out of the jar of the newest release, or copy it and bring it up to date by the"
-                        + " daemon's release notes; put it beside pool.yaml, and start the pool anew");
+                "a chain definition file is too old",
+                "Extract the chain definition file from the jar of the latest release, or copy it and update"
+                        + " it from the daemon's release notes; put it beside pool.yaml and restart the pool");
 
         private final String cause;
         private final String remedy;
@@ -54,16 +55,16 @@ public final class DaemonAge {
             return remedy;
         }
 
-        /** That health with this as its cause. */
+        /** Returns {@code health} with this problem as its cause. */
         public ComponentHealth explain(ComponentHealth health) {
             return health.because(cause, remedy + ".");
         }
     }
 
     /**
-     * What speaks against a daemon.
+     * A problem with a daemon's version.
      *
-     * @param problem the rest of a sentence about it
+     * @param problem a description that completes a sentence starting with the daemon's name
      */
     public record Doubt(Kind kind, String problem) {}
 
@@ -78,9 +79,9 @@ public final class DaemonAge {
     }
 
     /**
-     * Asks a daemon of a main network for its version.
+     * Fetches the version of a mainnet daemon.
      *
-     * @throws io.otedama.error.NodeException when it does not answer
+     * @throws io.otedama.error.NodeException if it does not respond
      */
     public static DaemonAge of(CoinRpc rpc, Network network) {
         boolean matters = network.rules().oldestDaemon() != null && !network.test();
@@ -93,18 +94,19 @@ public final class DaemonAge {
     }
 
     /**
-     * Asks a daemon, and judges it today; null when nothing speaks against it.
+     * Fetches a daemon's version and evaluates it for today; null if there is no problem.
      *
-     * @throws io.otedama.error.NodeException when it does not answer
+     * @throws io.otedama.error.NodeException if it does not respond
      */
     public static @Nullable Doubt doubt(CoinRpc rpc, Network network) {
         return of(rpc, network).at(0, PoolClock.system());
     }
 
     /**
-     * Why a daemon is too old, as the rest of a sentence about it; empty when it is not, when it does not tell, and on test networks.
+     * Returns why a daemon is too old, to follow its name in a sentence. Empty if it is up to date, does not report its
+     * version, or is on a test network.
      *
-     * @throws io.otedama.error.NodeException when it does not answer
+     * @throws io.otedama.error.NodeException if it does not respond
      */
     public static String problem(CoinRpc rpc, Network network) {
         Doubt doubt = doubt(rpc, network);
@@ -121,9 +123,10 @@ public final class DaemonAge {
     }
 
     /**
-     * Null when nothing speaks against it, or it is a program of which the file knows nothing. Asks nobody.
+     * Evaluates the version without an RPC call. Null if there is no problem or the chain definition does not list this
+     * daemon software.
      *
-     * @param height of the newest block that is known of its chain, 0 for none
+     * @param height the highest known block of the chain, 0 if unknown
      */
     public @Nullable Doubt at(int height, PoolClock clock) {
         ChainRules rules = rules(network);
@@ -163,15 +166,15 @@ public final class DaemonAge {
                 : upgrade.day().toString();
         String problem =
                 "will be too old for " + network.name() + " in about " + days + (days == 1 ? " day: " : " days: ")
-                        + version + " lacks rules that " + upgrade.version() + " has, which hold from " + from + " on";
+                        + version + " lacks consensus rules of " + upgrade.version() + ", which activate at " + from;
         return days > NOTICE_DAYS ? Optional.empty() : Optional.of(new Doubt(Kind.SOON_TOO_OLD, problem));
     }
 
     private Doubt tooOld(DaemonVersion needed) {
         return new Doubt(
                 Kind.TOO_OLD,
-                "is too old for " + network.name() + ": " + version + " lacks rules of the chain that " + needed
-                        + " has, and may work on a branch that others refuse");
+                "is too old for " + network.name() + ": " + version + " lacks consensus rules of " + needed
+                        + " and may follow a branch that the network rejects");
     }
 
     private @Nullable Doubt notKnown(@Nullable LocalDate checked, LocalDate today) {
@@ -180,7 +183,7 @@ public final class DaemonAge {
         }
         return new Doubt(
                 Kind.NOT_KNOWN,
-                "may be too old for " + network.name() + ": the chain's file (in the jar io/otedama/chain/"
-                        + network.name() + ".txt) knows nothing after " + checked);
+                "may be too old for " + network.name() + ": the chain definition (io/otedama/chain/" + network.name()
+                        + ".txt in the jar) lists no network upgrades after " + checked);
     }
 }

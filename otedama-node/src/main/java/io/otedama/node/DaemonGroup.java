@@ -12,10 +12,47 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The daemons of one chain, be it the pool's own or a merged one, in the order of preference. Any thread. */
-record DaemonGroup(
-        List<CoinDaemon> all, List<BlockSubmitter> submitters, ChainGuard guard, NodeTiming timing, PoolClock clock)
-        implements AutoCloseable {
+/** The daemons of one chain, primary or merge-mined, in order of preference. Thread-safe. */
+final class DaemonGroup implements AutoCloseable {
+    private final List<CoinDaemon> all;
+    private final List<BlockSubmitter> submitters;
+    private final ChainGuard guard;
+    private final NodeTiming timing;
+    private final PoolClock clock;
+
+    DaemonGroup(
+            List<CoinDaemon> all,
+            List<BlockSubmitter> submitters,
+            ChainGuard guard,
+            NodeTiming timing,
+            PoolClock clock) {
+        this.all = all;
+        this.submitters = submitters;
+        this.guard = guard;
+        this.timing = timing;
+        this.clock = clock;
+    }
+
+    List<CoinDaemon> all() {
+        return all;
+    }
+
+    List<BlockSubmitter> submitters() {
+        return submitters;
+    }
+
+    ChainGuard guard() {
+        return guard;
+    }
+
+    NodeTiming timing() {
+        return timing;
+    }
+
+    PoolClock clock() {
+        return clock;
+    }
+
     static DaemonGroup of(List<CoinDaemon> all, ChainGuard guard, NodeTiming timing, PoolClock clock) {
         List<BlockSubmitter> submitters = all.stream()
                 .<BlockSubmitter>map(daemon -> new RpcBlockSubmitter(daemon, guard))

@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks every node again and again where it stands: reachable, on our chain, complete, how high. Leaves the result in
- * {@link CoinDaemon#probe()} for the selector and for health; hints when a node became usable. One thread.
+ * Monitors every daemon periodically: whether it is reachable, on the pool's chain and synchronized, and at which
+ * height. It stores the result in {@link CoinDaemon#probe()} for failover and health checks, and sends a {@link
+ * TipHint} when a daemon becomes usable. Runs on one thread.
  */
 @SuppressWarnings("removal")
 final class DaemonWatch {
@@ -38,8 +39,8 @@ final class DaemonWatch {
      * manual alone: on a coin that others mine, the pool would work on a branch that nobody else extends.
      */
     private static final String STANDS_STILL =
-            "; it knows of no newer block: unless it has just started, it has no good"
-                    + " peers, enforces a rule that others do not, or its whole chain stands still (docs/chains.md)";
+            "; it knows of no newer block: unless it has just started, it has no good peers, enforces a"
+                    + " rule that other nodes do not, or the whole chain has stalled (docs/chains.md)";
 
     private final DaemonGroup daemons;
 
@@ -110,7 +111,7 @@ final class DaemonWatch {
                 daemon.verifyWhollyAgain();
                 daemon.probe(Probe.failed(
                         state,
-                        daemon.name() + " still downloads the block chain, height " + state.height()
+                        daemon.name() + " is still downloading the block chain, height " + state.height()
                                 + (knowsOfNoMore(state) ? STANDS_STILL : "")));
             } else {
                 daemon.probe(before.seen(state, clock.nanoTime(), doubt(daemon, before, state)));
@@ -159,7 +160,8 @@ final class DaemonWatch {
     }
 
     /**
-     * Finds out whether a daemon is on the chain that everybody builds on. Block 0 does not tell after a split. Three things do:
+     * Detects that a daemon may be on the wrong side of a chain split, which the genesis hash cannot reveal. There are
+     * three signs:
      *
      * <pre>
      *   the daemon calls a branch with more work invalid     getchaintips
@@ -167,7 +169,7 @@ final class DaemonWatch {
      *   no block for so long that chance does not explain it getblockheader, once for each tip
      * </pre>
      *
-     * <p>Watch thread.
+     * <p>Confined to the watch thread.
      */
     private final class BranchCheck {
         /** Blocks below the lower tip at which two chains are compared: forks that chance makes are shorter. */
@@ -219,7 +221,7 @@ final class DaemonWatch {
                 }
             } catch (NodeException e) {
                 // what was known stays; its health tells the rest
-                LOG.debug("branches of {}: {}", daemon, e.getMessage());
+                LOG.debug("Chain split check of {} failed: {}", daemon, e.getMessage());
             }
             String problem = List.of(refused, split, oldTip(network)).stream()
                     .filter(text -> !text.isEmpty())
@@ -234,11 +236,12 @@ final class DaemonWatch {
         private String refused() {
             try {
                 return daemon.ask(CoinRpc::refusedBranch)
-                        .map(branch -> "calls a branch with more work invalid (block " + branch.tip() + " of height "
-                                + branch.height() + "): another rule than others have, or an invalidateblock")
+                        .map(branch -> "considers a branch with more work invalid (block " + branch.tip()
+                                + " of height " + branch.height()
+                                + "): its consensus rules differ from the network's, or invalidateblock was called")
                         .orElse("");
             } catch (ForbiddenException e) {
-                LOG.warn("a chain split may go unnoticed: {}", e.getMessage());
+                LOG.warn("Chain split check is unavailable, so a chain split may go unnoticed: {}", e.getMessage());
                 return "";
             }
         }
@@ -268,7 +271,7 @@ final class DaemonWatch {
                             || ageSeconds < OLD_TIP_INTERVALS * network.rules().blockSeconds()
                     ? ""
                     : "has had no block since " + Instant.ofEpochSecond(tipTime)
-                            + ", which chance does not explain: cut off, or on a branch that nobody mines";
+                            + ", too long to be chance: it is cut off from the network, or on a branch that nobody mines";
         }
     }
 }

@@ -4,13 +4,14 @@ import io.otedama.chain.Hash256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the feed tells health. Times are {@code PoolClock.nanoTime()}.
+ * A snapshot of the template feed for health reporting. Times are {@code PoolClock.nanoTime()}.
  *
- * @param active the node that gives the work, null while none does
- * @param tip that the work builds on: its branch is the one that counts; {@link Hash256#ZERO} before the first template
- * @param height of the block being worked on, 0 before the first template
- * @param fetchedNs when a node last gave a template
- * @param trouble what is wrong with the work, empty when nothing is
+ * @param active the daemon that provides templates, null if none does
+ * @param tip the block that the current template builds on, which determines the pool's branch; {@link Hash256#ZERO}
+ *     before the first template
+ * @param height of the block being mined, 0 before the first template
+ * @param fetchedNs when a daemon last returned a template
+ * @param trouble the current problem, empty if there is none
  */
 record FeedState(@Nullable CoinDaemon active, Hash256 tip, int height, long fetchedNs, String trouble) {
     static final FeedState NONE = new FeedState(null, Hash256.ZERO, 0, 0, "");

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Turns what the watch and the feed know into one sentence for the operator. Never blocks; any thread. */
+/**
+ * Derives the node's health status and message from the daemon probes and the {@link FeedState}. Thread-safe and
+ * non-blocking.
+ */
 @SuppressWarnings("removal")
 final class NodeHealth {
     /** With no node at all the miners may go on with the work they have for so long before we say DOWN. */
@@ -45,7 +48,7 @@ final class NodeHealth {
     static ComponentHealth beforeStart(String outage) {
         return outage.isEmpty()
                 ? ComponentHealth.down(NAME, "not started")
-                        .because("the pool is still starting", "Wait until it has read its journal.")
+                        .because("the pool is still starting", "Wait until it has replayed its journal.")
                 : withoutWork(ComponentHealth.down(NAME, outage));
     }
 
@@ -59,12 +62,13 @@ final class NodeHealth {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(idleNs);
         if (active == null) {
             String known = joined(feed.trouble(), troubles);
-            String why = known.isEmpty() ? "the first answer is not there yet" : known;
+            String why = known.isEmpty() ? "waiting for the first response" : known;
 
             if (feed.height() == 0 || idleNs > GRACE_NS) {
-                return withoutWork(ComponentHealth.down(NAME, "no node gives work: " + why));
+                return withoutWork(ComponentHealth.down(NAME, "no node provides block templates: " + why));
             }
-            String idle = "no node has given work for " + seconds + " s, miners go on with height " + feed.height();
+            String idle = "no node has provided a block template for " + seconds + " s, miners continue at height "
+                    + feed.height();
             return withoutWork(ComponentHealth.degraded(NAME, idle + ": " + why));
         }
         String work = "work for height " + feed.height() + " comes from " + active.name();
@@ -88,20 +92,21 @@ final class NodeHealth {
 
     private static ComponentHealth withoutWork(ComponentHealth health) {
         return health.because(
-                "no node gives work",
-                "Start the coin daemon, and see that the pool reaches it and that it has peers and the whole chain.");
+                "no node provides block templates",
+                "Start the coin daemon, and check that the pool can reach it, that it has peers and that it"
+                        + " is fully synchronized.");
     }
 
     private static ComponentHealth late(ComponentHealth health) {
         return health.because(
-                "the node gives no new work",
-                "See whether the coin daemon is overloaded, has peers and has the whole chain.");
+                "the node provides no new block templates",
+                "Check that the coin daemon is not overloaded, has peers and is fully synchronized.");
     }
 
     private static ComponentHealth oneAway(ComponentHealth health) {
         return health.because(
-                "one of the nodes is of no use",
-                "Start that coin daemon or let it catch up; another one gives work meanwhile.");
+                "one of the nodes is unavailable",
+                "Start that coin daemon or let it catch up; another one provides block templates meanwhile.");
     }
 
     /** Whether nothing is wrong with any daemon yet, but for what may come. */
@@ -118,7 +123,7 @@ final class NodeHealth {
         if (probes.stream().anyMatch(probe -> !probe.branch().isEmpty())) {
             return health.because(
                     "a node may be on another chain",
-                    "Compare its best block with a block explorer, and update or mend the daemon that differs.");
+                    "Compare its best block with a block explorer, and upgrade or repair the daemon that differs.");
         }
         Optional<DaemonAge.Kind> worst = probes.stream()
                 .map(Probe::age)
@@ -173,7 +178,7 @@ final class NodeHealth {
         String height = "at height " + probe.height();
         String failure = circuit.isClosed() ? daemon.failure(nowNs) : circuit.lastError();
         if (!failure.isEmpty()) {
-            return ComponentHealth.degraded(daemon.name(), height + ", left alone for the moment: " + failure);
+            return ComponentHealth.degraded(daemon.name(), height + ", calls are suspended for now: " + failure);
         }
         if (!probe.doubt().isEmpty()) {
             return ComponentHealth.degraded(daemon.name(), height + ", " + probe.doubt());

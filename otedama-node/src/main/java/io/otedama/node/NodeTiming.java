@@ -5,19 +5,19 @@ import io.otedama.node.rpc.RpcLimits;
 import java.time.Duration;
 
 /**
- * Every interval of {@link CoreNode} in one place.
+ * The intervals and time-outs of a {@link CoreNode}.
  *
- * @param poll how often the node in use is asked for its best block when nothing notified us
- * @param watch how often every node is asked where it stands
- * @param refresh age at which a template is fetched again although the tip is the same
- * @param stuckAfter how long a node may stand still while another one is higher
- * @param returnAfter how long a preferred node must have been good before work comes from it again
- * @param backoffFirst pause after the first failure
- * @param backoffMax longest pause between attempts
- * @param longPoll how long a node is asked to wait for a new block before it is asked again: so long one of its threads is busy
- *     after the pool has died
- * @param rpc time-outs and sizes of single calls
- * @param circuit when a node is left alone, and for how long
+ * @param poll how often the active daemon is polled for its tip in the absence of notifications
+ * @param watch how often every daemon's chain state is probed
+ * @param refresh age at which a template is fetched again although the tip is unchanged
+ * @param stuckAfter how long a daemon's tip may stay unchanged while another daemon is ahead
+ * @param returnAfter how long a preferred daemon must be healthy before failback
+ * @param backoffFirst delay after the first failure
+ * @param backoffMax longest delay between attempts
+ * @param longPoll duration of one long poll, and so the longest that a daemon's RPC thread stays busy after the pool
+ *     has died
+ * @param rpc time-outs and size limits of single calls
+ * @param circuit circuit breaker settings
  */
 record NodeTiming(
         Duration poll,

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One slot that collects hints while the feed is busy, so that a storm of notifications costs one fetch. Filled by any
- * thread, emptied by the feed.
+ * Coalesces tip hints that arrive while the feed is busy, so that a burst of notifications causes one template fetch.
+ * Any thread may add hints; the feed thread takes them.
  */
 final class PendingHint implements TipListener {
     private @Nullable TipHint hint;
@@ -15,10 +15,10 @@ final class PendingHint implements TipListener {
     private boolean closed;
 
     /**
-     * What came in.
+     * The coalesced hints.
      *
-     * @param hint the newest hint, null when there was none
-     * @param forced somebody asked for a template, changed or not
+     * @param hint the latest hint, null if there was none
+     * @param forced whether a template was requested even if the tip is unchanged
      */
     record Pending(@Nullable TipHint hint, boolean forced) {
         boolean isEmpty() {

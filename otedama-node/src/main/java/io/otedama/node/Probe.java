@@ -4,16 +4,16 @@ import io.otedama.node.rpc.ChainState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the watch last saw of a node. Times are {@code PoolClock.nanoTime()}.
+ * The result of the latest status check of a daemon. Times are {@code PoolClock.nanoTime()}.
  *
- * @param state where the node stands, null when it could not be asked
- * @param trouble why the node is of no use, empty when it is
- * @param goodSinceNs since when there is no trouble
- * @param tipSinceNs since when the node has its tip
- * @param behind true when the chain of another node has more work
- * @param behindSinceNs since when that is so
- * @param branch why its chain may not be the one that everybody builds on, empty when nothing speaks for that
- * @param age why its version is not safe, null when nothing is known against it
+ * @param state the daemon's chain state, null if the call failed
+ * @param trouble why the daemon is unusable, empty if it is usable
+ * @param goodSinceNs since when it has been usable
+ * @param tipSinceNs since when it has had its current tip
+ * @param behind whether another daemon's chain has more work
+ * @param behindSinceNs since when it has been behind
+ * @param branch why it may be on the wrong side of a chain split, empty if there is no sign of that
+ * @param age the problem with its version, null if none is known
  */
 @SuppressWarnings("removal")
 record Probe(
@@ -25,7 +25,7 @@ record Probe(
         long behindSinceNs,
         String branch,
         DaemonAge.@Nullable Doubt age) {
-    static final Probe NONE = failed(null, "it was not asked yet");
+    static final Probe NONE = failed(null, "not checked yet");
 
     boolean isUsable() {
         return state != null && trouble.isEmpty();

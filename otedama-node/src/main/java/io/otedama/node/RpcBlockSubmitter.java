@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands blocks to one daemon by {@code submitblock}. Works from construction to close, whatever the feed is doing, and however
- * the node fared lately. A time-out leaves the outcome unknown; submitting again is safe, the node then says {@code duplicate}.
+ * Submits blocks to one daemon with {@code submitblock}. It is usable from construction to close, independently of the
+ * template feed and the circuit breaker. After a time-out the outcome is unknown; resubmitting is safe, because the
+ * daemon then responds {@code duplicate}.
  */
 final class RpcBlockSubmitter implements BlockSubmitter {
     /**
@@ -86,7 +87,7 @@ final class RpcBlockSubmitter implements BlockSubmitter {
             if (e.code() == RpcException.DECODE_FAILED) {
                 return Optional.of(e.nodeMessage());
             }
-            LOG.info("{} judges no proposals: {}", daemon, e.getMessage());
+            LOG.info("{} cannot validate block proposals: {}", daemon, e.getMessage());
             return Optional.empty();
         }
     }
@@ -108,7 +109,7 @@ final class RpcBlockSubmitter implements BlockSubmitter {
             return;
         }
         if (daemon.headerUrgently(missing).isEmpty()) {
-            throw new NodeException(daemon + " still does not know the block before it");
+            throw new NodeException(daemon + " still does not know the block's parent");
         }
         missingParent = null;
     }
@@ -124,7 +125,8 @@ final class RpcBlockSubmitter implements BlockSubmitter {
                 .isPresent();
         if (early) {
             throw new NodeException(
-                    daemon + " wants more work of a block so soon after the last one, and takes it later");
+                    daemon
+                            + " requires more proof of work so soon after the previous block, and will accept this block later");
         }
     }
 
@@ -137,10 +139,12 @@ final class RpcBlockSubmitter implements BlockSubmitter {
     private SubmitResult verdict(byte[] rawBlock, Hash256 blockHash, String word) {
         if (word.equals(PARENT_UNKNOWN)) {
             missingParent = parentOf(rawBlock);
-            throw new NodeException(daemon + " does not know the block before it yet (" + word + ")");
+            throw new NodeException(daemon + " does not know the block's parent yet (" + word + ")");
         }
         if (word.equals(TIME_TOO_NEW)) {
-            throw new NodeException(daemon + " calls its time too far ahead, and takes it later (" + word + ")");
+            throw new NodeException(
+                    daemon + " considers the block's timestamp too far in the future, and will accept it later (" + word
+                            + ")");
         }
         return word.equals(DUPLICATE) && isLeftAside(blockHash)
                 ? new SubmitResult(Outcome.INCONCLUSIVE, word + ", not in the best chain")

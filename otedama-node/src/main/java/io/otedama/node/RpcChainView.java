@@ -13,13 +13,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Asks the daemons where a block is: the one that gives the work first, the others in their order. The first that knows
- * the block decides; "unknown" takes all that can be asked. A daemon that downloads the chain or builds its index anew knows
- * few blocks: that it has never heard of one says nothing until it is where the work is. After a chain split the work says which
- * branch counts: of the blocks that it knows, a daemon is believed only while its chain has the one that the work builds on. Any
- * thread.
+ * A {@link ChainView} that looks blocks up over RPC, asking the active daemon first and then the others in order. The
+ * first daemon that knows the block decides; a block is unknown only if no reachable daemon knows it. A daemon that is
+ * syncing or reindexing does not count as not knowing a block until it reaches the current template's height. After a
+ * chain split, a daemon's verdict on a known block counts only while its chain contains the current template's parent.
+ * Thread-safe.
  */
-record RpcChainView(DaemonGroup daemons, Supplier<FeedState> feed) implements ChainView {
+final class RpcChainView implements ChainView {
+    private final DaemonGroup daemons;
+    private final Supplier<FeedState> feed;
+
+    RpcChainView(DaemonGroup daemons, Supplier<FeedState> feed) {
+        this.daemons = daemons;
+        this.feed = feed;
+    }
+
     @Override
     public BlockPosition find(Hash256 blockHash) {
         List<String> outages = new ArrayList<>();
@@ -38,7 +46,8 @@ record RpcChainView(DaemonGroup daemons, Supplier<FeedState> feed) implements Ch
             }
         }
         if (heardOf || outages.size() == daemons.all().size()) {
-            throw new NodeException("no node can say where block " + blockHash + " is: " + String.join("; ", outages));
+            throw new NodeException(
+                    "no node can report the status of block " + blockHash + ": " + String.join("; ", outages));
         }
         return BlockPosition.UNKNOWN;
     }
@@ -60,7 +69,7 @@ record RpcChainView(DaemonGroup daemons, Supplier<FeedState> feed) implements Ch
     private void checkComplete(CoinDaemon daemon) {
         ChainState state = daemon.ask(rpc -> rpc.chainState());
         if (state.initialDownload() || state.height() < feed.get().height() - 1) {
-            throw new NodeException(daemon.name() + " does not know all blocks yet, it is at height " + state.height());
+            throw new NodeException(daemon.name() + " is not synchronized yet, it is at height " + state.height());
         }
     }
 
@@ -72,8 +81,8 @@ record RpcChainView(DaemonGroup daemons, Supplier<FeedState> feed) implements Ch
                         .filter(HeaderState::inBestChain)
                         .isPresent();
         if (!same) {
-            throw new NodeException(daemon.name() + " cannot judge block " + hash + ": its chain lacks block " + tip
-                    + ", which the work builds on");
+            throw new NodeException(daemon.name() + " cannot report the status of block " + hash
+                    + ": its chain lacks block " + tip + ", which the current template builds on");
         }
     }
 
@@ -87,8 +96,8 @@ record RpcChainView(DaemonGroup daemons, Supplier<FeedState> feed) implements Ch
         }
         int height = daemon.ask(rpc -> rpc.chainState()).height();
         if (height < Math.max(header.height(), feed.get().height() - 1)) {
-            throw new NodeException(daemon.name() + " cannot judge block " + hash + " of height " + header.height()
-                    + " yet, it is at height " + height);
+            throw new NodeException(daemon.name() + " cannot report the status of block " + hash + " of height "
+                    + header.height() + " yet, it is at height " + height);
         }
         return BlockPosition.STALE;
     }

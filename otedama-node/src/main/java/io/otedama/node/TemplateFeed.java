@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches templates and hands them on. One thread does everything, so listeners are called one update at a time and in
- * order.
+ * Fetches block templates and delivers them to listeners. A single thread does all the work, so listeners receive one
+ * update at a time, in order.
  *
  * <pre>
  *   hints (ZMQ, long poll, watch, refresh) -> PendingHint --+
@@ -40,7 +40,8 @@ import org.slf4j.LoggerFactory;
  *                                                                             listeners <- TemplateUpdate, or nothing
  * </pre>
  *
- * <p>Before it asks for a template on a new block, it hands on one without transactions, where the chain allows that.
+ * <p>On a new tip it first delivers a coinbase-only template, where the chain allows that, and then requests the full
+ * one.
  */
 @SuppressWarnings("removal")
 final class TemplateFeed implements TemplateSource {
@@ -138,7 +139,8 @@ final class TemplateFeed implements TemplateSource {
                 failed(daemon, e);
             } catch (OutOfMemoryError e) {
                 errors.onError(THREAD, e, false);
-                last = new NodeException("there is too little memory for its work. " + MemoryShortage.advice(), e);
+                last = new NodeException(
+                        "there is too little memory for its block template. " + MemoryShortage.advice(), e);
                 failed(daemon, last);
             }
         }
@@ -196,7 +198,7 @@ final class TemplateFeed implements TemplateSource {
         BlockTemplate template = askForWork(daemon, network());
         WorkTip.Verdict verdict = present.judge(daemon, template);
         if (daemon != active) {
-            LOG.info("work comes from {} now, height {}", daemon, template.height());
+            LOG.info("Block templates now come from {}, height {}", daemon, template.height());
         }
         active = daemon;
         fetched = template;
@@ -240,7 +242,8 @@ final class TemplateFeed implements TemplateSource {
     }
 
     private Network network() {
-        return Objects.requireNonNull(daemons.guard().known(), "a node is asked for work only after it was verified");
+        return Objects.requireNonNull(
+                daemons.guard().known(), "a template was requested before the node's chain was verified");
     }
 
     private void staleOffer(CoinDaemon daemon, BlockTemplate offered) {
@@ -266,7 +269,7 @@ final class TemplateFeed implements TemplateSource {
         boolean told = why.equals(daemon.failure(clock.nanoTime()));
         daemon.failed(clock.nanoTime(), why);
         if (!told && (daemon == active || !lost)) {
-            LOG.warn("no work from {}: {}", daemon, e.getMessage());
+            LOG.warn("Failed to get a block template from {}: {}", daemon, e.getMessage());
         }
         if (daemon == active) {
             active = null;
@@ -293,7 +296,7 @@ final class TemplateFeed implements TemplateSource {
 
     /** The watch saw it before the feed did. */
     private NodeException unusable() {
-        return new NodeException("no node gives work: "
+        return new NodeException("no node provides block templates: "
                 + daemons.all().stream()
                         .map(daemon -> daemon.probe().trouble())
                         .filter(trouble -> !trouble.isEmpty())

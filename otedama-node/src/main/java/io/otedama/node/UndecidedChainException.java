@@ -7,7 +7,9 @@ import io.otedama.node.rpc.ForbiddenException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Several chains begin with a daemon's block 0, and it has not said yet which of them it is on. */
+/**
+ * Thrown when several known chains share a daemon's genesis block and the daemon cannot yet be matched to one of them.
+ */
 public final class UndecidedChainException extends NodeException {
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +17,7 @@ public final class UndecidedChainException extends NodeException {
 
     UndecidedChainException(List<Network> possible, NodeException refusal) {
         super(
-                "its chain cannot be told yet: it may be "
+                "its chain cannot be identified yet: it may be "
                         + possible.stream().map(Network::name).collect(Collectors.joining(" or "))
                         + (refusal instanceof ForbiddenException
                                 ? ", and its user may not call validateaddress"

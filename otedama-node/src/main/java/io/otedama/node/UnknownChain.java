@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a daemon of a chain that nobody has described says of it, as the beginning of a description. */
+/** Collects what a daemon reports about a chain that has no definition, as a starting point for writing one. */
 public final class UnknownChain {
     private static final int BLOCKS = 100;
 
@@ -20,7 +20,7 @@ public final class UnknownChain {
 
     private UnknownChain() {}
 
-    /** What to do, in one sentence with everything that a description needs. */
+    /** Returns the remedy for the operator, including the values that a chain definition needs. */
     public static String remedy(CoinRpc rpc, Hash256 genesis) {
         return left(rpc, genesis).orElseGet(() -> description(rpc, genesis));
     }
@@ -45,7 +45,8 @@ public final class UnknownChain {
         try {
             var unused = rpc.template(RULES);
         } catch (MalformedAnswerException e) {
-            return "Leave it out; a description would not help, as the pool cannot use its work: " + e.getMessage();
+            return "Remove this node; a chain definition would not help, as the pool cannot use its block templates: "
+                    + e.getMessage();
         } catch (NodeException e) {
             // silence, or a demand that a description explains
         }
@@ -62,10 +63,10 @@ public final class UnknownChain {
         } catch (NodeException e) {
             told.add("test: no");
         }
-        return "Describe it in a file that the setting chains names (docs/chains.md). Of this one the daemon says "
-                + String.join(", ", told)
-                + "; from the coin's chainparams.cpp you need name, ticker, algorithm, pubkeyAddress, scriptAddress,"
-                + " and where it has them bech32, cashaddr, rules, maturity, chainId, payees";
+        return "Describe it in a chain definition file and set chains to that file (docs/chains.md). The"
+                + " daemon reports " + String.join(", ", told)
+                + "; from the coin's chainparams.cpp you need name, ticker, algorithm, pubkeyAddress,"
+                + " scriptAddress, and where it has them bech32, cashaddr, rules, maturity, chainId, payees";
     }
 
     /** Other chains have the same block 0: a late block tells them apart, but not one that may still be replaced. */
@@ -74,7 +75,10 @@ public final class UnknownChain {
         return height < 1 ? Optional.empty() : rpc.blockAt(height).map(hash -> "block: " + height + " " + hash);
     }
 
-    /** What the chains that begin with the same block 0 have and this one has not; empty without such. */
+    /**
+     * Names the blocks that known chains with the same genesis block have and this chain lacks; empty if there are no
+     * such chains.
+     */
     public static String difference(Hash256 genesis) {
         List<String> others = new ArrayList<>();
         for (Network twin : Network.known()) {

@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The block that miners build on, of the pool's own chain or a merged one, and the daemon that named it. One thread at a
- * time, but for {@link #offer}.
+ * Tracks the block that miners build on, for the primary or a merge-mined chain, and the daemon that reported it. Not
+ * thread-safe, except for {@link #offer}.
  *
- * <p>Is a template newer than the work we have? Heights alone do not say: a node that restarted, is behind or sits on a
- * fork offers old work in good faith.
+ * <p>It decides whether a template is newer than the current work. Height alone is not enough, because a daemon that
+ * has restarted, lags or is on a fork offers outdated templates.
  *
  * <pre>
  *   previous block      our old tip at that node        verdict
@@ -30,15 +30,15 @@ import org.slf4j.LoggerFactory;
  *   other, not higher   in the best chain, or unknown   STALE
  * </pre>
  *
- * <p>Where nodes tell the work of their chains, that comes first: on another branch, more work is always followed and less work
- * never, unless the node that gave us our tip has itself gone back and no other node has as much. A chain loses work only
- * because somebody, or a rule that not all nodes have, calls blocks invalid.
+ * <p>Where daemons report chain work, that takes precedence: a branch with more work is always followed. One with less
+ * is followed only if the daemon that reported the current tip has itself rolled back and no other daemon has as much
+ * work. A chain loses work only when an operator, or a rule that not all nodes enforce, invalidates blocks.
  */
 final class WorkTip {
     private static final Logger LOG = LoggerFactory.getLogger(WorkTip.class);
     private static final HeaderState UNKNOWN = new HeaderState(0, 0);
 
-    /** What a template means for the work we have. */
+    /** How a template relates to the current work. */
     enum Verdict {
         SAME_TIP,
         NEW_TIP,
@@ -46,7 +46,7 @@ final class WorkTip {
         STALE
     }
 
-    /** Where work stands in its chain. */
+    /** The height and parent block of a template. */
     record Offer(int height, Hash256 previousBlock) {
         static final Offer NONE = new Offer(0, Hash256.ZERO);
 
@@ -56,7 +56,7 @@ final class WorkTip {
 
         /** For the operator, when it is {@link Verdict#STALE}. */
         String ignored(CoinDaemon daemon, int ourHeight) {
-            return daemon.name() + " offers old work (height " + height + " on " + previousBlock
+            return daemon.name() + " offers an outdated template (height " + height + " on " + previousBlock
                     + "), which does not replace our height " + ourHeight + "; ignored";
         }
     }
@@ -124,8 +124,8 @@ final class WorkTip {
         }
         if (present.previousBlock().equals(offered.previousBlock())) {
             if (present.height() != offered.height()) {
-                throw new NodeException(daemon.name() + " gives height " + offered.height() + " to a block on "
-                        + offered.previousBlock() + ", which was " + present.height() + " before");
+                throw new NodeException(daemon.name() + " reports height " + offered.height() + " for a block on "
+                        + offered.previousBlock() + ", but reported " + present.height() + " before");
             }
             return Verdict.SAME_TIP;
         }
@@ -142,7 +142,7 @@ final class WorkTip {
         }
         if (offered.height() > present.height()) {
             if (old.isEmpty()) {
-                LOG.warn("{} has never heard of the previous tip {}", daemon, present.previousBlock());
+                LOG.warn("{} does not know the previous tip {}", daemon, present.previousBlock());
             }
             return old.isPresent() && !old.get().inBestChain() ? Verdict.REORG : Verdict.NEW_TIP;
         }

@@ -1,6 +1,6 @@
 /**
- * The coin side of a pool: {@link io.otedama.node.CoreNode}, an adapter of {@code io.otedama.spi.CoinNode} for Bitcoin
- * Core, Litecoin Core and their like.
+ * Connects a pool to coin daemons. {@link io.otedama.node.CoreNode} implements {@code io.otedama.spi.CoinNode} for
+ * Bitcoin Core, Litecoin Core and compatible daemons.
  *
  * <pre>
  *                        CoreNode (CoreNodeBuilder, NodeTiming)
@@ -17,9 +17,10 @@
  *                io.otedama.node.rpc -> HTTP
  * </pre>
  *
- * <p>Until a node has a template for a new block, {@code CurrentTemplate} makes one without transactions for the feed.
+ * <p>Until a daemon has a template for a new tip, {@code CurrentTemplate} provides a coinbase-only one.
  *
- * <p>{@code node} sees {@code notify} and {@code rpc}, {@code notify} and {@code wallet} see {@code rpc}, {@code rpc} sees none.
+ * <p>Dependencies: {@code node} uses {@code notify} and {@code rpc}; {@code notify} and {@code wallet} use {@code rpc};
+ * {@code rpc} uses none of them.
  */
 @NullMarked
 package io.otedama.node;

@@ -75,7 +75,7 @@ class ChainSearchTest {
             fake.fault("validateaddress", FakeNode.status(403, ""));
             assertThatThrownBy(() -> found(fake))
                     .isInstanceOf(ConfigurationException.class)
-                    .hasMessageContaining("its chain cannot be told yet")
+                    .hasMessageContaining("cannot be identified yet")
                     .hasMessageContaining("bitcoin-regtest or namecoin-regtest or bitcoin-cash-regtest")
                     .hasMessageContaining("Add validateaddress to its rpcwhitelist");
         }
@@ -163,13 +163,13 @@ class ChainSearchTest {
                     "getblocktemplate",
                     request -> FakeNode.reply(request, 200, Map.of("rules", List.of("!segwit", "!signet")), null));
             assertThatThrownBy(() -> found(fake))
-                    .hasMessageContaining("a description would not help")
+                    .hasMessageContaining("would not help")
                     .hasMessageContaining("demands the rule !signet")
                     .hasMessageNotContaining("pubkeyAddress");
 
             fake.fault("getblocktemplate", request -> FakeNode.reply(request, 200, List.of(), null));
             assertThatThrownBy(() -> found(fake))
-                    .hasMessageContaining("a description would not help")
+                    .hasMessageContaining("would not help")
                     .hasMessageContaining("getblocktemplate is not an object");
         }
     }

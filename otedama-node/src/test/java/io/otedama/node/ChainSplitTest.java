@@ -73,7 +73,7 @@ class ChainSplitTest {
         int height = recorder.lastHeight();
         first.stop();
 
-        await().atMost(SOON).until(() -> node.health().detail().contains("offers old work"));
+        await().atMost(SOON).until(() -> node.health().detail().contains("offers an outdated template"));
         second.chain().mine(1);
         clock.advance(TestNodes.FAST.stuckAfter().multipliedBy(3));
         await().during(Duration.ofMillis(300))
@@ -90,7 +90,7 @@ class ChainSplitTest {
         splitThreeBelowTheTip();
         start(first, second);
 
-        awaitNamed(second, "calls a branch with more work invalid");
+        awaitNamed(second, "branch with more work invalid");
         assertThat(part(first).status()).isEqualTo(Status.UP);
     }
 
@@ -99,7 +99,7 @@ class ChainSplitTest {
         splitThreeBelowTheTip();
         start(second);
 
-        awaitNamed(second, "calls a branch with more work invalid");
+        awaitNamed(second, "branch with more work invalid");
     }
 
     @Test
@@ -139,7 +139,7 @@ class ChainSplitTest {
         second.stop();
         assertThatThrownBy(() -> node.chain().find(lost))
                 .isInstanceOf(NodeException.class)
-                .hasMessageContaining(first.name() + " cannot judge block " + lost);
+                .hasMessageContaining(first.name() + " cannot report the status of block " + lost);
     }
 
     @Test

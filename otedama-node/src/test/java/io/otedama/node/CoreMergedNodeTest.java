@@ -172,7 +172,8 @@ class CoreMergedNodeTest {
             usual.failCalls("createauxblock", 9, -28, "Loading block index");
             usual.failCalls("getblockheader", 9, -28, "Loading block index");
             assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(2);
-            assertThatThrownBy(() -> both.chain().find(lost)).hasMessageContaining("cannot judge block " + lost);
+            assertThatThrownBy(() -> both.chain().find(lost))
+                    .hasMessageContaining("cannot report the status of block " + lost);
         }
     }
 
@@ -200,7 +201,8 @@ class CoreMergedNodeTest {
             usual.failCalls("createauxblock", 9, -28, "Loading block index");
             assertThat(both.work(AuxWorkshop.ADDRESS).height()).isEqualTo(3);
 
-            assertThatThrownBy(() -> both.chain().find(lost)).hasMessageContaining("cannot judge block " + lost);
+            assertThatThrownBy(() -> both.chain().find(lost))
+                    .hasMessageContaining("cannot report the status of block " + lost);
         }
     }
 
@@ -223,7 +225,7 @@ class CoreMergedNodeTest {
             try (RegtestServer after = RegtestServer.start(emptied, "u", "p", port)) {
                 await().atMost(Duration.ofSeconds(30))
                         .untilAsserted(() -> assertThatThrownBy(() -> alone.work(AuxWorkshop.ADDRESS))
-                                .hasMessageContaining(after.port() + " offers old work (height 1 ")
+                                .hasMessageContaining(after.port() + " offers an outdated template (height 1 ")
                                 .hasMessageContaining("our height 10"));
                 blocks.forEach(block -> emptied.submitBlock(block.toBytes()));
                 await().atMost(Duration.ofSeconds(30))

@@ -190,7 +190,7 @@ class CoreNodeBlockSubmitterTest extends BlockSubmitterContract {
             assertThatThrownBy(() ->
                             node.submitters().get(0).submit(block(fake.chain().tip()), Hash256.ZERO))
                     .isInstanceOf(NodeException.class)
-                    .hasMessageContaining("takes it later");
+                    .hasMessageContaining("accept it later");
         }
     }
 

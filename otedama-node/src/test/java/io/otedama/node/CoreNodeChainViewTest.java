@@ -86,7 +86,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
 
             assertThatThrownBy(() -> node.chain().find(tip))
                     .isInstanceOf(NodeException.class)
-                    .hasMessageContaining("cannot judge");
+                    .hasMessageContaining("cannot report the status");
         }
     }
 
@@ -109,7 +109,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
             good.stop();
             assertThatThrownBy(() -> node.chain().find(ours))
                     .isInstanceOf(NodeException.class)
-                    .hasMessageContaining("cannot judge");
+                    .hasMessageContaining("cannot report the status");
         }
     }
 
@@ -128,7 +128,7 @@ class CoreNodeChainViewTest extends ChainViewContract {
             fake.chain().forget(12);
             assertThatThrownBy(() -> node.chain().find(ours))
                     .isInstanceOf(NodeException.class)
-                    .hasMessageContaining("does not know all blocks yet");
+                    .hasMessageContaining("not synchronized yet");
 
             fake.chain().mine(20);
             assertThat(node.chain().find(ours)).isEqualTo(BlockPosition.UNKNOWN);

@@ -68,13 +68,13 @@ class CoreNodeCircuitIT {
     @Test
     void rule31_aSickNodeIsLeftAloneAndHealthSaysSo() {
         sicken();
-        await().atMost(SOON).until(() -> node.health().detail().contains("left alone"));
+        await().atMost(SOON).until(() -> node.health().detail().contains("calls are suspended"));
         int asked = fake.calls("getblockhash");
 
         await().atMost(SOON).until(() -> daemon().status() == Status.DOWN);
         assertThat(daemon().facts().get("lastError")).contains("HTTP 503").contains("overloaded");
         assertThat(Integer.parseInt(daemon().facts().get("failureRatePercent"))).isGreaterThanOrEqualTo(50);
-        assertThatThrownBy(() -> node.chain().find(Hash256.ZERO)).hasMessageContaining("left alone");
+        assertThatThrownBy(() -> node.chain().find(Hash256.ZERO)).hasMessageContaining("calls are suspended");
         await().during(Duration.ofMillis(200))
                 .atMost(SOON)
                 .untilAsserted(() -> assertThat(fake.calls("getblockhash"))

@@ -101,7 +101,7 @@ class CoreNodeStartTest {
                     .isInstanceOf(NodeException.class)
                     .hasMessageContaining(fake.name())
                     .hasMessageContaining("connection refused");
-            assertThat(node.health().cause()).isEqualTo("no node gives work");
+            assertThat(node.health().cause()).isEqualTo("no node provides block templates");
             assertThat(node.health().detail()).contains("connection refused");
             assertThatThrownBy(node::start).isInstanceOf(NodeException.class);
             assertThat(TestNodes.ourThreads()).isEmpty();
@@ -111,7 +111,7 @@ class CoreNodeStartTest {
     @ParameterizedTest
     @CsvSource({
         "getblocktemplate, -9, Litecoin is not connected!, no peers",
-        "getblocktemplate, -10, Litecoin is in initial sync, downloads the block chain",
+        "getblocktemplate, -10, Litecoin is in initial sync, downloading the block chain",
         "getblocktemplate, -1, TestBlockValidity failed, TestBlockValidity",
         "*, -28, Loading block index..., still starting"
     })
@@ -141,7 +141,7 @@ class CoreNodeStartTest {
             fake.chain().headersAhead(100_000);
             node.templates().subscribe(recorder);
             node.start();
-            assertThat(node.health().detail()).contains("downloads the block chain, height 3");
+            assertThat(node.health().detail()).contains("downloading the block chain, height 3");
             assertThat(recorder.updates).isEmpty();
 
             fake.chain().headersAhead(0);
@@ -156,13 +156,13 @@ class CoreNodeStartTest {
             fake.chain().initialDownload(true);
             node.start();
             assertThat(node.health().detail())
-                    .contains("knows of no newer block", "a rule that others do not")
+                    .contains("knows of no newer block", "a rule that other nodes do not")
                     .doesNotContain("maxtipage");
 
             fake.chain().headersAhead(1);
             await().atMost(SOON)
                     .untilAsserted(() -> assertThat(node.health().detail())
-                            .contains("downloads the block chain")
+                            .contains("downloading the block chain")
                             .doesNotContain("newer block"));
         }
     }

@@ -27,7 +27,7 @@ class DaemonAgeTest {
     private static final Duration WAIT = Duration.ofMinutes(1);
     private static final String SOON = "a node will soon be too old for its network";
     private static final String OLD = "a node is too old for its network";
-    private static final String UNKNOWN = "the file of a chain is too old";
+    private static final String UNKNOWN = "a chain definition file is too old";
 
     private volatile String today = "2020-01-10";
 
@@ -83,7 +83,7 @@ class DaemonAgeTest {
             awaitCause(node, "");
             fake.chain().mine(289 - fake.chain().height());
             awaitCause(node, SOON);
-            assertThat(node.health().detail()).contains("from block 300", "10 days");
+            assertThat(node.health().detail()).contains("at block 300", "10 days");
             fake.chain().mine(10);
             awaitCause(node, OLD);
         }
@@ -97,7 +97,7 @@ class DaemonAgeTest {
             node.start();
             awaitCause(node, UNKNOWN);
             assertThat(node.health().detail()).contains("2020-01-01", "io/otedama/chain/dated3.txt");
-            assertThat(node.health().remedy()).contains("newest release", "beside pool.yaml");
+            assertThat(node.health().remedy()).contains("latest release", "beside pool.yaml");
             chain(3, "checked: 2020-06-01");
             awaitCause(node, "");
             chain(3, "checked: 2020-02-01\ncoming: 1 Dated Core:9");

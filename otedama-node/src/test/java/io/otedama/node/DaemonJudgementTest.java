@@ -51,7 +51,7 @@ class DaemonJudgementTest {
             try (CoreNode node = started(fake, recorder)) {
                 await().atMost(SOON)
                         .untilAsserted(() -> assertThat(node.health().detail())
-                                .contains("it refuses the pool's blocks: bad-cb-treasury")
+                                .contains("it rejects the pool's blocks: bad-cb-treasury")
                                 .contains("fields that this pool does not know: treasury"));
                 assertThat(recorder.isEmpty()).isTrue();
                 fake.chain().judgeProposals("");

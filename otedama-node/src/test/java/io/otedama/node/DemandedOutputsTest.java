@@ -174,13 +174,14 @@ class DemandedOutputsTest {
                 .put("minimumvalue", VALUE + 1)
                 .putArray("addresses")
                 .add(STAKER);
-        assertThatThrownBy(() -> proposed(ECASH, json)).hasMessageContaining("less than the coinbase must pay others");
+        assertThatThrownBy(() -> proposed(ECASH, json))
+                .hasMessageContaining("less than the mandatory coinbase outputs");
         json.putObject("coinbasetxn")
                 .putObject("minerfund")
                 .put("minimumvalue", 5)
                 .putArray("addresses")
                 .add("nobody");
-        assertThatThrownBy(() -> proposed(ECASH, json)).hasMessageContaining("names nobody that can be paid");
+        assertThatThrownBy(() -> proposed(ECASH, json)).hasMessageContaining("invalid payee");
     }
 
     /** Nodes leave a block aside that comes earlier than its work allows. */
@@ -204,7 +205,7 @@ class DemandedOutputsTest {
             json.putObject("rtt").put("nexttarget", "1700ffff");
             assertThatThrownBy(() -> submitter.submit(block, hash))
                     .isInstanceOf(NodeException.class)
-                    .hasMessageContaining("wants more work of a block so soon");
+                    .hasMessageContaining("requires more proof of work");
             assertThat(fake.calls("submitblock")).isZero();
             json.putObject("rtt").put("nexttarget", "207fffff");
             assertThat(submitter.submit(block, hash).isSuccess()).isTrue();

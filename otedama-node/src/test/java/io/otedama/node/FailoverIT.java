@@ -132,7 +132,8 @@ class FailoverIT {
             logger.detachAppender(lines);
         }
         assertThat(List.copyOf(lines.list))
-                .filteredOn(line -> line.getFormattedMessage().startsWith("no work from " + first.name()))
+                .filteredOn(line ->
+                        line.getFormattedMessage().startsWith("Failed to get a block template from " + first.name()))
                 .hasSize(1);
     }
 
@@ -179,7 +180,7 @@ class FailoverIT {
         second.chain().forkStatus("valid-headers");
         first.stop();
 
-        awaitHealth(Status.DEGRADED, "offers old work");
+        awaitHealth(Status.DEGRADED, "offers an outdated template");
         assertThat(recorder.updates).hasSize(1);
 
         second.chain().mine(3);
@@ -195,7 +196,7 @@ class FailoverIT {
                 .until(() -> recorder.last().template().previousBlock().equals(lost));
         second.chain().mine(1); // as high, and it never heard of the other
         first.stop();
-        awaitHealth(Status.DEGRADED, "offers old work");
+        awaitHealth(Status.DEGRADED, "offers an outdated template");
         assertThat(recorder.last().template().previousBlock()).isEqualTo(lost);
 
         clock.advance(TestNodes.FAST.stuckAfter().plusSeconds(1));
@@ -211,10 +212,10 @@ class FailoverIT {
         first.stop();
         second.stop();
 
-        awaitHealth(Status.DEGRADED, "no node has given work");
+        awaitHealth(Status.DEGRADED, "no node has provided");
         int before = recorder.updates.size();
         clock.advance(Duration.ofSeconds(61));
-        awaitHealth(Status.DOWN, "no node gives work");
+        awaitHealth(Status.DOWN, "no node provides block templates");
         assertThat(recorder.updates).hasSize(before);
         await().atMost(SOON)
                 .untilAsserted(() ->

@@ -59,7 +59,7 @@ class Rule10FreshnessIT {
         start(TestNodes.builder(first));
         first.chain().forget(2);
 
-        await().atMost(SOON).until(() -> node.health().detail().contains("offers old work"));
+        await().atMost(SOON).until(() -> node.health().detail().contains("offers an outdated template"));
 
         assertThat(node.health().status()).isEqualTo(Status.DEGRADED);
         assertThat(recorder.updates).hasSize(1);
@@ -86,7 +86,7 @@ class Rule10FreshnessIT {
         first.chain().forkStatus("headers-only");
         first.chain().invalidate(1);
 
-        await().atMost(SOON).until(() -> node.health().detail().contains("offers old work"));
+        await().atMost(SOON).until(() -> node.health().detail().contains("offers an outdated template"));
 
         assertThat(recorder.updates).hasSize(1);
     }
@@ -97,7 +97,7 @@ class Rule10FreshnessIT {
         first.chain().forkStatus("valid-fork"); // validated before the restart
         first.chain().invalidate(2);
 
-        await().atMost(SOON).until(() -> node.health().detail().contains("offers old work"));
+        await().atMost(SOON).until(() -> node.health().detail().contains("offers an outdated template"));
 
         assertThat(recorder.updates).hasSize(1);
     }
@@ -257,7 +257,7 @@ class Rule10FreshnessIT {
             await().atMost(SOON).until(() -> node.health().detail().contains("litecoin-regtest"));
 
             first.stop();
-            await().atMost(SOON).until(() -> node.health().detail().contains("no node has given work"));
+            await().atMost(SOON).until(() -> node.health().detail().contains("no node has provided"));
 
             assertThat(recorder.updates).extracting(TemplateUpdate::source).containsOnly(first.name());
             assertThat(late.calls("getblocktemplate")).isZero();

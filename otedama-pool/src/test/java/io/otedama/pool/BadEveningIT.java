@@ -42,7 +42,7 @@ import org.yaml.snakeyaml.Yaml;
 @EnabledOnOs(OS.LINUX)
 class BadEveningIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
-    private static final String NO_NODE = "no node gives work";
+    private static final String NO_NODE = "no node provides block templates";
     private static final String DISK_HANGS = "the journal's disk hangs";
     private static final List<String> LASTING = List.of(
             NO_NODE,

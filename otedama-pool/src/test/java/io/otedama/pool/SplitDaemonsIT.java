@@ -44,8 +44,8 @@ class SplitDaemonsIT {
                     split(chain, miner);
                     miner.mine(2);
                     await().atMost(Duration.ofMinutes(5))
-                            .untilAsserted(() -> assertThat(part(pool, other).detail())
-                                    .contains("calls a branch with more work invalid"));
+                            .untilAsserted(() ->
+                                    assertThat(part(pool, other).detail()).contains("branch with more work invalid"));
                     assertThat(part(pool, better).status()).isEqualTo(Status.UP);
                     loseTheBetter(chain, pool);
                     miner.mine(2);
@@ -73,7 +73,9 @@ class SplitDaemonsIT {
         better.stop();
         await().atMost(Duration.ofMinutes(5))
                 .untilAsserted(() -> assertThat(node(pool).detail())
-                        .containsAnyOf("offers old work", "has no peers yet")); // whether it still has one is chance
+                        .containsAnyOf(
+                                "offers an outdated template",
+                                "has no peers yet")); // whether it still has one is chance
         chain.mine(1, WALLET, 1);
         await().during(Duration.ofSeconds(5))
                 .atMost(Duration.ofMinutes(5))

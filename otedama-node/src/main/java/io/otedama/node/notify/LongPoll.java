@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one long poll open at the node that gives the work. One thread; it waits for the newest target it was given
- * with {@link #follow}, hints when the node answers, and then waits for the next target: the receiver of the hint
- * fetches a template and calls {@code follow} with its tip. So there is never more than one hint per fetch.
+ * Keeps one long poll open at the active daemon, on a single thread. It polls the latest target passed to {@link
+ * #follow}, sends a {@link TipHint} when the daemon responds, and then waits for the next target. The receiver fetches
+ * a template and calls {@code follow} with the new tip, so there is at most one hint per fetch.
  */
 public final class LongPoll implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LongPoll.class);
@@ -79,7 +79,7 @@ public final class LongPoll implements AutoCloseable {
                 listener.onTipHint(new TipHint("long poll of " + target.node(), tip));
             }
         } catch (NodeException e) {
-            LOG.debug("long poll: {}", e.getMessage());
+            LOG.debug("Long poll failed: {}", e.getMessage());
             again(target, backoff.failed());
         } catch (RuntimeException | Error e) {
             errors.onError(THREAD, e, false);

@@ -4,12 +4,12 @@ import io.otedama.chain.Hash256;
 import java.util.function.UnaryOperator;
 
 /**
- * What to wait for, and where.
+ * The daemon and tip that a {@link LongPoll} waits on.
  *
- * @param node name of the node, without secrets
- * @param tip the best block that is known
- * @param call blocks until the node has another one than it is given, and returns that; throws NodeException when the
- *     node fails or does not wait
- * @param cancel makes {@code call} throw soon; any thread
+ * @param node name of the daemon, without secrets
+ * @param tip the current best block
+ * @param call blocks until the daemon's tip differs from its argument and returns the new tip; throws NodeException if
+ *     the daemon fails or does not wait
+ * @param cancel makes {@code call} throw promptly; thread-safe
  */
 public record LongPollTarget(String node, Hash256 tip, UnaryOperator<Hash256> call, Runnable cancel) {}

@@ -4,10 +4,10 @@ import io.otedama.chain.Hash256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reason to look at the node again, never the work itself. What it carries lets the receiver see that it has that
- * already.
+ * A notification that a daemon's tip may have changed. It carries no template, only enough for the receiver to skip a
+ * tip that it already has.
  *
- * @param source who says so, for logs
+ * @param source origin of the notification, for logs
  * @param tip the new best block, if the notification names it
  */
 public record TipHint(String source, @Nullable Hash256 tip) {

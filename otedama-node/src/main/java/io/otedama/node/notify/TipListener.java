@@ -1,6 +1,6 @@
 package io.otedama.node.notify;
 
-/** Receives hints from any notifier's thread; must not block. */
+/** Receives {@link TipHint}s. It is called on the notifiers' threads and must not block. */
 @FunctionalInterface
 public interface TipListener {
     void onTipHint(TipHint hint);

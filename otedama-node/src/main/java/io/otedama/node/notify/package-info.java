@@ -1,9 +1,9 @@
 /**
- * Notices that a node has something new. A notifier never delivers work, it only hints; whoever receives the hint asks
- * the node. Sees {@code rpc} only.
+ * Block notifications from daemons, by ZMQ and long polling. A notifier only signals that the tip may have changed; the
+ * receiver then fetches the template. Depends only on {@code rpc}.
  *
  * <pre>
- *   node --zmqpubhashblock--> ZmqBlockSubscriber (a Feed for each address) ------+
+ *   node --zmqpubhashblock--> ZmqBlockSubscriber (a ZmqFeed for each address) ---+
  *                                                                                +--> TipListener.onTipHint(TipHint)
  *   node --long poll--------> LongPoll (LongPollTarget) -------------------------+
  * </pre>

@@ -9,7 +9,7 @@ import org.apache.hc.core5.http.ContentTooLongException;
 import org.apache.hc.core5.http.HttpEntity;
 
 /**
- * One HTTP answer, read whole and bounded in size and time.
+ * An HTTP response, read completely within size and time limits.
  *
  * @param status HTTP status code
  */
@@ -38,7 +38,7 @@ record Answer(int status, byte[] body) {
                 throw new ContentTooLongException("more than " + maxBytes + " bytes");
             }
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new SocketTimeoutException("answer trickles");
+                throw new SocketTimeoutException("the response arrives too slowly");
             }
             body = size + n > body.length ? Arrays.copyOf(body, 2 * (size + n)) : body;
             System.arraycopy(chunk, 0, body, size, n);

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * Pauses between attempts.
+ * Computes the delay between retries.
  *
- * @deprecated nothing here takes one any more; use what your own client offers
+ * @deprecated no API takes a {@code Backoff} any more; use your own client's retry support
  */
 @Deprecated
 public final class Backoff {
@@ -16,7 +16,7 @@ public final class Backoff {
         this.pauses = new io.otedama.internal.Backoff(first, max, 50, random);
     }
 
-    /** Counts a failure and says how long to wait, in nanoseconds. */
+    /** Records a failure and returns the delay before the next attempt, in nanoseconds. */
     public long failed() {
         return pauses.failed();
     }

@@ -2,7 +2,10 @@ package io.otedama.node.rpc;
 
 import io.otedama.error.NodeException;
 
-/** We ended the call ourselves, by cancelling it or closing the client. Says nothing about the node. */
+/**
+ * Thrown when the client itself aborted a call, by cancelling it or by closing. It does not indicate a problem with the
+ * daemon.
+ */
 public class BrokenOffException extends NodeException {
     private static final long serialVersionUID = 1L;
 

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The circuit breaker of one daemon: after many calls without an answer it holds the next ones back, lets a single probe out
- * after a while, and goes on when that is answered.
+ * The circuit breaker of one daemon. After repeated failures it blocks further calls, lets a single probe through after
+ * a pause, and closes again when the probe succeeds.
  *
  * <pre>
  *   closed ──too many failures──> open ──pause is over──> half-open ──answer──> closed
@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  *     └──answer to an URGENT call──┘ └───────failure──────────┘   the pause doubles
  * </pre>
  *
- * <p>A failure is a call without an answer that can be understood: no connection, a time-out, HTTP 5xx without a JSON-RPC
- * error. A JSON-RPC error of any code is an answer, and so is a refused password: such a daemon is well, and waiting changes
- * nothing. Calls that we broke off ourselves count for nothing. Any thread; owns none.
+ * <p>A failure is a call without a usable response: no connection, a time-out, or HTTP 5xx without a JSON-RPC error.
+ * JSON-RPC errors and rejected credentials count as responses, since the daemon is running and waiting would not help.
+ * Calls aborted by the client are not counted. Thread-safe; owns no threads.
  */
 public final class CallCircuit implements CallGate {
     private static final Logger LOG = LoggerFactory.getLogger(CallCircuit.class);
@@ -69,8 +69,10 @@ public final class CallCircuit implements CallGate {
         breaker.getEventPublisher().onStateTransition(event -> {
             switch (event.getStateTransition()) {
                 case CLOSED_TO_OPEN ->
-                    LOG.warn("{}; it is left alone, but for probes and blocks", lastFailure.message());
-                case HALF_OPEN_TO_CLOSED, OPEN_TO_CLOSED -> LOG.info("{} answers again", name);
+                    LOG.warn(
+                            "{}; circuit breaker opened, only probes and block submissions are sent",
+                            lastFailure.message());
+                case HALF_OPEN_TO_CLOSED, OPEN_TO_CLOSED -> LOG.info("{} responds again; circuit breaker closed", name);
                 default -> LOG.debug("{}: {}", name, event.getStateTransition());
             }
         });
@@ -145,7 +147,7 @@ public final class CallCircuit implements CallGate {
         return new CircuitOpenException(lastFailure.message());
     }
 
-    /** How it stands now. */
+    /** Returns a snapshot of the breaker's state. */
     public CircuitState state() {
         CircuitBreaker.Metrics metrics = breaker.getMetrics();
         int calls = metrics.getNumberOfBufferedCalls();

@@ -2,9 +2,9 @@ package io.otedama.node.rpc;
 
 import java.util.function.Supplier;
 
-/** Lets calls to one daemon out or holds them back, and hears how they went. Any thread. */
+/** Decides whether a call to a daemon may be sent, and observes its outcome. Implementations are thread-safe. */
 public interface CallGate {
-    /** Lets every call out and listens to nothing. */
+    /** A gate that permits every call and records nothing. */
     CallGate ALWAYS = new CallGate() {
         @Override
         public <T> T pass(Kind kind, Supplier<T> call) {
@@ -12,20 +12,20 @@ public interface CallGate {
         }
     };
 
-    /** What a call is for. */
+    /** The priority class of a call. */
     enum Kind {
-        /** Can wait: held back from a daemon that does not answer. */
+        /** An ordinary call, blocked while the daemon is unresponsive. */
         USUAL,
-        /** A found block and what it needs: never held back. */
+        /** A block submission or a call that it depends on; never blocked. */
         URGENT,
-        /** A long poll: held back like a usual one, but its silence says nothing about the daemon. */
+        /** A long poll: blocked like an ordinary call, but its time-out does not count as a failure. */
         PATIENT
     }
 
     /**
-     * Makes the call, or does not.
+     * Makes the call if the gate permits it.
      *
-     * @throws CircuitOpenException when the call was held back, so that nothing was sent
+     * @throws CircuitOpenException if the call was blocked, in which case nothing was sent
      */
     <T> T pass(Kind kind, Supplier<T> call);
 }

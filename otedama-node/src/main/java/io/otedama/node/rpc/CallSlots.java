@@ -11,16 +11,16 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a daemon's threads free: of all clients in this process together at most {@value #MAX_CALLS} calls are under way at one
- * daemon. Daemons have four threads for calls unless told otherwise (16 from Bitcoin Core 29 on), so one is always left for a
- * found block, which is never counted here.
+ * Limits concurrent RPC calls to {@value #MAX_CALLS} per daemon, across all clients in this process. Daemons have four
+ * RPC threads by default (16 since Bitcoin Core 29), so one always remains free for block submissions, which are exempt
+ * from the limit.
  *
  * <pre>
  *   1  the wait for a new block
  *   2  all other calls; a wallet or a tool has one of the two at most, so that the work never waits for them
  * </pre>
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 final class CallSlots {
     /** Calls under way at one daemon, urgent ones apart. */

@@ -3,12 +3,12 @@ package io.otedama.node.rpc;
 import java.time.Duration;
 
 /**
- * When a daemon is left alone, and for how long.
+ * Settings of a {@link CallCircuit} circuit breaker.
  *
- * @param window calls that are looked back at
- * @param minimumCalls before there are so many nothing is concluded
- * @param failurePercent of the calls in the window at which the daemon is left alone
- * @param openFirst how long at first; doubles with every probe that fails
+ * @param window number of recent calls that are evaluated
+ * @param minimumCalls number of calls required before the breaker can open
+ * @param failurePercent failure rate within the window at which the breaker opens
+ * @param openFirst how long it first stays open; doubles with every failed probe
  * @param openMax longest pause between two probes
  */
 public record CircuitLimits(int window, int minimumCalls, int failurePercent, Duration openFirst, Duration openMax) {

@@ -2,7 +2,10 @@ package io.otedama.node.rpc;
 
 import io.otedama.error.NodeException;
 
-/** The call was held back because the node has not answered lately. Certain: nothing was sent. Passes by itself. */
+/**
+ * Thrown when the circuit breaker blocks a call because the daemon has recently been unresponsive. Nothing was sent.
+ * The breaker closes automatically once the daemon responds.
+ */
 public class CircuitOpenException extends NodeException {
     private static final long serialVersionUID = 1L;
 
@@ -10,6 +13,6 @@ public class CircuitOpenException extends NodeException {
      * @param why the last failure, without secrets
      */
     public CircuitOpenException(String why) {
-        super(why + "; it is left alone for the moment");
+        super(why + "; calls are suspended for now (circuit breaker open)");
     }
 }

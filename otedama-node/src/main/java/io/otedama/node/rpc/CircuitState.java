@@ -4,14 +4,15 @@ import io.otedama.spi.ComponentHealth;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a {@link CallCircuit} stands. Times are of the clock that it was given.
+ * A snapshot of a {@link CallCircuit}. Times come from the circuit's clock.
  *
- * @param word {@code closed}: calls go out; {@code open}: they are held back; {@code half-open}: one is let out as a probe
- * @param failureRatePercent of the calls in the window; 0 while there are none
- * @param lastError of the last call that failed, without secrets, empty when none has
- * @param lastErrorNs when that was; means nothing without one
- * @param answered whether the daemon has ever answered
- * @param answeredNs when it last did; means nothing when it never has
+ * @param word {@code closed} (calls are sent), {@code open} (calls are blocked) or {@code half-open} (one probe is
+ *     sent)
+ * @param failureRatePercent of the calls in the window; 0 if there are none
+ * @param lastError message of the last failed call, without secrets; empty if none has failed
+ * @param lastErrorNs time of that failure; undefined if there was none
+ * @param answered whether the daemon has ever responded
+ * @param answeredNs time of its last response; undefined if there was none
  */
 public record CircuitState(
         String word, int failureRatePercent, String lastError, long lastErrorNs, boolean answered, long answeredNs) {
@@ -21,7 +22,7 @@ public record CircuitState(
         return word.equals(CLOSED);
     }
 
-    /** A component's health with these facts. */
+    /** Returns {@code health} with this state added to its facts. */
     public ComponentHealth addTo(ComponentHealth health, long nowNs) {
         ComponentHealth more = health.with("circuit", word).with("failureRatePercent", failureRatePercent);
         if (answered) {

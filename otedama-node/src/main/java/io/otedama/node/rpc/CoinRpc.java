@@ -28,11 +28,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few calls a pool makes to a coin daemon, typed. Any thread; each call blocks up to its time-out and throws a
- * {@link NodeException} when there is no answer or one that makes no sense.
+ * Typed wrappers for the RPC calls that a pool makes to a coin daemon. Thread-safe. Each call blocks up to its time-out
+ * and throws a {@link NodeException} if the response is missing or malformed.
  */
 public final class CoinRpc {
-    /** In the message about a template that demands what no description of its chain explains. */
+    /**
+     * The phrase that marks the error for a template whose coinbase requirements the chain definition does not cover.
+     */
     public static final String UNMET_DEMAND = "demands a coinbase that this pool does not make";
 
     private static final String CHAIN_STATE = "getblockchaininfo";
@@ -53,7 +55,7 @@ public final class CoinRpc {
         this.client = client;
     }
 
-    /** Hash of block 0: tells the chains apart. */
+    /** Returns the hash of block 0, which identifies the chain. */
     public Hash256 genesis() {
         return hash("getblockhash", client.ask("getblockhash", 0));
     }
@@ -75,7 +77,7 @@ public final class CoinRpc {
         }
     }
 
-    /** As {@link #genesis}, never held back: a block waits for it. */
+    /** Like {@link #genesis}, but bypasses the circuit breaker because a block submission depends on it. */
     public Hash256 genesisUrgently() {
         return hash("getblockhash", client.askUrgently("getblockhash", 0));
     }
@@ -103,12 +105,12 @@ public final class CoinRpc {
         return RpcMessage.excerpt(all.map(one -> one.asText("")).collect(Collectors.joining("; ")));
     }
 
-    /** What the node says of a block, or empty when it has never heard of it. */
+    /** Returns a block's header state, or empty if the daemon does not know the block. */
     public Optional<HeaderState> header(Hash256 hash) {
         return header(() -> client.askWarm(HEADER, hash.toString(), true));
     }
 
-    /** As {@link #header}, never held back: a block waits for it. */
+    /** Like {@link #header}, but bypasses the circuit breaker because a block submission depends on it. */
     public Optional<HeaderState> headerUrgently(Hash256 hash) {
         return header(() -> client.askUrgently(HEADER, hash.toString(), true));
     }
@@ -126,7 +128,10 @@ public final class CoinRpc {
         });
     }
 
-    /** Compact target of the next block, when it has this height and the node tells it, as Bitcoin Core does from 29 on. */
+    /**
+     * Returns the compact target of the next block, if that block has this height and the daemon reports it (Bitcoin
+     * Core 29 and later).
+     */
     public OptionalInt nextBits(int height) {
         try {
             JsonNode next = client.ask(MINING).path("next");
@@ -138,7 +143,10 @@ public final class CoinRpc {
         }
     }
 
-    /** What the node has of a block: with {@code submitheader}, or while it downloads, it has headers of which the blocks are missing. */
+    /**
+     * Returns how much of a block the daemon has. After {@code submitheader} or during a download it may have only the
+     * header.
+     */
     public BlockHolding holding(Hash256 block) {
         return unless(RpcException.NOT_FOUND, () -> client.ask(HEADER, block.toString(), true))
                 .map(header -> holding(block, header))
@@ -173,14 +181,14 @@ public final class CoinRpc {
         } catch (RpcException e) {
             return Optional.empty();
         } catch (IllegalArgumentException e) {
-            throw new NodeException(client.name() + " answered " + method + " with something that is no block", e);
+            throw new NodeException(client.name() + " responded to " + method + " with data that is not a block", e);
         }
     }
 
     /**
-     * True while the node knows a chain that is better than its own and has not built on it yet: then "not in the best
-     * chain" only means "not yet". That is a chain that is higher and not looked at, or one that was good before the node
-     * restarted and has more work. False, too, where {@code getchaintips} cannot be called.
+     * Returns whether the daemon knows a better chain that it has not connected yet, so that "not in the best chain"
+     * may be temporary. Such a chain is either higher and not yet validated, or was valid before a restart and has more
+     * work. Returns false if {@code getchaintips} cannot be called.
      */
     public boolean isCatchingUp() {
         JsonNode tips;
@@ -220,8 +228,9 @@ public final class CoinRpc {
     }
 
     /**
-     * The highest branch that the node has refused, if it has more work than the node's own chain: either somebody or a rule of
-     * this node alone keeps it from the chain that others build on.
+     * Returns the highest branch that the daemon considers invalid, if it has more work than the daemon's own chain. In
+     * that case an operator's {@code invalidateblock} or a differing consensus rule keeps the daemon off the network's
+     * chain.
      */
     public Optional<RefusedBranch> refusedBranch() {
         JsonNode tips = tips();
@@ -245,7 +254,7 @@ public final class CoinRpc {
         return parse(client.call(TEMPLATE, request(rules)), List.of(), null);
     }
 
-    /** Work on a chain: with the rules that it has, for the algorithm that it is mined with. */
+    /** Fetches a block template with the chain's rules and mining algorithm. */
     public NodeTemplate template(Network network) {
         return parse(askForTemplate(network), network.rules().templateRules(), network);
     }
@@ -266,9 +275,10 @@ public final class CoinRpc {
     }
 
     /**
-     * What nodes ask of a block on this one at this moment, where a chain has such a rule.
+     * Returns the target that nodes currently require of a block on this parent, for chains with a real-time target
+     * rule.
      *
-     * @return empty when the node builds on another block by now, or asks for nothing
+     * @return empty if the daemon's tip has changed or it reports no such target
      */
     public Optional<Target> blockTarget(Network network, Hash256 previousBlock) {
         Fields fields = fields(TEMPLATE, askForTemplate(network));
@@ -284,17 +294,17 @@ public final class CoinRpc {
         return request;
     }
 
-    /** Whether the node's chain has such an address. */
+    /** Returns whether the text is a valid address on the daemon's chain. */
     public boolean isAddress(String text) {
         return client.ask("validateaddress", text).path("isvalid").asBoolean(false);
     }
 
-    /** What the node is; empty when it does not tell, or not us. */
+    /** Returns the daemon's software and version; empty if it does not report them or the call is forbidden. */
     public Optional<DaemonVersion> version() {
         return DaemonVersion.of(programs());
     }
 
-    /** As it names itself to others, with the programs that are built upon it; empty when it does not tell. */
+    /** Returns the daemon's user agent, which includes any software derived from it; empty if it is not reported. */
     public String programs() {
         try {
             return client.ask("getnetworkinfo").path("subversion").asText("");
@@ -303,16 +313,16 @@ public final class CoinRpc {
         }
     }
 
-    /** The kind of chain in the node's words: {@code main}, {@code test}, {@code regtest}. */
+    /** Returns the daemon's name for its network, such as {@code main}, {@code test} or {@code regtest}. */
     public String chainName() {
         return client.ask(CHAIN_STATE).path("chain").asText("");
     }
 
     /**
-     * Waits until the node has another best block, but not longer than told. The node itself ends the wait: whoever asked may
-     * be gone without leaving a thread of the node behind.
+     * Waits until the daemon's tip changes, for at most the given time. The daemon enforces the time-out, so a caller
+     * that disappears does not leave an RPC thread blocked.
      *
-     * @return the best block; empty when the node cannot tell because it has seen none since its start
+     * @return the best block; empty if the daemon has seen no block since it started
      */
     public Optional<Hash256> awaitBlock(Duration atMost) {
         Duration patience = client.responseTimeout().plus(atMost);
@@ -322,11 +332,11 @@ public final class CoinRpc {
     }
 
     /**
-     * Waits until the node has something newer than {@code longPollId}, or the time-out strikes.
+     * Waits until the daemon has a template newer than {@code longPollId}, or the time-out expires.
      *
-     * @return the new long poll id; empty when the node gave none
-     * @deprecated without a new block or transaction the node goes on waiting after the caller has gone, and one of its few
-     *     threads with it; {@link #awaitBlock} ends
+     * @return the new long poll ID; empty if the daemon returned none
+     * @deprecated without a new block or transaction, this keeps one of the daemon's few RPC threads blocked after the
+     *     caller has gone; use {@link #awaitBlock}
      */
     @Deprecated
     public String awaitTemplate(List<String> rules, String longPollId, Duration timeout) {
@@ -343,9 +353,9 @@ public final class CoinRpc {
     }
 
     /**
-     * As {@link #submitBlock(byte[], Duration)}.
+     * Like {@link #submitBlock(byte[], Duration)}, but holds back the end of the request.
      *
-     * @param beforeEnd returns when the node may have the whole block; run when all but the end of the call is sent
+     * @param beforeEnd runs when all but the end of the request has been sent; the request is completed when it returns
      */
     public String submitBlock(byte[] rawBlock, Duration timeout, Runnable beforeEnd) {
         JsonNode verdict = client.callUrgently(timeout, "submitblock", rawBlock, beforeEnd);
@@ -353,13 +363,13 @@ public final class CoinRpc {
             return "";
         }
         if (!verdict.isTextual() || verdict.textValue().isEmpty()) {
-            throw new NodeException(client.name() + " answers submitblock with neither null nor a word: "
+            throw new NodeException(client.name() + " responded to submitblock with neither null nor a string: "
                     + RpcMessage.excerpt(verdict.toString()));
         }
         return RpcMessage.excerpt(verdict.textValue());
     }
 
-    /** The next block of a merged chain, which pays this address. */
+    /** Creates the next block of a merge-mined chain, paying this address. */
     public MergedWork auxBlock(String address) {
         JsonNode answer = client.call(CREATE_AUX, address);
         Fields fields = fields(CREATE_AUX, answer);
@@ -372,17 +382,23 @@ public final class CoinRpc {
                 fields.number("coinbasevalue", 0, Amount.MAX_UNITS));
     }
 
-    /** Whether the node takes this AuxPoW for a block that {@link #auxBlock} gave; never held back. */
+    /**
+     * Submits the AuxPoW for a block from {@link #auxBlock} and returns whether it was accepted. Bypasses the circuit
+     * breaker.
+     */
     public boolean submitAuxBlock(Hash256 block, byte[] proof) {
         JsonNode answer = client.askUrgently(SUBMIT_AUX, block.toString(), Hex.encode(proof));
         if (!answer.isBoolean()) {
-            throw new NodeException(client.name() + " answers " + SUBMIT_AUX + " with neither true nor false: "
+            throw new NodeException(client.name() + " responded to " + SUBMIT_AUX + " with neither true nor false: "
                     + RpcMessage.excerpt(answer.toString()));
         }
         return answer.booleanValue();
     }
 
-    /** What the node has against a block without work (BIP 23): empty, or a word such as {@code bad-cb-amount}. */
+    /**
+     * Proposes a block without proof of work (BIP 23). Returns an empty string if it is valid, otherwise a reason such
+     * as {@code bad-cb-amount}.
+     */
     public String proposeBlock(byte[] rawBlock) {
         Map<String, Object> proposal = Map.of("mode", "proposal", "data", Hex.encode(rawBlock));
         return RpcMessage.excerpt(client.call(TEMPLATE, proposal).asText(""));
@@ -392,7 +408,7 @@ public final class CoinRpc {
         try {
             return Hash256.ofDisplay(value.asText());
         } catch (IllegalArgumentException e) {
-            throw new NodeException(client.name() + " answers " + method + " with something that is no hash", e);
+            throw new NodeException(client.name() + " responded to " + method + " with a value that is not a hash", e);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.otedama.node.rpc;
 
-/** What proves to a node that we may use it. Never shows a secret in {@code toString}. Any thread. */
+/** The RPC credentials for a daemon. {@code toString} never reveals a secret. Thread-safe. */
 interface Credentials {
     /**
      * Value of the {@code Authorization} header.

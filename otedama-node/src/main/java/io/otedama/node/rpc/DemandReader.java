@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from a template what its chain demands of a coinbase, where the chain's file says, and finds what that does not explain. */
+/**
+ * Reads a chain's mandatory coinbase outputs from a template, using the fields named in the chain definition, and
+ * detects requirements that the definition does not cover.
+ */
 final class DemandReader {
     /** Where nodes say whom else the coinbase must pay (eCash, Dash and their relatives), or give a whole one. */
     private static final List<String> DEMANDS = List.of(
@@ -69,7 +72,7 @@ final class DemandReader {
                 && awaited.stream().allMatch(path -> at(fields.object(), path).isEmpty())) {
             throw new NotReadyException(
                     fields.where() + " has no " + String.join(" or ", awaited)
-                            + " yet, without which other nodes drop a block; a node learns that from its peers after its start");
+                            + " yet, without which other nodes reject a block; the node receives it from its peers after startup");
         }
     }
 
@@ -124,7 +127,7 @@ final class DemandReader {
             if (amount.canConvertToLong() && amount.longValue() > 0 && amount.longValue() <= Amount.MAX_UNITS) {
                 payments.add(new BlockTemplate.Payment(amount.longValue(), script(payees, whom)));
             } else if (says(amount, "")) {
-                throw fields.wrong(payees.field(), "has no amount that can be paid: " + amount);
+                throw fields.wrong(payees.field(), "has an invalid amount: " + amount);
             }
         }
         return payments;
@@ -138,7 +141,7 @@ final class DemandReader {
         try {
             return Address.parse(text, Objects.requireNonNull(network)).script();
         } catch (AddressException e) {
-            throw fields.wrong(payees.field(), "names nobody that can be paid: " + e.getMessage());
+            throw fields.wrong(payees.field(), "has an invalid payee: " + e.getMessage());
         }
     }
 

@@ -1,25 +1,16 @@
 package io.otedama.node.rpc;
 
-import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
-import io.otedama.error.NodeException;
 import io.otedama.internal.HostPorts;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads node URLs. Not {@link java.net.URI}, because that one refuses many passwords people use and repeats the whole
- * text, password included, in its exceptions.
+ * Parses daemon URLs. It avoids {@link java.net.URI}, which rejects many real passwords and repeats the whole URL,
+ * password included, in its exceptions.
  *
  * <pre>
  *   http://  user:password  @  host : port  /path
@@ -144,117 +135,5 @@ final class EndpointParser {
 
     private static ConfigurationException problem(String problem, String remedy) {
         return new ConfigurationException(KEY, problem, remedy);
-    }
-
-    /**
-     * The {@code .cookie} file that a node writes anew at each start: one line {@code user:password}. Read when first needed
-     * and again after the node refused what was read before.
-     */
-    static final class CookieFile implements Credentials {
-        /** A cookie is about 75 bytes; what is larger is not a cookie. */
-        static final int MAX_BYTES = 4096;
-
-        private static final String NAME_IT = "Name the .cookie file in the node's data directory";
-
-        private final Path path;
-        private volatile @Nullable String authorization;
-
-        CookieFile(Path path) {
-            this.path = path;
-        }
-
-        @Override
-        public String authorization() {
-            String known = authorization;
-            return known != null ? known : read();
-        }
-
-        @Override
-        public boolean refresh(String refused) {
-            String known = authorization;
-            boolean readByAnother = known != null && !known.equals(refused);
-            return readByAnother || !read().equals(refused);
-        }
-
-        private String read() {
-            String line;
-            try (InputStream in = Files.newInputStream(path)) {
-                byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-                if (bytes.length > MAX_BYTES) {
-                    throw new NodeException(
-                            "the cookie file " + path + " is larger than " + MAX_BYTES + " bytes", NAME_IT, null);
-                }
-                line = SavedText.decode(bytes).strip();
-            } catch (NoSuchFileException e) {
-                throw new NodeException(
-                        "the cookie file " + path + " does not exist",
-                        Outage.IS_IT_RUNNING,
-                        "Start the node, which writes that file, or name the .cookie file in its data directory",
-                        e);
-            } catch (IOException e) {
-                throw new NodeException(
-                        "the cookie file " + path + " cannot be read: "
-                                + e.getClass().getSimpleName(),
-                        e instanceof FileSystemException
-                                ? "Let this user read it (Bitcoin Core 28 or newer: rpccookieperms=group), or use rpcauth"
-                                : NAME_IT,
-                        e);
-            }
-            if (line.indexOf(':') < 1 || line.indexOf('\n') >= 0) {
-                throw new NodeException(
-                        "the cookie file " + path + " is not one line of the form user:password", NAME_IT, null);
-            }
-            String value = UserPassword.basic(line);
-            authorization = value;
-            return value;
-        }
-
-        @Override
-        public String toString() {
-            return "cookie file " + path;
-        }
-    }
-
-    /**
-     * A fixed user name and password ({@code rpcuser}, {@code rpcpassword}). Where percent signs stand in a URL, nobody can tell whether
-     * they encode something or belong to the password: when the node refuses one reading, the other has its turn.
-     */
-    static final class UserPassword implements Credentials {
-        private final String user;
-        private final String decoded;
-        private final String asWritten;
-        private volatile String authorization;
-
-        /**
-         * @param written {@code user:password} as the URL has it
-         */
-        UserPassword(String user, String password, String written) {
-            this.user = user;
-            this.decoded = basic(user + ":" + password);
-            this.asWritten = basic(written);
-            this.authorization = decoded;
-        }
-
-        /** Basic authentication of the text {@code user:password}. */
-        static String basic(String userColonPassword) {
-            return "Basic " + Base64.getEncoder().encodeToString(userColonPassword.getBytes(StandardCharsets.UTF_8));
-        }
-
-        @Override
-        public String authorization() {
-            return authorization;
-        }
-
-        @Override
-        public boolean refresh(String refused) {
-            String other = refused.equals(decoded) ? asWritten : decoded;
-            authorization = other;
-            return !other.equals(refused);
-        }
-
-        @Override
-        public String toString() {
-            return user + ":***";
-        }
     }
 }

@@ -11,14 +11,14 @@ import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 
 /**
- * Strict reading of one JSON object: every mistake becomes a {@link NodeException} that names the node, the method and
- * the field.
+ * A strict reader for one JSON object. A missing or malformed field causes a {@link NodeException} that names the
+ * daemon, the method and the field.
  *
  * @param where for example {@code 127.0.0.1:8332: getblocktemplate.transactions[3]}
  */
 record Fields(String where, JsonNode object) {
     /** The remedy where a daemon has answered, but not what a pool can use. */
-    static final String UNUSABLE = "Name another daemon";
+    static final String UNUSABLE = "Use another daemon";
 
     Fields {
         if (!object.isObject()) {
@@ -31,7 +31,7 @@ record Fields(String where, JsonNode object) {
     }
 
     String text(String name) {
-        return required(name, JsonNode::isTextual, "is not a text").textValue();
+        return required(name, JsonNode::isTextual, "is not a string").textValue();
     }
 
     long number(String name, long min, long max) {

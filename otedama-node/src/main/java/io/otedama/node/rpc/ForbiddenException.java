@@ -3,13 +3,13 @@ package io.otedama.node.rpc;
 import io.otedama.error.NodeException;
 
 /**
- * The node lives and does not let us (HTTP 403): its {@code rpcwhitelist} leaves the method out for this user, or its
- * {@code rpcallowip} leaves out this machine.
+ * Thrown on HTTP 403: the daemon's {@code rpcwhitelist} does not allow this user to call the method, or its {@code
+ * rpcallowip} does not include this host.
  */
 public class ForbiddenException extends NodeException {
     private static final long serialVersionUID = 1L;
 
     ForbiddenException(String message) {
-        super(message, "Allow it there", null);
+        super(message, "Allow it in the daemon's configuration", null);
     }
 }

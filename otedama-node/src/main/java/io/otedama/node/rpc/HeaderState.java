@@ -5,13 +5,14 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of a header it knows ({@code getblockheader}).
+ * The state of a known block header, from {@code getblockheader}.
  *
- * @param confirmations 1 for the tip; -1 when the block is not in the best chain
- * @param chainWork expected hashes of the chain up to this block, 0 when the node does not tell
- * @param time seconds since 1970 as its miner wrote them, 0 when the node does not tell
- * @param medianTime of the last eleven blocks up to this one, after which the next must be; 0 when the node does not tell
- * @param previousBlock null when the node does not tell
+ * @param confirmations 1 for the tip; -1 if the block is not in the best chain
+ * @param chainWork expected number of hashes in the chain up to this block, 0 if not reported
+ * @param time the header's timestamp in Unix seconds, 0 if not reported
+ * @param medianTime median time of the eleven blocks ending with this one, which the next block's time must exceed; 0
+ *     if not reported
+ * @param previousBlock null if not reported
  */
 public record HeaderState(
         int height,
@@ -20,12 +21,12 @@ public record HeaderState(
         long time,
         long medianTime,
         @Nullable Hash256 previousBlock) {
-    /** Of a node that tells neither the median time nor the block before. */
+    /** Creates a state without median time and parent block. */
     public HeaderState(int height, int confirmations, BigInteger chainWork, long time) {
         this(height, confirmations, chainWork, time, 0, null);
     }
 
-    /** Of a node that tells nothing else. */
+    /** Creates a state with only height and confirmations. */
     public HeaderState(int height, int confirmations) {
         this(height, confirmations, BigInteger.ZERO, 0);
     }

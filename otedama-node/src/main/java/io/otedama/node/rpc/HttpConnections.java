@@ -11,7 +11,7 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 
-/** Connections to one daemon, by an HTTP library that repeats, follows and remembers nothing by itself. Any thread. */
+/** The HTTP connection pool for one daemon, with automatic retries, redirects and cookies disabled. Thread-safe. */
 final class HttpConnections {
     /** Nodes drop a connection that was idle for 30 s; we drop it first. */
     private static final TimeValue KEEP_ALIVE = TimeValue.ofSeconds(20);

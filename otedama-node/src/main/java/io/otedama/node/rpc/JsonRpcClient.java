@@ -22,11 +22,11 @@ import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * Calls one node's JSON-RPC server over HTTP, keeping connections open. Any number of threads; each call blocks its
- * caller. Owns no thread. {@link #close} breaks the calls under way, which then fail with a {@link NodeException}.
+ * A JSON-RPC client for one daemon, over persistent HTTP connections. Thread-safe; each call blocks its caller, and the
+ * client owns no threads. {@link #close} aborts calls in progress, which then fail with a {@link NodeException}.
  */
 public final class JsonRpcClient implements AutoCloseable {
-    /** Connections that are kept. Fewer calls are under way at once: see {@link #forWork}. */
+    /** The size of the connection pool. The limit on concurrent calls is lower: see {@link #forWork}. */
     public static final int MAX_CONNECTIONS = 16;
 
     private final NodeEndpoint endpoint;
@@ -42,13 +42,15 @@ public final class JsonRpcClient implements AutoCloseable {
     private final AtomicLong nextId = new AtomicLong(1);
     private volatile boolean closed;
 
-    /** Calls go out however the node fares. */
+    /** Creates a client without a circuit breaker. */
     public JsonRpcClient(NodeEndpoint endpoint, RpcLimits limits) {
         this(endpoint, limits, CallGate.ALWAYS);
     }
 
     /**
-     * @param gate may hold calls back, which then fail with a {@link CircuitOpenException}
+     * Creates a client whose calls pass through a gate.
+     *
+     * @param gate may block calls, which then fail with a {@link CircuitOpenException}
      */
     public JsonRpcClient(NodeEndpoint endpoint, RpcLimits limits, CallGate gate) {
         this(endpoint, limits, gate, true);
@@ -66,8 +68,9 @@ public final class JsonRpcClient implements AutoCloseable {
     }
 
     /**
-     * A client for whoever fetches work. At most three calls of this process are under way at one daemon, a long poll included;
-     * of these, clients made by the constructors share a single one, and wait for it. Blocks are sent on top of that.
+     * Creates a client for fetching templates. This process makes at most three concurrent calls to one daemon,
+     * including a long poll. Clients created by the constructors share one of those slots and wait for it. Block
+     * submissions are exempt.
      */
     public static JsonRpcClient forWork(NodeEndpoint endpoint, RpcLimits limits, CallGate gate) {
         return new JsonRpcClient(endpoint, limits, gate, false);
@@ -88,12 +91,12 @@ public final class JsonRpcClient implements AutoCloseable {
         return call(limits.responseTimeout(), method, List.of(params));
     }
 
-    /** A light question: waits for {@link RpcLimits#QUICK_TIMEOUT} at most. */
+    /** Makes a cheap call, waiting at most {@link RpcLimits#QUICK_TIMEOUT}. */
     public JsonNode ask(String method, Object... params) {
         return json(http, Kind.USUAL, quickTimeout(), method, List.of(params));
     }
 
-    /** As {@link #ask}, never held back. */
+    /** Like {@link #ask}, but bypasses the circuit breaker. */
     public JsonNode askUrgently(String method, Object... params) {
         return json(http, Kind.URGENT, quickTimeout(), method, List.of(params));
     }
@@ -112,25 +115,27 @@ public final class JsonRpcClient implements AutoCloseable {
     }
 
     /**
-     * @param responseTimeout of silence
+     * Calls an RPC method.
+     *
+     * @param responseTimeout longest time without receiving data
      * @return the {@code result}, which may be a JSON null
-     * @throws RpcException when the node answers with an error
-     * @throws UnauthorizedException when the node refuses the credentials, the cookie re-read included
-     * @throws CircuitOpenException when the call was held back: nothing was sent
-     * @throws NodeException when there is no answer or none that can be understood
+     * @throws RpcException if the daemon returns an error
+     * @throws UnauthorizedException if the daemon rejects the credentials, even after the cookie was read again
+     * @throws CircuitOpenException if the call was blocked and nothing was sent
+     * @throws NodeException if the response is missing or malformed
      */
     public JsonNode call(Duration responseTimeout, String method, List<?> params) {
         return json(http, Kind.USUAL, responseTimeout, method, params);
     }
 
-    /** As {@link #call(Duration, String, List)}, for a question that the node leaves open on purpose: a long poll. */
+    /** Like {@link #call(Duration, String, List)}, for a long poll, which the daemon deliberately keeps open. */
     public JsonNode await(Duration responseTimeout, String method, List<?> params) {
         return json(http, Kind.PATIENT, responseTimeout, method, params);
     }
 
     /**
-     * As {@link #call(Duration, String, List)} with one parameter, {@code bytes} in hex, which is encoded while it is sent; never
-     * held back.
+     * Like {@link #call(Duration, String, List)} with a single parameter, {@code bytes}, which is hex-encoded while it
+     * is sent. Bypasses the circuit breaker.
      */
     public JsonNode callUrgently(Duration responseTimeout, String method, byte[] bytes) {
         return callUrgently(responseTimeout, method, bytes, () -> {});
@@ -151,8 +156,10 @@ public final class JsonRpcClient implements AutoCloseable {
     }
 
     /**
-     * @param timeout of silence
-     * @param body for the id of an attempt
+     * One RPC call, which may take several attempts.
+     *
+     * @param timeout longest time without receiving data
+     * @param body creates the request body for an attempt's ID
      */
     private record Call(
             HttpConnections via, Kind kind, Duration timeout, String method, LongFunction<HttpEntity> body) {}
@@ -180,7 +187,7 @@ public final class JsonRpcClient implements AutoCloseable {
         Duration patience = guest ? call.timeout : limits.connectTimeout();
         Runnable release = slots.take(call.kind, guest, patience.toNanos(), () -> closed);
         if (release == null) {
-            throw new BrokenOffException(name() + " has too many calls under way to take " + call.method);
+            throw new BrokenOffException(name() + " has too many calls in progress to accept " + call.method);
         }
         try {
             answer = exchangeOrRepeat(call, login, body);
@@ -232,23 +239,24 @@ public final class JsonRpcClient implements AutoCloseable {
                     ? new NoHttpResponseException(e.getMessage(), e)
                     : e; // a warm one is not looked at before it is used
         } catch (IllegalStateException e) {
-            throw new IOException("broken off", e); // what the library throws when it is closed in the middle of a call
+            throw new IOException(
+                    "call aborted", e); // what the library throws when it is closed in the middle of a call
         } finally {
             underWay.remove(post);
         }
     }
 
-    /** Of what may be repeated because a connection broke. */
+    /** Returns the budget for retrying calls after a broken connection. */
     public RetryBudget retries() {
         return retries;
     }
 
-    /** Breaks the calls under way; later calls work. Returns at once. */
+    /** Aborts calls in progress without waiting; the client remains usable. */
     public void cancelAll() {
         underWay.forEach(HttpPost::cancel);
     }
 
-    /** Breaks the calls under way and frees every socket. Returns at once; harmless when called again. */
+    /** Aborts calls in progress and closes all sockets, without waiting. Idempotent. */
     @Override
     public void close() {
         closed = true;

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Where a node's JSON-RPC server is and what opens it. Immutable but for the cookie, which is re-read when the node
- * refuses it. Neither {@link #name()} nor {@link #toString()} ever shows a password.
+ * The address and credentials of a daemon's JSON-RPC server. Immutable, except that a cookie file is read again when
+ * the daemon rejects its content. Neither {@link #name()} nor {@link #toString()} reveals a password.
  */
 public final class NodeEndpoint {
     private final String scheme;
@@ -47,13 +47,14 @@ public final class NodeEndpoint {
     }
 
     /**
-     * The same daemon, asked for one of its wallets: the path becomes {@code /wallet/NAME}.
+     * Returns the endpoint of one of this daemon's wallets, with the path {@code /wallet/NAME}.
      *
      * @throws ConfigurationException when the name is empty
      */
     public NodeEndpoint forWallet(String walletName) {
         if (walletName.isEmpty()) {
-            throw new ConfigurationException("wallet", "the wallet's name is empty", "Leave it out, or name one");
+            throw new ConfigurationException(
+                    "wallet", "the wallet's name is empty", "Omit the setting, or give a wallet name");
         }
         String escaped = URLEncoder.encode(walletName, StandardCharsets.UTF_8).replace("+", "%20");
         return new NodeEndpoint(scheme, host, port, "/wallet/" + escaped, credentials);
@@ -72,7 +73,7 @@ public final class NodeEndpoint {
         return HostPorts.text(host, port);
     }
 
-    /** {@code http}, or {@code https} where a proxy stands before the daemon, which itself speaks no TLS. */
+    /** Returns {@code http}, or {@code https} for a daemon behind a TLS proxy. */
     public String scheme() {
         return scheme;
     }

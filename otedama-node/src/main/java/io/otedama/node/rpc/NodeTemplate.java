@@ -5,12 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's answer to {@code getblocktemplate}.
+ * A parsed {@code getblocktemplate} response.
  *
- * @param longPollId what to wait for changes with, or null when the node has no long poll
- * @param unknownFields names of fields that say something which this pool does not understand
- * @param rules that the node says are in force
- * @param unknownBits of the version, which the node has set without naming them as votes, and which the chain's file gives to miners
+ * @param longPollId the ID for long polling, or null if the daemon does not support it
+ * @param unknownFields names of non-empty fields that the pool does not understand
+ * @param rules the consensus rules that the daemon reports as active
+ * @param unknownBits version bits that the daemon set without declaring them as deployment signals, and that the chain
+ *     definition lets miners roll
  */
 public record NodeTemplate(
         BlockTemplate template,
@@ -23,12 +24,12 @@ public record NodeTemplate(
         rules = List.copyOf(rules);
     }
 
-    /** One that says nothing of rules. */
+    /** Creates a template without rules. */
     public NodeTemplate(BlockTemplate template, @Nullable String longPollId, List<String> unknownFields) {
         this(template, longPollId, unknownFields, List.of(), 0);
     }
 
-    /** One in which the pool understands everything. */
+    /** Creates a template without unknown fields. */
     public NodeTemplate(BlockTemplate template, @Nullable String longPollId) {
         this(template, longPollId, List.of());
     }

@@ -18,15 +18,15 @@ import org.apache.hc.core5.http.ConnectionRequestTimeoutException;
 import org.apache.hc.core5.http.ContentTooLongException;
 import org.apache.hc.core5.http.NoHttpResponseException;
 
-/** Says why a call got no answer, and what to do about it. */
+/** Translates a failed RPC connection into a {@link NodeException} with a diagnosis and a remedy. */
 final class Outage {
     static final String IS_IT_RUNNING = "is the node running?";
-    static final String RPC_PORT = "Is this its port for commands (rpcport: 8332 for Bitcoin, 9332 for Litecoin)?";
-    private static final String RUNNING = "Is it running, with server=1, and may this machine connect (rpcallowip)?";
+    static final String RPC_PORT = "Is this its RPC port (rpcport: 8332 for Bitcoin, 9332 for Litecoin)?";
+    private static final String RUNNING = "Is it running, with server=1, and may this host connect (rpcallowip)?";
 
     private static final String TRUST =
-            "The daemon itself speaks http. Of a proxy before it, Java must trust the certificate"
-                    + " (keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE)";
+            "The daemon itself uses plain http. For a TLS proxy in front of it, Java must trust the"
+                    + " certificate (keytool -importcert, then java -Djavax.net.ssl.trustStore=FILE)";
 
     /** Where daemons talk to each other, and where the same daemon takes commands. */
     private static final Map<String, String> RPC_OF_PEER_PORT = Map.of(
@@ -45,7 +45,7 @@ final class Outage {
      */
     static NodeException of(String node, IOException e, String method, Duration responseTimeout) {
         if (e instanceof RequestFailedException) {
-            return new BrokenOffException(node + " was not waited for any longer during " + method, e);
+            return new BrokenOffException(node + ": the call to " + method + " was aborted", e);
         }
         if (e instanceof ConnectException || e instanceof NoRouteToHostException) {
             return new NodeException(
@@ -53,48 +53,50 @@ final class Outage {
         }
         if (e instanceof UnknownHostException) {
             return new NodeException(
-                    node + " cannot be reached: the host name is unknown", "Correct the name, or write its address", e);
+                    node + " cannot be reached: the host name is unknown",
+                    "Correct the host name, or use its IP address",
+                    e);
         }
         Diagnosis found = diagnose(e, method, responseTimeout);
         String port = node.substring(node.lastIndexOf(':') + 1);
         String rpc = RPC_OF_PEER_PORT.get(port);
-        String remedy = rpc == null ? found.remedy : port + " is its port for other nodes. Write " + rpc;
+        String remedy = rpc == null ? found.remedy : port + " is its peer-to-peer port. Use the RPC port " + rpc;
         return new NodeException(node + " " + found.problem, found.question, remedy, e);
     }
 
     /**
-     * @param question may be empty
-     * @param remedy unless the port is the wrong one
+     * The diagnosis of a failed call.
+     *
+     * @param question a hint at the likely cause; may be empty
+     * @param remedy applies unless the port is known to be wrong
      */
     private record Diagnosis(String problem, String question, String remedy) {}
 
     private static Diagnosis diagnose(IOException e, String method, Duration timeout) {
         if (e instanceof ConnectTimeoutException) {
-            return new Diagnosis("cannot be reached: no connection in time", "", RUNNING);
+            return new Diagnosis("cannot be reached: the connection timed out", "", RUNNING);
         }
         if (e instanceof ConnectionRequestTimeoutException) {
-            return new Diagnosis("has too many calls under way to take " + method, "", RPC_PORT);
+            return new Diagnosis("has too many calls in progress to accept " + method, "", RPC_PORT);
         }
         if (e instanceof SocketTimeoutException) {
-            return new Diagnosis("did not answer " + method + " within " + timeout.toMillis() + " ms", "", RUNNING);
+            return new Diagnosis("did not respond to " + method + " within " + timeout.toMillis() + " ms", "", RUNNING);
         }
         if (e instanceof ContentTooLongException) {
-            return new Diagnosis("answers " + method + " with " + e.getMessage(), "", RPC_PORT);
+            return new Diagnosis("responded to " + method + " with " + e.getMessage(), "", RPC_PORT);
         }
         String said = RpcMessage.excerpt(String.valueOf(e.getMessage()));
         if (e instanceof SSLPeerUnverifiedException || e.getCause() instanceof CertificateException) {
-            return new Diagnosis("shows a certificate that this Java does not trust: " + said, "", TRUST);
+            return new Diagnosis("presents a certificate that this Java does not trust: " + said, "", TRUST);
         }
         if (e instanceof SSLException) {
-            return new Diagnosis("broke off TLS during " + method + " (" + said + ")", "is it really https://?", TRUST);
+            return new Diagnosis("aborted TLS during " + method + " (" + said + ")", "is it really https://?", TRUST);
         }
-        String broke = "broke the connection during " + method;
+        String broke = "closed the connection during " + method;
         if (e instanceof NoHttpResponseException
                 || e instanceof SocketException) { // so does Bitcoin Core 32 to strangers
             return new Diagnosis(
-                    broke,
-                    "may this machine connect (rpcallowip)?",
-                    RPC_PORT + " May this machine connect (rpcallowip)?");
+                    broke, "may this host connect (rpcallowip)?", RPC_PORT + " May this host connect (rpcallowip)?");
         }
         return new Diagnosis(broke + " (" + e.getClass().getSimpleName() + ")", "", RPC_PORT);
     }

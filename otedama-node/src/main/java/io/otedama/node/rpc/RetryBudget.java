@@ -3,10 +3,10 @@ package io.otedama.node.rpc;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Lets one call in {@value #CALLS_PER_RETRY} be repeated, so that repeating never multiplies the load on a node that breaks
- * every connection. A token bucket that is filled by calls and not by time: each call pays in a part of a retry, each retry
- * takes a whole one (as Finagle's {@code RetryBudget}; <i>Site Reliability Engineering</i>, chapter "Addressing Cascading
- * Failures"). Any thread.
+ * Limits retries to one per {@value #CALLS_PER_RETRY} calls, so that they cannot multiply the load on a daemon that
+ * drops every connection. It is a token bucket filled by calls rather than by time: each call deposits a fraction of a
+ * token and each retry withdraws a whole one (like Finagle's {@code RetryBudget}; see <i>Site Reliability
+ * Engineering</i>, chapter "Addressing Cascading Failures"). Thread-safe.
  */
 public final class RetryBudget {
     /** Calls that pay for one retry. */
@@ -19,12 +19,12 @@ public final class RetryBudget {
 
     private final AtomicInteger saved = new AtomicInteger(FULL); // in calls
 
-    /** A call goes out for the first time. */
+    /** Records the first attempt of a call. */
     public void onCall() {
         saved.updateAndGet(calls -> Math.min(FULL, calls + 1));
     }
 
-    /** Takes a retry, or says that there is none left. */
+    /** Withdraws one retry; returns false if the budget is exhausted. */
     public boolean tryRetry() {
         int before = saved.getAndUpdate(calls -> calls >= CALLS_PER_RETRY ? calls - CALLS_PER_RETRY : calls);
         return before >= CALLS_PER_RETRY;

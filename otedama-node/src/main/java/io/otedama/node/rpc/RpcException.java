@@ -2,14 +2,14 @@ package io.otedama.node.rpc;
 
 import io.otedama.error.NodeException;
 
-/** The node understood the call and answered with a JSON-RPC error. */
+/** Thrown when a daemon responds to a call with a JSON-RPC error. */
 public class RpcException extends NodeException {
     private static final long serialVersionUID = 1L;
 
     /** No such block, transaction or address ({@code RPC_INVALID_ADDRESS_OR_KEY}). */
     public static final int NOT_FOUND = -5;
 
-    /** A parameter that cannot be, such as a height above the tip ({@code RPC_INVALID_PARAMETER}). */
+    /** An invalid parameter, such as a height above the tip ({@code RPC_INVALID_PARAMETER}). */
     public static final int BAD_PARAMETER = -8;
 
     /** The node has no peers ({@code RPC_CLIENT_NOT_CONNECTED}). */
@@ -46,12 +46,12 @@ public class RpcException extends NodeException {
         return code;
     }
 
-    /** The node's own words. */
+    /** Returns the daemon's error message. */
     public String nodeMessage() {
         return nodeMessage;
     }
 
-    /** True when the node cannot serve work now but will without anybody changing anything. */
+    /** Returns whether the daemon is temporarily unable to provide templates and will recover without intervention. */
     @Override
     public boolean isTransient() {
         return (code == NOT_CONNECTED && !isExpired(nodeMessage)) || code == INITIAL_DOWNLOAD || code == WARM_UP;
@@ -63,7 +63,7 @@ public class RpcException extends NodeException {
             case UNKNOWN_METHOD -> "Use a newer version of the daemon";
             case NOT_CONNECTED ->
                 isTransient()
-                        ? "Wait until it finds a peer, or name one to it (addnode)"
+                        ? "Wait until it finds a peer, or add one (addnode)"
                         : "Install a newer version of the daemon";
             case BAD_PARAMETER -> ofRule();
             default -> isTransient() ? "Wait until it is ready" : super.remedy();
@@ -73,10 +73,10 @@ public class RpcException extends NodeException {
     /** Daemons give work to those only that say they know the rules of the chain, and have no code of its own for that. */
     private String ofRule() {
         if (nodeMessage.contains("must be called with")) {
-            return "Name that rule with rules in the description of the chain";
+            return "Add that rule to rules in the chain definition";
         }
         return nodeMessage.contains("explicit client support")
-                ? "The pool does not know that rule. Name a daemon without it: for Bitcoin, Bitcoin Core"
+                ? "The pool does not support that rule. Use a daemon without it: for Bitcoin, Bitcoin Core"
                 : super.remedy();
     }
 
@@ -86,15 +86,18 @@ public class RpcException extends NodeException {
     }
 
     private static String describe(String node, String method, int code, String message) {
-        String said = " (" + method + " says " + code + ": " + message + ")";
+        String said = " (" + method + " (" + method + " returned " + code + ": " + message + ")";
         return switch (code) {
             case WARM_UP -> node + " is still starting" + said;
             case NOT_CONNECTED ->
                 node
-                        + (isExpired(message) ? " is too old to give work" : " has no peers yet, so it gives no work")
+                        + (isExpired(message)
+                                ? " is too old to provide block templates"
+                                : " has no peers yet, so it provides no block templates")
                         + said;
-            case INITIAL_DOWNLOAD -> node + " still downloads the block chain, so it gives no work" + said;
-            default -> node + " refuses " + method + " with error " + code + ": " + message;
+            case INITIAL_DOWNLOAD ->
+                node + " is still downloading the block chain, so it provides no block templates" + said;
+            default -> node + " rejects " + method + " with error " + code + ": " + message;
         };
     }
 }

@@ -19,7 +19,8 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.io.entity.EntityTemplate;
 
 /**
- * JSON-RPC as Bitcoin-family nodes speak it: version 1.0, errors in the body of HTTP 500 or 404 answers.
+ * Encodes requests and decodes responses in the JSON-RPC dialect of Bitcoin-family daemons: version 1.0, with errors in
+ * the body of HTTP 500 or 404 responses.
  *
  * <pre>
  *   -> {"jsonrpc":"1.0","id":7,"method":"getblockhash","params":[0]}
@@ -94,20 +95,20 @@ final class RpcMessage {
                     excerpt(error.path("message").asText()));
         }
         if (!error.isNull() && !error.isMissingNode()) {
-            throw new NodeException(
-                    node + " answers " + method + " with an error that is not an object: " + excerpt(error.toString()));
+            throw new NodeException(node + " responded to " + method + " with an error that is not an object: "
+                    + excerpt(error.toString()));
         }
         if (answer.status() != 200) {
             throw badStatus(node, method, answer);
         }
         JsonNode result = reply.get("result");
         if (result == null) {
-            throw new NodeException(node + " answers " + method + " with JSON that has neither result nor error");
+            throw new NodeException(node + " responded to " + method + " with JSON that has neither result nor error");
         }
         JsonNode answerId = reply.path("id");
         if (!answerId.isIntegralNumber() || answerId.asLong() != id) {
-            throw new NodeException(
-                    node + " answers " + method + " with the id " + excerpt(answerId.toString()) + " instead of " + id);
+            throw new NodeException(node + " responded to " + method + " with the id " + excerpt(answerId.toString())
+                    + " instead of " + id);
         }
         return result;
     }
@@ -120,11 +121,11 @@ final class RpcMessage {
                 return reply;
             }
             nonsense = new NodeException(
-                    node + " answers " + method + " with JSON that is not an object: " + text(answer));
+                    node + " responded to " + method + " with JSON that is not an object: " + text(answer));
         } catch (IOException e) {
             // the cause is left out: it may repeat pieces of the text without end
             nonsense = new NodeException(
-                    node + " answers " + method + " with " + answer.body().length
+                    node + " responded to " + method + " with " + answer.body().length
                             + " bytes that are not valid JSON; is this really the RPC port of a node? It begins with: "
                             + text(answer),
                     Outage.RPC_PORT,
@@ -133,25 +134,25 @@ final class RpcMessage {
         throw answer.status() == 200 ? nonsense : badStatus(node, method, answer);
     }
 
-    /** A proxy before the daemon refuses a request for its length. */
+    /** Thrown when a proxy in front of the daemon rejects a request as too large. */
     static final class TooLongException extends NodeException {
         private static final long serialVersionUID = 1L;
 
         TooLongException(String said) {
             super(
-                    said + "; a proxy before it refuses what is as long as a block: let it take "
+                    said + "; a proxy in front of it rejects requests as large as a block: raise its limit to "
                             + RpcRights.PROXY_SIZE,
-                    "Change the proxy",
+                    "Change the proxy's configuration",
                     null);
         }
     }
 
     private static NodeException badStatus(String node, String method, Answer answer) {
-        String said = node + " answers " + method + " with HTTP " + answer.status();
+        String said = node + " responded to " + method + " with HTTP " + answer.status();
         return switch (answer.status()) {
             case 403 ->
                 new ForbiddenException(said + "; its configuration does not let this user call " + method
-                        + " (rpcwhitelist), or this machine connect (rpcallowip): " + text(answer));
+                        + " (rpcwhitelist), or this host connect (rpcallowip): " + text(answer));
             case 404 ->
                 new NodeException(
                         said + "; it does not know the path of this URL: daemons of merged coins have one wallet,"

@@ -9,9 +9,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** What a daemon lets this pool call ({@code rpcwhitelist}). */
+/** Checks that a daemon permits the RPC methods ({@code rpcwhitelist}) and request sizes that the pool needs. */
 public final class RpcRights {
-    /** What a proxy before a daemon must let through, for people to read. */
+    /** The request size that a proxy in front of a daemon must allow, as text for messages. */
     public static final String PROXY_SIZE = "20 MB (nginx: client_max_body_size 20m), for Bitcoin Cash and eCash 70 MB";
 
     /** {@code waitfornewblock} beside these brings new blocks sooner and may be missing. */
@@ -62,21 +62,24 @@ public final class RpcRights {
         return NEEDED_MERGED;
     }
 
-    /** Tries every method that a pool needs; all of them are forbidden when the daemon does not let us call at all. */
+    /**
+     * Tries every method that a pool needs and returns the forbidden ones: all of them if the daemon denies access
+     * entirely.
+     */
     public List<String> forbiddenMethods() {
         return forbidden(NEEDED);
     }
 
-    /** As {@link #forbiddenMethods}, of those for the daemon of a merged chain. */
+    /** Like {@link #forbiddenMethods}, for the daemon of a merge-mined chain. */
     public List<String> forbiddenMergedMethods() {
         return forbidden(NEEDED_MERGED);
     }
 
     /**
-     * Whether a block of any size reaches the daemon: a proxy may refuse long requests, and nothing else of a pool is long. Sends
-     * as much as a full block, which the daemon cannot read.
+     * Returns whether a full-size block would reach the daemon. A proxy may reject large requests, and block
+     * submissions are the pool's only large ones. The check sends an undecodable payload of that size.
      *
-     * @throws NodeException when there is no answer
+     * @throws NodeException if there is no response
      */
     public boolean takesFullBlocks() {
         return takes(BLOCK_BYTES);

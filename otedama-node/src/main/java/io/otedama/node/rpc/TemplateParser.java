@@ -20,8 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code getblocktemplate} (BIP 22/23/145) to {@link BlockTemplate}. Strict: a template that contradicts itself would cost
- * a block when it is solved, so it is refused here with a sentence that names the field.
+ * Parses a {@code getblocktemplate} response (BIP 22/23/145) into a {@link BlockTemplate}. An inconsistent template
+ * would produce an invalid block, so it is rejected with an error that names the field.
  */
 final class TemplateParser {
     /** Rules a node may insist on ({@code "!segwit"}) and that block assembly obeys. */
@@ -133,7 +133,7 @@ final class TemplateParser {
         long value = fields.number("coinbasevalue", 0, Amount.MAX_UNITS);
         long left = value - demands.partOfValue();
         if (left < 0) {
-            throw fields.wrong("coinbasevalue", "is " + value + ", less than the coinbase must pay others");
+            throw fields.wrong("coinbasevalue", "is " + value + ", less than the mandatory coinbase outputs");
         }
         List<TemplateTransaction> transactions = transactions();
         byte[] commitment =
@@ -160,7 +160,7 @@ final class TemplateParser {
             demands.addPayload(template);
             return template.build();
         } catch (IllegalArgumentException e) {
-            throw new NodeException(fields.where() + " cannot be: " + e.getMessage(), Fields.UNUSABLE, e);
+            throw new NodeException(fields.where() + " is invalid: " + e.getMessage(), Fields.UNUSABLE, e);
         }
     }
 
@@ -187,7 +187,7 @@ final class TemplateParser {
         Target meant = Calls.parsed(() -> Target.ofCompact(bits))
                 .orElseThrow(() -> fields.wrong("bits", "is not a valid target: " + Hex.encode8(bits)));
         if (fields.has("target") && !fields.hash("target").toString().equals(meant.toString())) {
-            throw fields.wrong("target", "is not what bits " + Hex.encode8(bits) + " means");
+            throw fields.wrong("target", "does not match bits " + Hex.encode8(bits));
         }
         return bits;
     }

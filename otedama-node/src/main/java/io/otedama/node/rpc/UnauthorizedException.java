@@ -2,7 +2,9 @@ package io.otedama.node.rpc;
 
 import io.otedama.error.NodeException;
 
-/** The node answers HTTP 401: user, password or cookie are wrong. Waiting does not help; the configuration must change. */
+/**
+ * Thrown on HTTP 401: the user, password or cookie is wrong. Retrying does not help; the configuration must change.
+ */
 public class UnauthorizedException extends NodeException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +13,7 @@ public class UnauthorizedException extends NodeException {
      */
     public UnauthorizedException(String node) {
         super(
-                node + " refuses our user and password or cookie (HTTP 401)",
+                node + " rejects the RPC user and password or cookie (HTTP 401)",
                 "Compare with rpcauth, rpcuser, rpcpassword or the cookie file of the node; in pool.yaml a password"
                         + " with ' #' goes in 'single quotes'",
                 null);

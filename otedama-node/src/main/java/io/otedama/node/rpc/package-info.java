@@ -1,5 +1,5 @@
 /**
- * JSON-RPC with one coin daemon. Sees nothing else of this module.
+ * The JSON-RPC client for one coin daemon. It depends on no other package of this module.
  *
  * <pre>
  *   NodeEndpoint (URL, credentials: UserPassword | CookieFile)
@@ -13,7 +13,7 @@
  *   io.otedama.node
  * </pre>
  *
- * <p>Every message says which node and which method; none shows a user's password or cookie.
+ * <p>Every error message names the daemon and the method, and none reveals a password or cookie.
  */
 @NullMarked
 package io.otedama.node.rpc;

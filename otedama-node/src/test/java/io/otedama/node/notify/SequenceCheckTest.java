@@ -2,7 +2,6 @@ package io.otedama.node.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.node.notify.ZmqBlockSubscriber.Feed.SequenceCheck;
 import org.junit.jupiter.api.Test;
 
 class SequenceCheckTest {

@@ -50,8 +50,7 @@ class ZmqBlockSubscriberTest {
 
     private void awaitSubscription() {
         publisher.setReceiveTimeOut(40_000);
-        assertThat(publisher.recv())
-                .isEqualTo(("\1" + ZmqBlockSubscriber.Feed.TOPIC).getBytes(StandardCharsets.US_ASCII));
+        assertThat(publisher.recv()).isEqualTo(("\1" + ZmqFeed.TOPIC).getBytes(StandardCharsets.US_ASCII));
     }
 
     private void publish(Hash256 hash, int sequence) {
@@ -63,7 +62,7 @@ class ZmqBlockSubscriberTest {
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(sequence)
                 .array();
-        publisher.sendMore(ZmqBlockSubscriber.Feed.TOPIC);
+        publisher.sendMore(ZmqFeed.TOPIC);
         publisher.sendMore(Hex.decode(hash.toString()));
         publisher.send(number);
     }
@@ -99,10 +98,10 @@ class ZmqBlockSubscriberTest {
     @Test
     void messagesOfAnotherFormAreIgnored() {
         startAndAwaitSubscription();
-        publisher.sendMore(ZmqBlockSubscriber.Feed.TOPIC);
+        publisher.sendMore(ZmqFeed.TOPIC);
         publisher.send(new byte[5]);
-        publisher.send(ZmqBlockSubscriber.Feed.TOPIC);
-        publisher.sendMore(ZmqBlockSubscriber.Feed.TOPIC + "extended");
+        publisher.send(ZmqFeed.TOPIC);
+        publisher.sendMore(ZmqFeed.TOPIC + "extended");
         publisher.sendMore(NOISE.toBytes());
         publisher.send(new byte[4]);
 
@@ -172,9 +171,8 @@ class ZmqBlockSubscriberTest {
     void anAddressThatCannotBeUsedLeavesNoSocket() {
         try (ZContext own = new ZContext(1)) {
             List<Throwable> told = new CopyOnWriteArrayList<>();
-            ZmqBlockSubscriber lone =
-                    new ZmqBlockSubscriber(List.of(), hints::add, (where, error, fatal) -> told.add(error));
-            lone.new Feed(own, own.createPoller(1), UNUSABLE).look();
+            new ZmqFeed(own, own.createPoller(1), UNUSABLE, hints::add, (where, error, fatal) -> told.add(error))
+                    .poll();
 
             assertThat(told).hasSize(1);
             assertThat(own.getSockets()).isEmpty();
@@ -185,7 +183,7 @@ class ZmqBlockSubscriberTest {
     @ParameterizedTest
     @CsvSource({"tcp://localhost:28332, false", "tcp://127.0.0.1:28332, false", "tcp://[::1]:28332, true"})
     void version6IsForAddressesThatHaveNoOther(String where, boolean expected) {
-        assertThat(ZmqBlockSubscriber.Feed.needsIPv6(where)).isEqualTo(expected);
+        assertThat(ZmqFeed.needsIPv6(where)).isEqualTo(expected);
     }
 
     private static boolean bindsTo(ZMQ.Socket socket, String where) {

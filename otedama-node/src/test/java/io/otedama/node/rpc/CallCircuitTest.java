@@ -55,7 +55,7 @@ class CallCircuitTest {
         assertThatThrownBy(() -> circuit.pass(kind, this::answer))
                 .isInstanceOf(CircuitOpenException.class)
                 .hasMessageContaining("did not answer x")
-                .hasMessageContaining("left alone");
+                .hasMessageContaining("calls are suspended");
         assertThat(sent).hasValue(before);
     }
 

@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.chain.Network;
 import io.otedama.error.NodeException;
 import io.otedama.node.FakeNode;
-import io.otedama.node.rpc.EndpointParser.CookieFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +89,7 @@ class JsonRpcClientTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-28, still starting", "-9, no peers", "-10, downloads the block chain"})
+    @CsvSource({"-28, still starting", "-9, no peers", "-10, downloading the block chain"})
     void whatPassesByItselfIsMarked(int code, String sentence) {
         node.fault("*", error(code, "the node's own words"));
 
@@ -108,7 +107,7 @@ class JsonRpcClientTest {
         assertThatThrownBy(() -> client.call("getblocktemplate"))
                 .isInstanceOfSatisfying(
                         RpcException.class, e -> assertThat(e.isTransient()).isFalse())
-                .hasMessageContaining("too old to give work")
+                .hasMessageContaining("too old")
                 .hasMessageNotContaining("peers");
     }
 
@@ -142,7 +141,7 @@ class JsonRpcClientTest {
     void aDaemonThatIsAskedForTlsIsNotSaidToRefuseThisMachine() {
         assertThat(Outage.of("a:1", new SSLException("Unsupported SSL message"), "getblockhash", Duration.ZERO)
                         .getMessage())
-                .contains("broke off TLS", "is it really https://?")
+                .contains("aborted TLS", "is it really https://?")
                 .doesNotContain("rpcallowip");
     }
 
@@ -206,7 +205,7 @@ class JsonRpcClientTest {
 
         assertThatThrownBy(() -> client.call(Duration.ofSeconds(1), "getbestblockhash", List.of()))
                 .isInstanceOf(NodeException.class)
-                .hasMessageContaining("did not answer getbestblockhash within 1000 ms");
+                .hasMessageContaining("did not respond to getbestblockhash within 1000 ms");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.otedama.error.ConfigurationException;
-import io.otedama.node.rpc.EndpointParser.UserPassword;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

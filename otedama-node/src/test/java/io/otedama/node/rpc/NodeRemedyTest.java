@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.otedama.error.NodeException;
-import io.otedama.node.rpc.EndpointParser.CookieFile;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;
@@ -28,7 +27,7 @@ class NodeRemedyTest {
         Path file = directory.resolve("cookie");
         assertThat(ofCookie(file)).startsWith("Start the node");
         Files.writeString(file, "no colon");
-        assertThat(ofCookie(file)).startsWith("Name the .cookie file");
+        assertThat(ofCookie(file)).startsWith("Give the path of the .cookie file");
         Path loop = Files.createSymbolicLink(directory.resolve("loop"), directory.resolve("loop"));
         assertThat(ofCookie(loop)).as("the system does not let it be read").startsWith("Let this user read it");
     }
@@ -38,11 +37,11 @@ class NodeRemedyTest {
         assertThat(ofAnswer(-9, "Bitcoin is not connected!")).startsWith("Wait until it finds a peer");
         assertThat(ofAnswer(-9, "node software has expired")).startsWith("Install a newer version");
         assertThat(ofAnswer(-8, "getblocktemplate must be called with the segwit rule set"))
-                .contains("rules in the description");
+                .contains("rules in the chain definition");
         assertThat(catchThrowableOfType(
                                 NodeException.class, () -> new Fields("a:1: getblocktemplate", NullNode.instance))
                         .remedy())
-                .isEqualTo("Name another daemon");
+                .isEqualTo("Use another daemon");
     }
 
     private static String ofAnswer(int code, String said) {
@@ -56,12 +55,12 @@ class NodeRemedyTest {
     @Test
     void aCertificateThatIsNotTrustedIsNoneEither() {
         assertThat(outage(8332, new SSLHandshakeException("self-signed")).remedy())
-                .contains("speaks http", "trust the certificate");
+                .contains("plain http", "trust the certificate");
     }
 
     @Test
     void thePortForOtherNodesIsKnown() {
-        assertThat(outage(8333, new SocketException()).remedy()).endsWith("Write 8332");
+        assertThat(outage(8333, new SocketException()).remedy()).endsWith("RPC port 8332");
     }
 
     @Test

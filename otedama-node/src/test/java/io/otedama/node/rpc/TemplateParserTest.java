@@ -172,7 +172,7 @@ class TemplateParserTest {
                 broken(".bits is not 8 hex digits", j -> j.put("bits", "7fffff")),
                 broken(".bits is not hexadecimal", j -> j.put("bits", "207ffffg")),
                 broken(".bits is not a valid target", j -> j.put("bits", "20800000")),
-                broken(".target is not what bits", j -> j.put("bits", "207ffffe")),
+                broken(".target does not match bits", j -> j.put("bits", "207ffffe")),
                 broken(".coinbasevalue is -1", j -> j.put("coinbasevalue", -1)),
                 broken(".coinbasevalue is missing", j -> j.remove("coinbasevalue")),
                 broken(".coinbasetxn demands a coinbase", j -> {

@@ -58,7 +58,7 @@ class CheckIT {
             assertThat(check.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
             assertThat(check.out()).hasSize(2).last().isEqualTo("check: problems=1");
             assertThat(check.out().get(0)).contains(" chain=bitcoin-regtest ").endsWith(" work=no block=?");
-            assertThat(check.err()).contains("'blake2b' rule", "Name a daemon without it");
+            assertThat(check.err()).contains("'blake2b' rule", "a daemon without it");
         }
     }
 

@@ -58,14 +58,14 @@ class MergedCheckTest {
 
         assertThat(check("merged:\n" + coin("namecoin-regtest", child.url().replace(child.password(), "wrong")))
                         .err())
-                .contains("merged[0]: ", "refuses our user and password", "Compare with rpcauth");
+                .contains("merged[0]: ", "rejects the RPC user and password", "Compare with rpcauth");
         assertThat(check("merged:\n" + coin("namecoin-regtest", parent.url())).err())
-                .contains("the pool mines namecoin-regtest. Name a daemon of that chain");
+                .contains("the pool mines namecoin-regtest. Configure a daemon of the pool's chain");
 
         child.failCalls("createauxblock", 1, -10, "Namecoin is downloading blocks...");
         CommandRun young = check("merged:\n" + coin("namecoin-regtest", child.url()));
         assertThat(young.exitCode()).as("it is over by itself").isZero();
-        assertThat(young.err()).contains("merged[0]: ", "still downloads the block chain", "Wait until it is ready");
+        assertThat(young.err()).contains("merged[0]: ", "still downloading the block chain", "Wait until it is ready");
     }
 
     @Test

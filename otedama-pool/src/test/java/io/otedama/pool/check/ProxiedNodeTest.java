@@ -104,7 +104,7 @@ class ProxiedNodeTest {
 
     @Test
     void whatItsProxyRefusesIsNamed() throws Exception {
-        assertThat(check().err()).contains("shows a certificate that this Java does not trust");
+        assertThat(check().err()).contains("certificate that this Java does not trust");
 
         trustIt();
         CommandRun small = check();

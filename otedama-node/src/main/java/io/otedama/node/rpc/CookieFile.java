@@ -1,0 +1,81 @@
+package io.otedama.node.rpc;
+
+import io.otedama.chain.SavedText;
+import io.otedama.error.NodeException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Credentials from the {@code .cookie} file that a daemon rewrites at each start, with one line {@code
+ * user:password}. The file is read on first use and again whenever the daemon rejects the credentials.
+ */
+final class CookieFile implements Credentials {
+    /** A cookie is about 75 bytes; what is larger is not a cookie. */
+    static final int MAX_BYTES = 4096;
+
+    private static final String NAME_IT = "Give the path of the .cookie file in the node's data directory";
+
+    private final Path path;
+    private volatile @Nullable String authorization;
+
+    CookieFile(Path path) {
+        this.path = path;
+    }
+
+    @Override
+    public String authorization() {
+        String known = authorization;
+        return known != null ? known : read();
+    }
+
+    @Override
+    public boolean refresh(String refused) {
+        String known = authorization;
+        boolean readByAnother = known != null && !known.equals(refused);
+        return readByAnother || !read().equals(refused);
+    }
+
+    private String read() {
+        String line;
+        try (InputStream in = Files.newInputStream(path)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new NodeException(
+                        "the cookie file " + path + " is larger than " + MAX_BYTES + " bytes", NAME_IT, null);
+            }
+            line = SavedText.decode(bytes).strip();
+        } catch (NoSuchFileException e) {
+            throw new NodeException(
+                    "the cookie file " + path + " does not exist",
+                    Outage.IS_IT_RUNNING,
+                    "Start the node, which writes that file, or give the path of the .cookie file in its data"
+                            + " directory",
+                    e);
+        } catch (IOException e) {
+            throw new NodeException(
+                    "the cookie file " + path + " cannot be read: "
+                            + e.getClass().getSimpleName(),
+                    e instanceof FileSystemException
+                            ? "Let this user read it (Bitcoin Core 28 or newer: rpccookieperms=group), or use rpcauth"
+                            : NAME_IT,
+                    e);
+        }
+        if (line.indexOf(':') < 1 || line.indexOf('\n') >= 0) {
+            throw new NodeException(
+                    "the cookie file " + path + " is not one line of the form user:password", NAME_IT, null);
+        }
+        String value = UserPassword.basic(line);
+        authorization = value;
+        return value;
+    }
+
+    @Override
+    public String toString() {
+        return "cookie file " + path;
+    }
+}

@@ -1,0 +1,47 @@
+package io.otedama.node.rpc;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/**
+ * A fixed user name and password ({@code rpcuser}, {@code rpcpassword}). A percent sign in a URL may be an escape
+ * or part of the password, so if the daemon rejects one interpretation, the other is tried.
+ */
+final class UserPassword implements Credentials {
+    private final String user;
+    private final String decoded;
+    private final String asWritten;
+    private volatile String authorization;
+
+    /**
+     * @param written {@code user:password} as the URL has it
+     */
+    UserPassword(String user, String password, String written) {
+        this.user = user;
+        this.decoded = basic(user + ":" + password);
+        this.asWritten = basic(written);
+        this.authorization = decoded;
+    }
+
+    /** Basic authentication of the text {@code user:password}. */
+    static String basic(String userColonPassword) {
+        return "Basic " + Base64.getEncoder().encodeToString(userColonPassword.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public String authorization() {
+        return authorization;
+    }
+
+    @Override
+    public boolean refresh(String refused) {
+        String other = refused.equals(decoded) ? asWritten : decoded;
+        authorization = other;
+        return !other.equals(refused);
+    }
+
+    @Override
+    public String toString() {
+        return user + ":***";
+    }
+}
