@@ -51,17 +51,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class FirstDataIT extends ReleasedDirectories {
     /** 12 was given up before it was released. */
-    private static final Set<Integer> TYPES = Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 14, 15, 16);
+    private static final Set<Integer> TYPES = Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 14, 15, 16, 17);
 
     @ParameterizedTest
-    @ValueSource(strings = {WALLET, COINBASE, MERGED, ARCHIVE})
+    @ValueSource(strings = {WALLET, COINBASE, MERGED, ARCHIVE, KILLED})
     void theBooksAreEqualToTheUnit(String name) throws IOException {
         Path data = unpack(name);
         CommandRun verify = ledger("verify", data);
 
         assertThat(verify.exitCode()).as(verify.err()).isZero();
         assertThat(verify.out())
-                .hasSize(name.equals(MERGED) || name.equals(ARCHIVE) ? 2 : 1)
+                .hasSize(Set.of(MERGED, ARCHIVE, KILLED).contains(name) ? 2 : 1)
                 .first()
                 .asString()
                 .startsWith(expected(name).get(0));
@@ -73,7 +73,7 @@ class FirstDataIT extends ReleasedDirectories {
     @Test
     void everyKindOfRecordOfThenIsThere() throws IOException {
         Set<RecordType> found = EnumSet.noneOf(RecordType.class);
-        for (String name : List.of(WALLET, COINBASE, MERGED, ARCHIVE)) {
+        for (String name : List.of(WALLET, COINBASE, MERGED, ARCHIVE, KILLED)) {
             try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(unpack(name)));
                     JournalCursor cursor = journal.readFrom(1)) {
                 while (cursor.next()) {

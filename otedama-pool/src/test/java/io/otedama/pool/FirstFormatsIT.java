@@ -103,6 +103,22 @@ class FirstFormatsIT extends ReleasedDirectories {
         assertThatNobodyLost(before, balances(data, "--coin", "NMC"));
     }
 
+    /** Its snapshot, stores and open payments are in the formats of 9c9551ab. */
+    @Test
+    void aPoolThatWasKilledResumesWithBothCoins() throws IOException {
+        Path data = unpack(KILLED);
+        Map<String, List<Long>> merged = balances(expected(KILLED).get(2));
+        assertThat(balances(data, "--coin", "NMC")).isEqualTo(merged);
+
+        String command = "demo --merged --blocks 1 --listen 127.0.0.1:0 --http off --payout pps:fee=200 --data";
+        CommandRun demo = CommandRun.of(Stream.concat(Stream.of(command.split(" ")), Stream.of(data.toString()))
+                .toArray(String[]::new));
+
+        assertThat(demo.exitCode()).as(demo.err()).isZero();
+        assertThatTheBooksGoOn(KILLED, data);
+        assertThatNobodyLost(merged, balances(data, "--coin", "NMC"));
+    }
+
     /** As that version would have told it to a leader with other terms. */
     @Test
     void aBlockThatWasSharedByTheWrongMomentIsNamed() throws IOException {

@@ -40,6 +40,7 @@ abstract class ReleasedDirectories {
     static final String ARCHIVE = "archive";
     static final String BACKUPS = "backups";
     static final String GROUP = "group";
+    static final String KILLED = "killed";
 
     static final String ALICE = "bcrt1qdavt4j2sd7dlhqsavtnfxvzppw6k7qy97tmnu9";
     static final String BOB = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
