@@ -14,7 +14,7 @@
 
   <properties>
     <!-- Boot 3 chooses Netty 4.1; Boot 4 needs no such line -->
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <argLine>-XX:TieredStopAtLevel=1</argLine> <!-- short tests end sooner -->
   </properties>

@@ -3,10 +3,12 @@ package io.otedama.node.rpc;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
+import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,12 @@ final class HttpConnections {
 
     /** Of several warm ones only the last is used, and the node drops the others. */
     private static final TimeValue CHECK_WARM_AFTER_IDLE = TimeValue.ofSeconds(10);
+
+    /** A daemon sends about five short headers; a reverse proxy in front of it adds a few more. */
+    private static final Http1Config HEADER_LIMITS = Http1Config.custom()
+            .setMaxHeaderCount(100)
+            .setMaxLineLength(8 * 1024)
+            .build();
 
     private final PoolingHttpClientConnectionManager kept;
     private final CloseableHttpClient client;
@@ -37,6 +45,9 @@ final class HttpConnections {
                 .setTimeToLive(warm ? null : KEEP_ALIVE)
                 .build();
         this.kept = PoolingHttpClientConnectionManagerBuilder.create()
+                .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
+                        .http1Config(HEADER_LIMITS)
+                        .build())
                 .setDefaultConnectionConfig(connection)
                 .setTlsSocketStrategy((socket, host, port, attachment, context) ->
                         tls().upgrade(socket, host, port, attachment, context))
