@@ -31,8 +31,8 @@
   </scm>
 
   <properties>
-    <!-- where the project and its sources are found -->
-    <otedama.url>https://otedama.io/otedama</otedama.url>
+    <!-- A placeholder: whoever publishes Otedama sets the address of the project and its sources here. -->
+    <otedama.url>https://example.invalid/SET-THE-PROJECT-URL-BEFORE-PUBLISHING</otedama.url>
 
     <antrun.plugin.version>3.1.0</antrun.plugin.version>
     <deploy.plugin.version>3.1.4</deploy.plugin.version>
@@ -173,6 +173,17 @@
                         <not>
                           <contains string="${project.version}" substring="-SNAPSHOT" />
                         </not>
+                      </condition>
+                    </fail>
+                    <fail message="otedama.url is still a placeholder. Set the project's address in otedama-bom/pom.xml before you sign a release, or add -Dgpg.skip to deploy to a folder. See docs/releasing.md.">
+                      <condition>
+                        <and>
+                          <contains string="${otedama.url}" substring="example.invalid" />
+                          <isfalse value="${gpg.skip}" />
+                          <not>
+                            <contains string="${project.version}" substring="-SNAPSHOT" />
+                          </not>
+                        </and>
                       </condition>
                     </fail>
                     <echo level="warning" message="${key.missing}" if:set="key.missing" />
