@@ -46,7 +46,7 @@ class BadEveningIT {
     private static final String DISK_HANGS = "the journal's disk hangs";
     private static final List<String> LASTING = List.of(
             NO_NODE,
-            "a member of the group does not answer",
+            "a cluster node does not respond",
             "the query store cannot be reached",
             "a receiver does not take its news",
             "the disk is nearly full");

@@ -167,6 +167,6 @@ class CommandLineTest {
                 .contains(
                         "--maturity: is 101",
                         "--durability: is of no use without",
-                        "--durability: \"fast\" is no mode");
+                        "--durability: \"fast\" is not a durability mode");
     }
 }

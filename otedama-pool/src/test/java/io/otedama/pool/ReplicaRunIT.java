@@ -87,7 +87,7 @@ class ReplicaRunIT {
                 try (InputStream answer = health.openStream()) {
                     assertThat(answer)
                             .asString(StandardCharsets.UTF_8)
-                            .contains("a member of the group could not run the pool");
+                            .contains("a cluster node could not run the pool");
                 }
             });
         }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the operator of several machines is told when one of them is not as it should be. */
 class ReplicaTroubleIT {
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
-    private static final String OTHER_SETTINGS = "members of the group differ in settings that decide about money";
+    private static final String OTHER_SETTINGS = "cluster nodes differ in settings";
 
     @TempDir
     private Path directory;
@@ -69,8 +69,8 @@ class ReplicaTroubleIT {
                         .contains("otedama_component_fact{component=\"replica/b\",fact=\"lagEntries\"}");
                 assertThat(page("b", "/api/v1/pool")).contains("another machine runs the pool: ");
             }
-            a.awaitErr("member a no longer leads: b does not answer");
-            awaitPage("a", "/api/v1/pool", "nobody runs the pool: no member leads");
+            a.awaitErr("a is no longer the leader: b does not respond");
+            awaitPage("a", "/api/v1/pool", "nobody runs the pool: no leader is elected");
             assertThat(page("a", "/health/live")).containsPattern("\"sinceAt\":\\d");
             assertThat(a.err()).doesNotContain("ERROR", "no snapshot", "without a mark");
             removeB(settings("b", node.url(), "pplns:fee=100,window=2.0", members));

@@ -96,10 +96,7 @@ class PoolCheckTest {
             PayingWallet wallet = new PayingWallet(NodeEndpoint.parse(node.url()), PaymentPolicy.defaults());
             new WalletCheck(wallet, problems, hints).check(Network.BITCOIN, ADDRESS, List.of());
             assertThat(problems.list()).isEmpty();
-            assertThat(hints.list())
-                    .singleElement()
-                    .asString()
-                    .contains("wallet: ", "still downloading the block chain");
+            assertThat(hints.list()).singleElement().asString().contains("wallet: ", "the block chain");
         }
     }
 

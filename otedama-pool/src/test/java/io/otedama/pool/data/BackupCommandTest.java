@@ -217,7 +217,7 @@ class BackupCommandTest {
         Path restored = directory.resolve("restored");
         CommandRun broken = restore(restored, key(true));
         assertThat(broken.exitCode()).isEqualTo(ExitCode.FAILURE);
-        assertThat(broken.err()).contains("federation.key is damaged, or somebody has changed it");
+        assertThat(broken.err()).contains("federation.key is damaged");
         assertThat(DataDirectory.JOURNAL.in(restored)).doesNotExist();
 
         assertThat(backup(data, key(true)).exitCode()).isZero(); // has it from the pool again

@@ -82,7 +82,7 @@ class JournalCommandTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNREADABLE);
         assertThat(run.out()).isEmpty();
         assertThat(run.err())
-                .contains("there is no journal in", "name the directory")
+                .contains("there is no journal in", "specify the directory")
                 .doesNotContain("\tat ");
     }
 

@@ -108,12 +108,12 @@ class StoreIT {
         Files.writeString(store(), "a letter".repeat(1_000));
         try (CommandThread demo = start("--blocks", "2")) {
             assertThat(demo.awaitExit()).as(demo.err()).isZero();
-            assertThat(demo.err()).contains("store.db is no SQLite database: delete it");
+            assertThat(demo.err()).contains("store.db is not a SQLite database: delete it");
         }
         CommandRun verify = verify();
         assertThat(verify.exitCode()).isEqualTo(ExitCode.UNREADABLE);
         assertThat(verify.out()).isEmpty();
-        assertThat(verify.err()).contains("store.db is no SQLite database").doesNotContain("\tat ");
+        assertThat(verify.err()).contains("store.db is not a SQLite database").doesNotContain("\tat ");
 
         Files.delete(store());
         assertThat(verify().exitCode()).isZero();

@@ -9,15 +9,17 @@ import java.nio.file.Path;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A directory whose files are encrypted with one key. {@link io.otedama.storage.journal.JournalCopy} copies a journal there and back,
- * {@link #copyFrom} any other file. A file is written from its beginning to its end.
+ * A directory whose files are encrypted with one key, for backups. {@link io.otedama.storage.journal.JournalCopy}
+ * copies a journal to and from it, and {@link #copyFrom} copies any other file. Files must be written sequentially.
  */
 public final class EncryptedDisk extends NioDisk {
     private final SecretKeySpec key;
 
     /**
-     * @throws IOException when the source cannot give its key
-     * @throws IllegalArgumentException when that has another length than a key
+     * Opens the directory with the source's key.
+     *
+     * @throws IOException if the source cannot provide the key
+     * @throws IllegalArgumentException if the key has the wrong length
      */
     public EncryptedDisk(Path directory, KeySource source) throws IOException {
         this(directory, secret(source.key()));
@@ -30,19 +32,20 @@ public final class EncryptedDisk extends NioDisk {
 
     private static SecretKeySpec secret(byte[] key) {
         if (key.length != KeySource.KEY_BYTES) {
-            throw new IllegalArgumentException("a key has " + KeySource.KEY_BYTES + " bytes, not " + key.length);
+            throw new IllegalArgumentException(
+                    "the key must have " + KeySource.KEY_BYTES + " bytes, not " + key.length);
         }
         return new SecretKeySpec(key, Sha256.HMAC);
     }
 
-    /** Whether a file there is encrypted, with whatever key. */
+    /** Returns whether the file is encrypted, with any key. */
     public static boolean isEncrypted(NioDisk disk, String name) throws IOException {
         try (JournalFile file = new NioDisk(disk.path()).open(name, false)) {
             return EncryptedFile.isEncrypted(file);
         }
     }
 
-    /** Whether a file there is encrypted with this key. */
+    /** Returns whether the file is encrypted with this disk's key. */
     public boolean hasKeyOf(String name) throws IOException {
         try (JournalFile file = super.open(name, false)) {
             return EncryptedFile.isEncrypted(file) && EncryptedFile.isKeyOf(file, key);

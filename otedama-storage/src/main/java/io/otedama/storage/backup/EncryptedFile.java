@@ -15,7 +15,10 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The plain text of an encrypted file; the package draws how it lies on the disk. Has one block in memory. */
+/**
+ * A plaintext view of an encrypted file, which buffers one block in memory. The package documentation describes the
+ * format.
+ */
 final class EncryptedFile implements JournalFile {
     /** Small: Java encrypts a tenth as fast until it has seen some thousands of them. */
     static final int BLOCK = 1 << 13;
@@ -57,12 +60,13 @@ final class EncryptedFile implements JournalFile {
         } else {
             long last = (bytes - HEADER) % BLOCK_ON_DISK - NONCE_BYTES - TAG_BYTES;
             if (last < 0) {
-                throw new IOException(name + " was cut off");
+                throw new IOException(name + " is truncated");
             }
             size = (bytes - HEADER) / BLOCK_ON_DISK * BLOCK + last;
         }
         key = new SecretKeySpec(derive(master, "file", header(file)), "AES");
-        cipher = Calls.unfailing(() -> Cipher.getInstance("AES/GCM/NoPadding"), "every JDK has AES");
+        cipher = Calls.unfailing(
+                () -> Cipher.getInstance("AES/GCM/NoPadding"), "AES-GCM is not available in this Java runtime");
         load(size / BLOCK); // the last one proves that nothing was cut off
     }
 
@@ -123,7 +127,7 @@ final class EncryptedFile implements JournalFile {
             process(Cipher.DECRYPT_MODE, wanted, nonce, stored, ByteBuffer.wrap(block));
         } catch (GeneralSecurityException e) {
             number = -1;
-            throw new IOException(name + " is damaged, or somebody has changed it", e);
+            throw new IOException(name + " is damaged or has been tampered with", e);
         }
         number = wanted;
     }
@@ -147,7 +151,7 @@ final class EncryptedFile implements JournalFile {
     @Override
     public void write(ByteBuffer bytes, long position) throws IOException {
         if (position != size) {
-            throw new IOException(name + " is encrypted, and can only be written on at its end");
+            throw new IOException(name + " is encrypted and can only be appended to");
         }
         load(size / BLOCK);
         while (bytes.hasRemaining()) {

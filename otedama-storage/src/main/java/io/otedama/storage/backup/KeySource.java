@@ -2,16 +2,17 @@ package io.otedama.storage.backup;
 
 import java.io.IOException;
 
-/** Where an application keeps the key of its backups, such as a vault. */
+/** Supplies the encryption key for backups, for example from a vault. */
 @FunctionalInterface
 public interface KeySource {
-    /** A key has so many bytes. */
+    /** The key length in bytes. */
     int KEY_BYTES = 32;
 
     /**
-     * The key: {@value #KEY_BYTES} random bytes, the same each time. Called once for each disk, by whoever opens it.
+     * Returns the key: {@value #KEY_BYTES} random bytes, the same on every call. Called once per disk, on the thread
+     * that opens it.
      *
-     * @throws IOException when it cannot be had now
+     * @throws IOException if the key is unavailable
      */
     byte[] key() throws IOException;
 }

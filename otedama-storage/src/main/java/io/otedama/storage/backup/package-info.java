@@ -1,5 +1,5 @@
 /**
- * Encrypted files, for copies on a disk that others can read. Names, times and sizes are not hidden.
+ * Encrypted files, for backups on storage that others can read. File names, times and sizes are not hidden.
  *
  * <pre>
  *   file    0 "OTEDENCR" 8 | 8 salt 32 | 40 proof of the key 32 | 72 blocks

@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a guard's memory in a directory, in one file that is replaced as a whole; drawn in this package's description. The
- * directory is made when something is kept. One pool may write: the lock of its journal sees to that. Any thread.
+ * A {@link GuardStore} that persists bans and abuse scores in one file, which is replaced atomically; the package
+ * documentation describes the format. The directory is created by the first save. Only one pool may write, which the
+ * journal's lock ensures. Thread-safe.
  */
 public final class FileGuardStore implements GuardStore {
     /** Longest file that is read. */
@@ -44,15 +45,15 @@ public final class FileGuardStore implements GuardStore {
         this.disk = disk;
     }
 
-    /** Reads nothing yet. */
+    /** Creates a store for the directory, without reading it yet. */
     public static FileGuardStore open(Path directory) {
         return new FileGuardStore(new NioDisk(directory));
     }
 
     /**
-     * What a store in that directory keeps, also beside a running pool. A damaged file stays where it is.
+     * Reads the records in a directory, even while a pool is running. A damaged file is left in place.
      *
-     * @throws GuardStoreException when it cannot be read or is damaged
+     * @throws GuardStoreException if the file is unreadable or damaged
      */
     public static List<GuardRecord> read(Path directory) {
         NioDisk disk = new NioDisk(directory);
@@ -87,8 +88,8 @@ public final class FileGuardStore implements GuardStore {
             String aside = CheckedFile.damagedName(FILE);
             disk.rename(FILE, aside);
             LOG.warn(
-                    "guard store {} is damaged: {}; it is {} now and the pool begins without it: earlier bans and"
-                            + " scores are forgotten",
+                    "Guard store {} is damaged: {}. It was renamed to {}, and the pool starts without its earlier"
+                            + " bans and scores",
                     disk.describe(FILE),
                     e.getMessage(),
                     aside);
@@ -117,7 +118,7 @@ public final class FileGuardStore implements GuardStore {
         }
     }
 
-    /** At once, also while a disk that hangs keeps another call. */
+    /** Returns immediately, even if another call is blocked on a hung disk. */
     @Override
     public void close() {
         closed = true;
@@ -128,7 +129,7 @@ public final class FileGuardStore implements GuardStore {
         return "guard store " + disk.describe("");
     }
 
-    /** Bytes of a guard's file, as the package draws them. */
+    /** Encodes and decodes the guard file; the package documentation describes the format. */
     static final class GuardFileFormat {
         /** Longest text, bytes. */
         static final int MAX_TEXT_BYTES = 1_024;
@@ -198,7 +199,7 @@ public final class FileGuardStore implements GuardStore {
                 GuardStore.check(records);
                 return records;
             } catch (BufferUnderflowException | CharacterCodingException e) {
-                throw new IllegalArgumentException("a record is cut or no text", e);
+                throw new IllegalArgumentException("a record is truncated or contains invalid text", e);
             }
         }
 
@@ -215,7 +216,7 @@ public final class FileGuardStore implements GuardStore {
                 list.add(new StandingEvent(in.getLong(), text(in), in.getLong(), in.getLong()));
             }
             int banned = in.get();
-            require(banned == 0 || banned == 1, "a record is neither banned nor not");
+            require(banned == 0 || banned == 1, "a record has an invalid ban flag");
             Ban ban = banned == 0 ? null : new Ban(text(in), in.getLong(), in.getLong(), in.getInt(), text(in));
             return new GuardRecord(subject, good, bad, step, at, list, ban);
         }

@@ -1,5 +1,5 @@
 /**
- * Whom the pool does not let in, over a restart: one small file, replaced as a whole.
+ * Persists the pool's bans and abuse scores across restarts, in one small file that is replaced atomically.
  *
  * <pre>
  *   guard.bin, little endian

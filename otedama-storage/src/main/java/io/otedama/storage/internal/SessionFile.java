@@ -11,13 +11,16 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** The file of a session store, whatever its format: one store at a time has it. Guarded by that store. */
+/**
+ * Locks and manages a session store's file, whatever its format, so that only one store uses it at a time. Guarded by
+ * that store's lock.
+ */
 public final class SessionFile {
     private final Path path;
     private final HeldFile hold;
     private boolean closed;
 
-    /** Makes a store of a file that is held. */
+    /** Creates a store from a locked file. */
     public interface Opener<S> {
         S open(SessionFile file) throws IOException;
     }
@@ -52,7 +55,8 @@ public final class SessionFile {
             }
         } catch (IOException e) {
             throw new SessionStoreException(
-                    "session store " + path + " does not open: " + e + "; check the directory and its permissions", e);
+                    "session store " + path + " cannot be opened: " + e + "; check the directory and its permissions",
+                    e);
         }
     }
 
@@ -64,9 +68,9 @@ public final class SessionFile {
     /** Gives a damaged file another name, says so, and returns where it is. */
     public Path setAside(String why, @Nullable Exception cause) throws IOException {
         Path aside = CheckedFile.setAside(path);
-        String then = "the pool begins without it: workers start at the policy's difficulty";
+        String then = "the pool starts without it: workers begin at the vardiff policy's initial difficulty";
         LoggerFactory.getLogger(SessionFile.class)
-                .warn("{} is damaged: {}; it is {} now and {}", this, why, aside.getFileName(), then, cause);
+                .warn("{} is damaged: {}. It was renamed to {}, and {}", this, why, aside.getFileName(), then, cause);
         return aside;
     }
 
@@ -83,7 +87,7 @@ public final class SessionFile {
             try (hold) {
                 last.close();
             } catch (IOException e) {
-                throw new SessionStoreException(this + " did not close: " + e, e);
+                throw new SessionStoreException(this + " could not be closed: " + e, e);
             }
         }
     }

@@ -1,4 +1,4 @@
-/** What the stores of this module share. It is no API, and may change at any time. */
+/** Code shared by this module's stores. It is not API and may change at any time. */
 @NullMarked
 package io.otedama.storage.internal;
 

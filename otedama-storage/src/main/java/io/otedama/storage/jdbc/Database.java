@@ -2,14 +2,14 @@ package io.otedama.storage.jdbc;
 
 import java.sql.SQLException;
 
-/** Runs transactions where the tables are. They are made when they are missing or of an older version. Any thread. */
+/** Runs transactions on the store's database, creating or migrating its tables when necessary. Thread-safe. */
 interface Database extends JdbcQuery.Reader, AutoCloseable {
-    /** What a transaction does. */
+    /** The body of a transaction that returns a result. */
     interface Transaction<T> {
         T in(Sql sql) throws SQLException;
     }
 
-    /** What a transaction does that has no result. */
+    /** The body of a transaction without a result. */
     interface Change {
         void in(Sql sql) throws SQLException;
 

@@ -5,7 +5,7 @@ import io.otedama.spi.QueryStore;
 import io.otedama.spi.StoreBatch;
 import java.util.Optional;
 
-/** The queryable store in the tables of a database, whichever it is. Any thread. */
+/** The {@link QueryStore} implementation shared by SQLite and PostgreSQL. Thread-safe. */
 class JdbcStore extends JdbcQuery implements QueryStore {
     private final Database database;
     private final PoolQuery cached;

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
 /**
- * Where a store is on a PostgreSQL server. Its text has no password.
+ * The location of a store on a PostgreSQL server. {@code toString} omits the password.
  *
- * @param url as the driver takes it, without a schema
- * @param schema holds the tables of one coin of one pool; in small letters, as SQL reads a name without quotes
+ * @param url the JDBC URL, without a schema
+ * @param schema holds the tables of one coin of one pool; lower case, like an unquoted SQL name
  */
 record PostgresAddress(String url, String schema) {
     /** How long a call waits for the server before it fails. */
@@ -56,7 +56,7 @@ record PostgresAddress(String url, String schema) {
         if (!url.matches() || Driver.parseURL(DRIVER + url.group(3), null) == null) {
             throw new ConfigurationException(
                     KEY,
-                    "is no address of a database",
+                    "is not a valid database URL",
                     "Write " + DRIVER + "HOST/DATABASE?user=NAME&password=PASSWORD");
         }
         String all = DRIVER + url.group(3) + parameter(url.group(3), "user", url.group(1));
@@ -70,7 +70,7 @@ record PostgresAddress(String url, String schema) {
             throw new ConfigurationException(
                     KEY,
                     "has the schema '" + name + "'",
-                    "Use at most 40 letters, digits and _, the first of them no digit");
+                    "Use at most 40 letters, digits and _, not starting with a digit");
         }
         String rest = schema.group(3).isEmpty() ? "" : schema.group(1);
         return new PostgresAddress(
@@ -120,13 +120,15 @@ record PostgresAddress(String url, String schema) {
                 (problem, remedy) -> new StoreFailure(this, problem, remedy, String.valueOf(reason.getMessage()), e);
         return switch (state.length() < 2 ? "" : state.substring(0, 2)) {
             case "", "08", "57" -> // no answer in time, none at all, or one of a server that stops or starts
-                failure.apply("cannot be reached", "see whether the server runs, and host and port of the address");
-            case "28" -> failure.apply("does not let this user in", "see user and password of the address");
+                failure.apply(
+                        "cannot be reached", "check that the server is running, and the host and port in the URL");
+            case "28" -> failure.apply("rejects this user's login", "check the user and password in the URL");
             case "3D" ->
-                failure.apply("is in a database that does not exist", "make it, or see the name in the address");
-            case "42" -> failure.apply("refuses this", "see the rights of the user");
+                failure.apply(
+                        "is in a database that does not exist", "create the database, or correct its name in the URL");
+            case "42" -> failure.apply("rejects the statement", "check the user's privileges");
             case "53" ->
-                failure.apply("has no room or no connection left", "see the server's disk and max_connections");
+                failure.apply("is out of disk space or connections", "check the server's disk and max_connections");
             default -> failure.apply("could not be used", "see the server's log");
         };
     }

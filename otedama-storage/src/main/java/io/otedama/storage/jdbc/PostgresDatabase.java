@@ -10,9 +10,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A schema of a PostgreSQL server, for one coin of one pool. Connections are made when they are needed, and again after they broke.
+ * The PostgreSQL schema that holds one coin of one pool. Connections are opened on demand and replaced after failures.
  *
- * <p>Whoever writes holds the lock of a table until the commit: two pools that both believe to lead cannot add the same batch twice.
+ * <p>A writer holds a table lock until it commits, so two pools that both consider themselves the leader cannot insert
+ * the same batch twice.
  */
 final class PostgresDatabase implements Database {
     /** One that writes, the others read. */
@@ -137,8 +138,9 @@ final class PostgresDatabase implements Database {
     }
 
     /**
-     * Tells the schema of one journal from that of another. The first round begins at the time of a journal's first record, which all its
-     * backups and replicas share; so the tables of every version say whose they are. Any thread.
+     * Verifies that a schema belongs to this pool's journal. The first round starts at the time of the journal's first
+     * record, which all its backups and replicas share, so the tables of every schema version identify their journal.
+     * Thread-safe.
      */
     private final class SchemaOwner {
         private final JournalSource journal;
@@ -170,8 +172,8 @@ final class PostgresDatabase implements Database {
                 throw new StoreFailure(
                         address,
                         "has the history of another pool",
-                        "give this one a schema of its own with currentSchema=NAME in the address, or drop the schema if the"
-                                + " other pool is gone");
+                        "give this pool its own schema with currentSchema=NAME in the URL, or drop the schema if the"
+                                + " other pool no longer exists");
             }
         }
 

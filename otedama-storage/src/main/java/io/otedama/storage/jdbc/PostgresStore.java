@@ -22,12 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The queryable store on a PostgreSQL server, for several readers on several machines. Several pools share a server, each with a schema
- * of its own: {@code currentSchema} in the address, else {@code otedama}. Each merged coin has a schema beside it.
+ * The query store on a PostgreSQL server, which readers on several hosts can share. Several pools can use one server,
+ * each with its own schema: {@code currentSchema} in the URL, by default {@code otedama}. Each merge-mined coin gets an
+ * additional schema.
  *
- * <p>While the server is away every call fails, and the pool mines on: it tries again and then writes what is missing.
+ * <p>While the server is unreachable every call fails, but the pool keeps mining; it retries and then writes the
+ * missing rows.
  *
- * <p>Any thread. Owned and closed by whoever made it, or by the pool it was given to.
+ * <p>Thread-safe. It is closed by its creator, or by the pool that it was passed to.
  */
 public final class PostgresStore extends JdbcStore implements ReportStore {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresStore.class);
@@ -51,18 +53,19 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
     }
 
     /**
-     * Connects with the first call, and makes the tables when there are none.
+     * Creates a store that connects on first use and creates its tables if they are missing.
      *
-     * @param url {@code jdbc:postgresql://HOST/DATABASE?user=…&password=…}, or {@code postgresql://USER:PASSWORD@HOST/DATABASE}
-     * @throws io.otedama.error.ConfigurationException when this is no such address, key {@code store}
-     * @throws StoreException when a dependency is missing, with its name
+     * @param url {@code jdbc:postgresql://HOST/DATABASE?user=…&password=…}, or {@code
+     *     postgresql://USER:PASSWORD@HOST/DATABASE}
+     * @throws io.otedama.error.ConfigurationException with the key {@code store} if the URL is invalid
+     * @throws StoreException if a dependency is missing, which it names
      */
     public static PostgresStore at(String url) {
         return at(url, false);
     }
 
     /**
-     * As {@link #at}, for a user that may only read: the tables are there when the pool has made them.
+     * Like {@link #at}, for a read-only database user. It never creates tables; the pool does.
      *
      * @param url as for {@link #at}
      * @throws StoreException when a dependency is missing, with its name
@@ -76,7 +79,10 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
         database.belongTo(journal);
     }
 
-    /** Answers any number of questions from one moment, whoever writes meanwhile; what it is given is good for nothing afterwards. */
+    /**
+     * Runs any number of queries on one consistent snapshot, regardless of concurrent writes. The {@link PoolQuery} is
+     * valid only during the call.
+     */
     public <T> T atOneMoment(Function<PoolQuery, T> questions) {
         return database.read(moment -> questions.apply(new JdbcQuery(new Reader() {
             @Override
@@ -90,26 +96,26 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
         })));
     }
 
-    /** Whether a pool has made its tables; makes none. */
+    /** Returns whether a pool has created the tables, without creating them. */
     public boolean exists() {
         return database.attempt(new PostgresSchema(address)::exists);
     }
 
     /**
-     * Leaves nothing behind.
+     * Checks write access, leaving no changes behind.
      *
-     * @throws StoreException when a pool could not fill this store, with what to do
+     * @throws StoreException with a remedy, if a pool could not write to this store
      */
     public void tryToWrite() {
         database.tryToWrite();
     }
 
-    /** Whether this user could change what it reads. */
+    /** Returns whether this database user has write access to the tables. */
     public boolean mayWrite() {
         return database.read(sql -> sql.number("SELECT has_table_privilege('account', 'INSERT')::INTEGER") > 0);
     }
 
-    /** The store of a coin that is mined along, in a schema beside this one; the caller closes it. */
+    /** Opens the store of a merge-mined coin, in a sibling schema. The caller closes it. */
     public PostgresStore storeOfCoin(String chain) {
         return new PostgresStore(address.ofCoin(chain), database.ofCoin(chain));
     }
@@ -143,8 +149,9 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
     }
 
     /**
-     * Listens on a connection of its own. Where that is impossible, as on a read replica, it waits its time: whoever asks then learns
-     * the same, a little later. One thread at a time.
+     * Waits for a new report with {@code LISTEN} on a dedicated connection. Where that is impossible, as on a read
+     * replica, it waits for the whole time-out, so callers see the report slightly later. Only one thread may call it
+     * at a time.
      */
     @Override
     public void awaitReport(Duration most) throws InterruptedException {
@@ -156,7 +163,7 @@ public final class PostgresStore extends JdbcStore implements ReportStore {
                 new Sql(open).execute("SELECT 1"); // a line that is dead says nothing either
             }
         } catch (SQLException e) {
-            LOG.debug("{}: news are asked for, not heard", address, e);
+            LOG.debug("{}: LISTEN is unavailable, polling for reports instead", address, e);
             stopListening();
             TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
         }

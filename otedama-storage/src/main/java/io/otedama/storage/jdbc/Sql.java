@@ -16,22 +16,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs statements on one connection, of either database. Begins and ends no transaction. */
+/**
+ * A small JDBC helper that runs statements on one SQLite or PostgreSQL connection. The caller manages transactions.
+ */
 record Sql(Connection connection) {
     /** In one question. */
     private static final int MAX_KEYS = 500;
 
-    /** A row of a result as an object. */
+    /** Maps a result row to an object. */
     interface RowMapper<T> {
         T map(ResultSet row) throws SQLException;
     }
 
-    /** Takes the values of one run of a statement. */
+    /** Receives the parameters for one execution of a batched statement. */
     interface Batch {
         void add(@Nullable Object... values) throws SQLException;
     }
 
-    /** Adds what belongs to an object to a batch. */
+    /** Adds the rows for one object to a batch. */
     interface RowWriter<T> {
         void write(T row, Batch batch) throws SQLException;
     }

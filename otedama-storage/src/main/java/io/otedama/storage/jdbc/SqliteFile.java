@@ -19,20 +19,20 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
 
 /**
- * The connections to one file. SQLite goes on with a file that was deleted under it, seen by nobody else and gone for good when
- * it is closed; so before each use the files must be those that were opened, else they are opened again, and created when there are
- * none. The same after a failure that is more than a lock. Any thread.
+ * Manages the connections to one SQLite file. SQLite keeps writing to a file that was deleted while open, and that data
+ * is lost on close. So before each use this class checks that the files are still the ones it opened, and otherwise
+ * reopens or creates them. It also reopens them after any failure other than a lock conflict. Thread-safe.
  *
- * <p>A {@code -wal} that a removed file has left behind would be taken for that of its successor: it is removed too.
+ * <p>A {@code -wal} file left behind by a deleted database is removed too, since SQLite would apply it to the new one.
  */
 final class SqliteFile implements Database {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteStore.class);
 
     /**
-     * What is open.
+     * The open connections and the identity of their files.
      *
-     * @param main identity of the file that was opened; null when it was gone again at once
-     * @param wal the same of the log beside it
+     * @param main file key of the database; null if it disappeared right after opening
+     * @param wal file key of its write-ahead log
      */
     private record Connections(
             SqliteConnection writing,
@@ -91,7 +91,7 @@ final class SqliteFile implements Database {
             return open;
         }
         if (open != null) {
-            LOG.warn("{} was removed, replaced or failed: it is opened again", file);
+            LOG.warn("{} was removed or replaced, or has failed; reopening it", file);
             connections = null;
             close(open);
             removeRemains(open);
@@ -135,7 +135,8 @@ final class SqliteFile implements Database {
                 Files.deleteIfExists(beside("-shm"));
             }
         } catch (IOException e) {
-            throw new StoreException("what is left of " + file + " cannot be removed (" + e.getMessage() + ")", e);
+            throw new StoreException(
+                    "the leftover files of " + file + " cannot be removed (" + e.getMessage() + ")", e);
         }
     }
 
@@ -168,7 +169,7 @@ final class SqliteFile implements Database {
         } catch (NoSuchFileException e) {
             return null;
         } catch (IOException e) {
-            throw new StoreException(file + " cannot be looked at (" + e.getMessage() + ")", e);
+            throw new StoreException(file + " cannot be accessed (" + e.getMessage() + ")", e);
         }
     }
 
@@ -186,7 +187,7 @@ final class SqliteFile implements Database {
         }
     }
 
-    /** One connection to the file; one transaction at a time, whichever thread asks. */
+    /** One connection to a SQLite file. Thread-safe; transactions run one at a time. */
     static final class SqliteConnection implements AutoCloseable {
         /** One transaction spans all. */
         private static final String NO_TRANSACTION = "";
@@ -304,19 +305,19 @@ final class SqliteFile implements Database {
             String detail = e.getMessage() + (cause == null ? "" : ": " + cause.getMessage());
             BiFunction<String, String, StoreException> failure =
                     (problem, remedy) -> new StoreFailure(file, problem, remedy, detail, e);
-            String refill = "delete it to have it filled again from the journal";
+            String refill = "delete it to have it rebuilt from the journal";
             return switch (code(e)) {
                 case SQLITE_BUSY, SQLITE_LOCKED ->
                     failure.apply("is locked by another program", "end that program's transaction");
-                case SQLITE_NOTADB -> failure.apply("is no SQLite database", refill);
+                case SQLITE_NOTADB -> failure.apply("is not a SQLite database", refill);
                 case SQLITE_CORRUPT -> failure.apply("is damaged", refill);
                 case SQLITE_FULL -> failure.apply("does not fit on the disk", "free some space");
                 case SQLITE_CANTOPEN ->
                     failure.apply(
                             "cannot be opened",
                             "its directory must exist, and this process must be allowed to write there");
-                case SQLITE_READONLY -> failure.apply("cannot be written", "this process must be allowed to");
-                default -> failure.apply("could not be used", "see its disk, and the pool's log");
+                case SQLITE_READONLY -> failure.apply("cannot be written", "give this process write permission");
+                default -> failure.apply("could not be used", "check its disk and the pool's log");
             };
         }
 

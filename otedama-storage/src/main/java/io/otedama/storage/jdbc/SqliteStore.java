@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteJDBCLoader;
 
 /**
- * The queryable store in one SQLite file, in WAL mode: one connection writes, one reads, and neither waits for the other. Other
- * programs may read the file meanwhile. After a power loss the last transactions may be missing, their position with them. A file that
- * is deleted or replaced is opened again by the next call, and is then another store, perhaps an empty one.
+ * The query store in one SQLite file, in WAL mode: one connection writes and another reads, without blocking each
+ * other. Other programs may read the file concurrently. A power loss may lose the last transactions together with their
+ * journal position. If the file is deleted or replaced, the next call reopens it and sees the new, possibly empty,
+ * store.
  *
- * <p>Any thread. Owned and closed by whoever opened it, or by the pool it was given to.
+ * <p>Thread-safe. It is closed by whoever opened it, or by the pool that it was passed to.
  */
 public final class SqliteStore extends JdbcStore {
-    /** How long a write waits for another program's lock unless said otherwise. */
+    /** How long a write waits for another program's lock by default. */
     public static final Duration DEFAULT_BUSY_TIMEOUT = Duration.ofSeconds(2);
 
     private static boolean loaded;
@@ -33,9 +34,9 @@ public final class SqliteStore extends JdbcStore {
     }
 
     /**
-     * Loads SQLite, which otherwise happens when the first store is opened.
+     * Loads the native SQLite library now, rather than when the first store is opened.
      *
-     * @throws StoreException when that is not possible on this machine; with what to do
+     * @throws StoreException with a remedy, if it cannot be loaded on this host
      */
     public static synchronized void requireLibrary() {
         if (!loaded && failure == null) {
@@ -43,9 +44,9 @@ public final class SqliteStore extends JdbcStore {
                 SQLiteJDBCLoader.initialize();
                 loaded = true;
             } catch (Exception | LinkageError e) { // what the loader declares
-                failure = "the library of SQLite cannot be loaded; it is unpacked into java.io.tmpdir, "
+                failure = "the native SQLite library cannot be loaded; it is unpacked into java.io.tmpdir, "
                         + System.getProperty("java.io.tmpdir")
-                        + ", which must let programs run (no noexec): start Java with -Djava.io.tmpdir=DIRECTORY ("
+                        + ", which must allow execution (no noexec): start Java with -Djava.io.tmpdir=DIRECTORY ("
                         + e.getMessage() + ")";
             }
         }
@@ -72,10 +73,10 @@ public final class SqliteStore extends JdbcStore {
     }
 
     /**
-     * Copies a store as it is at one moment, which a copy of its files would not be. Beside whoever uses it.
+     * Makes a consistent copy of a store, even while it is in use; copying its files would not be consistent.
      *
-     * @param copy does not exist yet
-     * @throws StoreException when one cannot be read or the other not written
+     * @param copy must not exist yet
+     * @throws StoreException if the store cannot be read or the copy cannot be written
      */
     public static void copy(Path file, Path copy) {
         requireLibrary();
@@ -89,17 +90,17 @@ public final class SqliteStore extends JdbcStore {
     }
 
     /**
-     * Opens nothing yet: the first call opens or creates it, and fails when that fails; so does each later one, until it succeeds. A
-     * pool with such a store mines whatever the file is.
+     * Creates a store that opens or creates its file on first use. If that fails, the call fails and the next one tries
+     * again, so a pool keeps mining whatever the state of the file.
      *
-     * @throws StoreException when a dependency is missing, with its name
+     * @throws StoreException if a dependency is missing, which it names
      */
     public static SqliteStore at(Path file) {
         requireClasses();
         return new SqliteStore(new SqliteFile(file, DEFAULT_BUSY_TIMEOUT, false, SqliteSchema.OWN));
     }
 
-    /** Where {@link #ofCoin} has its store. */
+    /** Returns the file that {@link #ofCoin} uses for a merge-mined coin. */
     public static Path fileOfCoin(Path file, String chain) {
         String name = file.getFileName().toString();
         int dot = name.lastIndexOf('.');
@@ -122,9 +123,10 @@ public final class SqliteStore extends JdbcStore {
     }
 
     /**
-     * Opens a store for reading only: all answers are of one moment, whoever writes meanwhile.
+     * Opens a read-only, consistent snapshot of a store, unaffected by concurrent writes.
      *
-     * @throws StoreException when there is none, or it cannot be opened, is damaged, of another version or of another program
+     * @throws StoreException if the file is missing, cannot be opened, is damaged, or belongs to another version or
+     *     program
      */
     public static SqliteStore openSnapshot(Path file) {
         return open(file, DEFAULT_BUSY_TIMEOUT, true);

@@ -13,15 +13,15 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * Work in buckets of time, within the transaction of a batch. What is kept depends on the newest bucket that was ever seen and on
- * no clock, so that the same journal gives the same rows, however it was cut into batches.
+ * Stores the hashrate history as work per time bucket, within a batch's transaction. Retention depends on the newest
+ * bucket seen rather than on a clock, so a journal always yields the same rows, however it is split into batches.
  *
  * <pre>
  *   newest - 400 days            newest - 31 days              newest bucket
  *   removed |  one row an hour      |  one row per five minutes   |
  * </pre>
  *
- * @param accounts their ids
+ * @param accounts maps an account name to its row ID
  */
 record WorkHistory(Sql sql, ToLongFunction<String> accounts) {
     /** In the place of an account: all of them together. No account has it. */

@@ -1,5 +1,6 @@
 /**
- * The queryable store in a database: a copy of what the journal says, for everybody who asks questions. Losing it costs a rebuild.
+ * The query store in a SQL database: a projection of the journal that serves the API, the dashboard and reports. If it
+ * is lost, it can be rebuilt from the journal.
  *
  * <pre>
  *   StoreProjector --StoreBatch--> JdbcStore --one transaction--> Database: SqliteFile        store.db (+ store.db-wal, store.db-shm)
@@ -7,9 +8,11 @@
  *   who asks --> CachedPoolQuery --> JdbcQuery, which JdbcStore extends
  * </pre>
  *
- * <p>Both databases get the same SQL, through {@code Sql}. Their tables are made by scripts, in a folder for each, with the same numbers.
+ * <p>Both databases run the same SQL, through {@code Sql}. Each has its own folder of migration scripts, with matching
+ * numbers.
  *
- * <p>Needs {@code caffeine}, and {@code sqlite-jdbc} or {@code postgresql} with {@code HikariCP}: optional dependencies of this module.
+ * <p>It needs {@code caffeine}, and either {@code sqlite-jdbc} or {@code postgresql} with {@code HikariCP}; these are
+ * optional dependencies of this module.
  */
 @NullMarked
 package io.otedama.storage.jdbc;

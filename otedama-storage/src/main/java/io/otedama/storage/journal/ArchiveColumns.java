@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Takes the records of one block of an archive apart into columns, each of which has much in common with itself. {@link Reader}
- * puts them together again. Not thread-safe.
+ * Splits the records of one archive block into columns of similar values, which compress well. {@link Reader}
+ * reassembles the records. Not thread-safe.
  *
  * <pre>
  *   RUNS         shares before each other record, and those behind the last one
@@ -27,7 +27,8 @@ import java.util.Map;
  *   TARGETS      work and difficulty as records have them, each once
  * </pre>
  *
- * <p>Offsets are those of format 1 of {@link ShareRecord}, which are stored and never change. A share that begins otherwise is kept whole.
+ * <p>Offsets are those of {@link ShareRecord} format 1, which never change. A share in any other format is stored
+ * whole.
  */
 final class ArchiveColumns {
     static final int RUNS = 0;
@@ -187,8 +188,8 @@ final class ArchiveColumns {
     }
 
     /**
-     * Puts the records of one block together again. Not thread-safe. Bytes that it did not write end
-     * in an unchecked exception.
+     * Reassembles the records of one block from its columns. Not thread-safe. Malformed input causes an unchecked
+     * exception.
      */
     static final class Reader {
         private final ByteBuffer all;
@@ -281,8 +282,8 @@ final class ArchiveColumns {
     }
 
     /**
-     * One column of an archive's block while it is written, and how numbers lie in it: 7 bits a byte, the lowest first, the highest
-     * bit of a byte set when more follow. Not thread-safe.
+     * The write buffer of one column. Numbers are varints: 7 bits per byte, lowest first, with the top bit set if more
+     * bytes follow. Not thread-safe.
      */
     static final class Column {
         private static final int INITIAL_BYTES = 1 << 12;

@@ -7,14 +7,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The first 96 bytes of an archive; drawn in this package's description.
+ * The 96-byte header of a journal archive; the package documentation describes the layout.
  *
- * @param segment that it was made of
- * @param last sequence of its last record
- * @param firstMillis time of the first record, since 1970; 0 without one
- * @param lastMillis of the last record
- * @param shares how many
- * @param others how many other records
+ * @param segment the segment that was archived
+ * @param last sequence of the last record
+ * @param firstMillis time of the first record in epoch milliseconds; 0 if there is none
+ * @param lastMillis time of the last record
+ * @param shares number of share records
+ * @param others number of other records
  */
 record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMillis, long shares, long others) {
     static final int BYTES = 96;
@@ -44,7 +44,7 @@ record ArchiveHeader(Segment segment, long last, long firstMillis, long lastMill
         if (file.read(bytes, 0) < BYTES
                 || bytes.rewind().getLong() != MAGIC
                 || bytes.getInt(CRC) != CheckedFile.crc(bytes.slice(0, CRC))) {
-            throw new JournalDamagedException(name, 0, "the header of the archive is not what was written");
+            throw new JournalDamagedException(name, 0, "the archive header is corrupt");
         }
         int version = bytes.getInt();
         if (version != FORMAT) {

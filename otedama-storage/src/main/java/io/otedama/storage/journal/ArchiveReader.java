@@ -9,7 +9,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import org.jspecify.annotations.Nullable;
 
-/** The records of an archive, as those of its segment were. Not thread-safe. */
+/** Reads a compressed journal archive, yielding the records of the segment that it replaced. Not thread-safe. */
 final class ArchiveReader implements RecordFile {
     private final JournalFile file;
     private final String name;
@@ -69,7 +69,7 @@ final class ArchiveReader implements RecordFile {
         try {
             now.next(record);
         } catch (RuntimeException e) { // whatever bytes can do that nobody has written
-            throw damaged("record " + next + " cannot be put together: " + e);
+            throw damaged("record " + next + " cannot be decoded: " + e);
         }
         left--;
         next++;
@@ -143,7 +143,7 @@ final class ArchiveReader implements RecordFile {
             }
             return all;
         } catch (DataFormatException e) {
-            throw damaged("the block cannot be unpacked: " + e.getMessage());
+            throw damaged("the block cannot be decompressed: " + e.getMessage());
         } finally {
             inflater.end();
         }

@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.zip.Deflater;
 
-/** Writes the records of a segment into an archive, block by block. Not thread-safe. */
+/** Compresses the records of a journal segment into an archive, block by block. Not thread-safe. */
 final class ArchiveWriter implements AutoCloseable {
     /** 0 CRC32C of what follows 4 | 4 packed bytes 4 | 8 bytes 4 | 12 records 4 | 16 first sequence 8 | 24 end. */
     static final int BLOCK_HEADER_BYTES = 24;

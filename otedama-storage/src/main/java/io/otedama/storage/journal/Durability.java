@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * When an acknowledged share is safe from a power loss. From a crash or kill of the process it is safe in every mode. What
- * decides about money, payments, blocks, splits, terms and corrections, is safe before it is acknowledged in every mode, and so
- * is all that was recorded before it.
+ * The journal's fsync policy: when an acknowledged share becomes safe from a power loss. In every mode it survives a
+ * crash or kill of the process. Records that affect money (payments, blocks, reward splits, payout scheme changes and
+ * corrections) are fsynced before they are acknowledged in every mode, together with everything before them.
  *
  * <pre>
  *   batch            before it is acknowledged
- *   interval:100ms   at most that much later (and as long as one force takes)
+ *   interval:100ms   at most that much later (and the duration of one fsync)
  *   os               whenever the operating system writes it, at the end of a segment and at a clean close
  * </pre>
  */
@@ -49,7 +49,7 @@ public sealed interface Durability {
             return every(interval.group(2).equals("s") ? Duration.ofSeconds(amount) : Duration.ofMillis(amount));
         }
         throw new ConfigurationException(
-                "journal durability", "\"" + text + "\" is no mode", "Use batch, interval:100ms or os.");
+                "journal durability", "\"" + text + "\" is not a durability mode", "Use batch, interval:100ms or os.");
     }
 
     /** See {@link #EVERY_BATCH}. */

@@ -12,14 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file in which the writer says how far it got, for readers in other processes. Written after every acknowledgement and
- * never forced: after a power loss it may be old, but it never says too much about what was forced.
+ * The file in which the journal's writer publishes its progress to readers in other processes. It is written after
+ * every acknowledgement and never fsynced, so after a power loss it may be outdated, but it never overstates what was
+ * fsynced.
  *
  * <pre>
  *   0 acknowledged 8 | 8 forced 8 | 16 salt of the last segment 4 | 20 CRC32C of 0..19 | 24 end
  * </pre>
  *
- * The writer's thread, under the journal's lock.
+ * <p>Used by the writer's thread, under the journal's lock.
  */
 final class DurableMark implements Closeable {
     static final String FILE = "DURABLE";
@@ -38,7 +39,7 @@ final class DurableMark implements Closeable {
         this.file = file;
     }
 
-    /** What a mark says. */
+    /** The last acknowledged and last fsynced sequence, and the salt of the last segment. */
     record Position(long acknowledged, long forced, int salt) {}
 
     /** Null when there is none, or none that can be read. */
@@ -67,7 +68,7 @@ final class DurableMark implements Closeable {
         } catch (IOException e) {
             if (!failed) {
                 failed = true;
-                LOG.warn("cannot write {}, readers in other processes fall behind: {}", FILE, e.getMessage());
+                LOG.warn("Cannot write {}; journal readers in other processes will lag: {}", FILE, e.getMessage());
             }
         }
     }

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The journal on a disk: what it has acknowledged survives kill and power loss. One write and, as the {@link Durability}
- * says, one force per batch. Drawn in this package's description.
+ * The on-disk share journal: an append-only log whose acknowledged records survive a kill and, subject to the {@link
+ * Durability}, a power loss. Each batch takes one write and at most one fsync. The package documentation describes the
+ * format.
  *
  * <pre>{@code
  * Pool.builder() // the pool closes all three
@@ -30,13 +31,13 @@ import org.slf4j.LoggerFactory;
  *         .store(SqliteStore.at(Path.of("data/store.db")));
  * }</pre>
  *
- * <p>A write or force that fails ends the segment file; it is never tried again on the same file. The batch is taken back, and
- * the next segment says so on disk before {@link #flush()} throws. While no new segment can be made, because the disk is
- * full or dead, every append is refused with the reason, and one of them tries again twice a second. Only then, a batch that
- * was refused may be back after a crash in just that time: there was no way left to write down that it does not count.
+ * <p>A failed write or fsync closes the segment file and is never retried on that file. The batch is rolled back, and
+ * the next segment records this on disk before {@link #flush()} throws. While no new segment can be created, because
+ * the disk is full or has failed, appends are rejected with the reason, and creation is retried twice a second. Only a
+ * crash during that time can bring a rejected batch back, since its rollback could not be recorded.
  *
- * <p>{@code append}, {@code flush}: one thread. {@code close}, {@code deleteBefore}: any thread, they wait for a running
- * flush. All else: any thread, at once.
+ * <p>Call {@code append} and {@code flush} from one thread. {@code close} and {@code deleteBefore} are thread-safe and
+ * wait for a running flush. All other methods are thread-safe and do not block.
  */
 public final class FileJournal implements ShareJournal {
     private final JournalDisk disk;
@@ -44,7 +45,7 @@ public final class FileJournal implements ShareJournal {
     private final AutoCloseable lock;
     private final SegmentChain chain;
     private final DurableMark mark;
-    private final DiskTrouble trouble;
+    private final DiskFailure trouble;
     private final FreeSpace space;
     private final GroupCommit commit;
     private final SegmentArchiver archiver;
@@ -54,30 +55,33 @@ public final class FileJournal implements ShareJournal {
     private volatile long retained = 1;
 
     /**
-     * Opens the journal in a directory, which is made if it is missing; recovers it first if need be.
+     * Opens the journal, creating its directory and running crash recovery if necessary.
      *
-     * @throws JournalDamagedException when something cannot be read that was durable once
-     * @throws JournalException when it is in use, or the disk fails
+     * @throws JournalDamagedException if previously durable data is unreadable
+     * @throws JournalException if the journal is in use or the disk fails
      */
     public static FileJournal open(Path directory, JournalConfig config) {
         return open(new NioDisk(directory), config, PoolClock.system());
     }
 
-    /** Whether a pool has the journal in this directory open, which may be missing. */
+    /** Returns whether a pool has the journal in this directory open. The directory need not exist. */
     public static boolean isInUse(Path directory) {
         try {
             return new NioDisk(directory).isLocked();
         } catch (IOException e) {
-            throw new JournalException("cannot look at journal " + directory + ": " + e, e);
+            throw new JournalException("cannot access journal " + directory + ": " + e, e);
         }
     }
 
-    /** The process of the pool that has the journal in this directory open, where the system tells this user; empty else. */
+    /**
+     * Returns the process that has this journal open; empty if there is none or the operating system does not reveal it
+     * to this user.
+     */
     public static Optional<ProcessHandle> user(Path directory) {
         try {
             return new NioDisk(directory).holder();
         } catch (IOException e) {
-            throw new JournalException("cannot look at journal " + directory + ": " + e, e);
+            throw new JournalException("cannot access journal " + directory + ": " + e, e);
         }
     }
 
@@ -102,7 +106,7 @@ public final class FileJournal implements ShareJournal {
         this.lock = lock;
         durability = config.durability();
         dropsOldRecords = !config.retention().equals(Retention.KEEP_ALL);
-        trouble = new DiskTrouble(disk, clock);
+        trouble = new DiskFailure(disk, clock);
         space = new FreeSpace(disk::freeBytes, clock);
         JournalRecovery.Recovered recovered = new JournalRecovery(disk, config).recover(clock);
         chain = recovered.chain();
@@ -114,7 +118,7 @@ public final class FileJournal implements ShareJournal {
                 : null;
     }
 
-    /** Where it is, for who copies it. */
+    /** Returns the journal's directory, for example to copy it. */
     public JournalDisk disk() {
         return disk;
     }
@@ -144,7 +148,7 @@ public final class FileJournal implements ShareJournal {
     public synchronized void force() {
         forceKept();
         if (!commit.isForced()) {
-            throw new JournalException("journal " + disk.describe("") + " could not be forced to the disk");
+            throw new JournalException("journal " + disk.describe("") + " could not be synced to disk (fsync failed)");
         }
     }
 
@@ -168,7 +172,7 @@ public final class FileJournal implements ShareJournal {
         retained = sequence;
     }
 
-    /** Closed segments before it become archives, which take a twentieth of the room. */
+    /** Compresses the closed segments before this sequence into archives of about a twentieth of their size. */
     @Override
     public void archiveBefore(long sequence) {
         archiver.upTo(sequence);
@@ -180,8 +184,8 @@ public final class FileJournal implements ShareJournal {
     }
 
     /**
-     * Deletes the oldest segments that hold neither {@code sequence} nor anything later, nor anything that {@link #retain}
-     * asks for; nothing before {@code retain} was called. The newest segment always stays.
+     * Deletes the oldest segments that contain only records before {@code sequence} and none that {@link #retain}
+     * protects. Nothing is deleted until {@code retain} has been called, and the newest segment is always kept.
      */
     public synchronized void deleteBefore(long sequence) {
         try {
@@ -209,7 +213,9 @@ public final class FileJournal implements ShareJournal {
         ComponentHealth health;
         if (sentence != null) {
             health = ComponentHealth.down("journal", sentence)
-                    .because("the disk takes no shares", "Make room or mend the disk; the pool resumes by itself.");
+                    .because(
+                            "the journal cannot write shares to disk",
+                            "Free disk space or repair the disk; the pool resumes automatically.");
         } else if (space.isLow()) {
             health = FreeSpace.nearlyFull("journal", detail + "; the disk is nearly full");
         } else {
@@ -221,10 +227,10 @@ public final class FileJournal implements ShareJournal {
     }
 
     /**
-     * Forces what was acknowledged and marks a clean end. What was appended and not flushed is dropped: nobody was told
-     * that it is safe. The records stay readable.
+     * Fsyncs the acknowledged records and marks a clean shutdown. Records that were appended but not flushed are
+     * dropped, as they were never acknowledged. The journal remains readable.
      *
-     * @throws JournalException when something acknowledged could not be forced; the rest is closed all the same
+     * @throws JournalException if acknowledged records could not be fsynced; the journal is closed regardless
      */
     @Override
     public void close() {
@@ -260,7 +266,7 @@ public final class FileJournal implements ShareJournal {
                 force.run();
             } catch (RuntimeException
                     | Error e) { // without this thread a power loss could cost hours instead of moments
-                log.error("force", "the journal was not forced to the disk, tried again soon: " + e.getMessage(), e);
+                log.error("force", "Journal fsync failed and will be retried shortly: " + e.getMessage(), e);
             }
         };
         ScheduledExecutorService thread = Threads.scheduler("otedama-journal-force");

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The frames that are not safe on disk yet, in memory. Not thread-safe.
+ * Buffers the journal frames that have not been fsynced yet. Not thread-safe.
  *
  * <pre>
  *   0 … kept … end         kept: acknowledged, no force has covered them

@@ -6,13 +6,14 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Reads and writes the frames of a segment, as drawn in this package's description. The segment's header says the
- * format version. An instance belongs to one reader or writer.
+ * Encodes and decodes the frames of a segment; the package documentation describes the layout, and the segment header
+ * gives the format version. Each instance belongs to one reader or writer.
  *
- * <p>Version 2 has the frames of version 1. It says that older segments may be archives, which version 1 would take for deleted.
+ * <p>Version 2 has the same frames as version 1. It signals that older segments may be archives, which a version 1
+ * reader would consider deleted.
  *
- * <p>Version 3 has them too. It says that the books may go by rules which the versions before it do not know: they cannot all tell that
- * from a record. So no record is ever added to a segment of an older version.
+ * <p>Version 3 also has the same frames. It signals that the ledger may follow rules unknown to earlier releases, not
+ * all of which can detect that from a record. Records are therefore never appended to a segment of an older version.
  */
 final class FrameFormat {
     static final int NEWEST = 3;

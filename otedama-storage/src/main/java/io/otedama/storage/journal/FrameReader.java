@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Walks over the frames of one segment file, reading it in blocks that grow while it is read on. Allocates nothing per
- * frame. Not thread-safe.
+ * Iterates over the frames of one segment file, with a read buffer that grows during sequential reading. Allocates
+ * nothing per frame. Not thread-safe.
  *
  * <pre>
  *   file    … | frames read before | current | ahead … | …

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One write and at most one force per batch, and what happens when they fail. Guarded by the journal's lock, but for what is
- * said otherwise.
+ * Commits a batch of journal records with one write and at most one fsync, and rolls it back if either fails. Guarded
+ * by the journal's lock unless noted otherwise.
  *
  * <pre>
  *   1 … forced … acknowledged … lastAppended
@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
  *   batch:  [      kept      ][  pending  ]
  * </pre>
  *
- * <p>A batch with a record that decides about money ({@link #isMoney}) is forced in every mode, and all before it.
+ * <p>A batch with a record that affects money ({@link #isMoney}) is fsynced in every durability mode, together with
+ * everything before it.
  */
 final class GroupCommit {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
@@ -30,7 +31,7 @@ final class GroupCommit {
     private final Durability durability;
     private final SegmentChain chain;
     private final DurableMark mark;
-    private final DiskTrouble trouble;
+    private final DiskFailure trouble;
     private final FrameBatch batch = new FrameBatch();
     private final ShareRecord share = new ShareRecord();
     private boolean pendingIsMoney;
@@ -38,7 +39,7 @@ final class GroupCommit {
     private long forced;
     private volatile long acknowledged;
 
-    GroupCommit(JournalDisk disk, Durability durability, JournalRecovery.Recovered recovered, DiskTrouble trouble) {
+    GroupCommit(JournalDisk disk, Durability durability, JournalRecovery.Recovered recovered, DiskFailure trouble) {
         this.disk = disk;
         this.durability = durability;
         this.trouble = trouble;
@@ -49,7 +50,7 @@ final class GroupCommit {
         acknowledged = lastAppended;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     long acknowledged() {
         return acknowledged;
     }
@@ -147,7 +148,7 @@ final class GroupCommit {
 
     private void endByFailure(IOException cause) {
         LOG.error(
-                "journal segment {} ends by a failure: {}",
+                "Journal segment {} was closed after a failed write or fsync: {}",
                 disk.describe(chain.catalog().last().name()),
                 cause.getMessage());
         chain.end();
@@ -225,7 +226,7 @@ final class GroupCommit {
         }
         if (forced < acknowledged) {
             throw new JournalException("records " + (forced + 1) + " to " + acknowledged + " of journal "
-                    + disk.describe("") + " were acknowledged and could not be forced");
+                    + disk.describe("") + " were acknowledged, but their fsync failed");
         }
         SegmentWriter last = chain.writer();
         if (last != null) {
@@ -238,7 +239,7 @@ final class GroupCommit {
             writer.write(writer.format().close(acknowledged));
             writer.force();
         } catch (IOException e) {
-            LOG.warn("the journal's clean end could not be marked, nothing is lost: {}", e.getMessage());
+            LOG.warn("Could not mark the journal's clean shutdown; no records are lost: {}", e.getMessage());
         }
         mark.write(acknowledged, forced, writer.segment().salt());
     }

@@ -6,10 +6,11 @@ import io.otedama.internal.ConfigChecks;
 /**
  * Settings of a {@link FileJournal}.
  *
- * @param segmentBytes size at which the next segment begins; a single batch may exceed it
- * @param preallocationBytes the file grows in steps of this many zeros, so that an append does not change its size
- * @param wholeHashes whether old shares keep their whole header hashes, in 34 bytes instead of 6. A journal that was once
- *     opened so, or that an earlier version began, keeps them in any case
+ * @param segmentBytes size at which a new segment is started; a single batch may exceed it
+ * @param preallocationBytes the file is extended with zeros in steps of this size, so that an append does not change
+ *     its length
+ * @param wholeHashes whether archived shares keep their full header hashes (34 bytes instead of 6). A journal that was
+ *     once opened with this setting, or was created by an earlier version, always keeps them
  */
 public record JournalConfig(
         long segmentBytes, int preallocationBytes, Durability durability, Retention retention, boolean wholeHashes) {
@@ -38,7 +39,9 @@ public record JournalConfig(
         checks.require(found >= min && found <= max, key, found + " bytes are out of range", remedy);
     }
 
-    /** Segments of 64 MiB in steps of 4 MiB, a force per batch, everything kept. */
+    /**
+     * Returns the defaults: 64 MiB segments preallocated in 4 MiB steps, an fsync per batch, and unlimited retention.
+     */
     public static JournalConfig defaults() {
         return new JournalConfig(64 << 20, 4 << 20, Durability.EVERY_BATCH, Retention.KEEP_ALL);
     }

@@ -12,15 +12,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the journal of a running, stopped or killed pool, on this machine or another, up to a record that it had acknowledged. The copy opens as a journal does
- * after a kill.
+ * Copies the journal of a running, stopped or killed pool, local or remote, up to an acknowledged record. The copy
+ * opens like a journal after a kill.
  *
  * <pre>
  *   N.archive, N.seg --whole--&gt; N.….new --every record read--&gt; cut behind the last one -&gt; force -&gt; rename
  * </pre>
  *
- * <p>Files get their names in the order of their records. So one that has another one behind it is whole, and is not copied again; as
- * archives are not. One thread.
+ * <p>Files are renamed into place in record order, so any file with a successor is complete. Such files and archives
+ * are not copied again. Not thread-safe.
  */
 public final class JournalCopy {
     private static final int ATTEMPTS = 5;
@@ -34,8 +34,11 @@ public final class JournalCopy {
     private long bytes;
 
     /**
-     * @param copy made when it is missing; what an unfinished copy has left there is used
-     * @param earlier another copy that lies there in the same way: files that it has are linked, not copied; null when there is none
+     * Prepares a copy.
+     *
+     * @param copy the target, created if missing; an interrupted copy in it is resumed
+     * @param earlier a previous copy stored in the same way, whose files are hard-linked instead of copied; null if
+     *     there is none
      */
     public JournalCopy(JournalDisk journal, NioDisk copy, @Nullable NioDisk earlier) {
         this.journal = journal;
@@ -44,20 +47,20 @@ public final class JournalCopy {
     }
 
     /**
-     * Copies what no longer changes, and so leaves little for {@link #copyAll}.
+     * Copies the files that no longer change, leaving little for {@link #copyAll}.
      *
-     * @param progress is told up to which record it is done
-     * @throws JournalDamagedException when a record cannot be read
+     * @param progress receives the sequence of the last record copied
+     * @throws JournalDamagedException if a record is unreadable
      */
     public void copyClosed(LongConsumer progress) throws IOException {
         copy(false, progress);
     }
 
     /**
-     * Brings the copy up to what the journal has now.
+     * Brings the copy up to the journal's current end.
      *
-     * @param progress is told up to which record it is done
-     * @throws JournalDamagedException when a record cannot be read
+     * @param progress receives the sequence of the last record copied
+     * @throws JournalDamagedException if a record is unreadable
      */
     public void copyAll(LongConsumer progress) throws IOException {
         copy(true, progress);
@@ -170,17 +173,17 @@ public final class JournalCopy {
         } while (read < last);
     }
 
-    /** Of the last record in the copy. */
+    /** Returns the sequence of the last record in the copy. */
     public long lastSequence() {
         return lastSequence;
     }
 
-    /** So many were copied; those that were there already do not count. */
+    /** Returns the number of files copied, excluding those that were already present. */
     public int files() {
         return files;
     }
 
-    /** Of the files that were copied. */
+    /** Returns the total size of the files copied. */
     public long bytes() {
         return bytes;
     }

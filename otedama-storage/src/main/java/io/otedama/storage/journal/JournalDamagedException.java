@@ -2,7 +2,7 @@ package io.otedama.storage.journal;
 
 import io.otedama.error.JournalException;
 
-/** Bytes that were durable once cannot be read any more. Nothing was skipped and nothing was changed. */
+/** Thrown when previously durable journal data is unreadable. No record was skipped and no file was changed. */
 public class JournalDamagedException extends JournalException {
     private static final long serialVersionUID = 1L;
 

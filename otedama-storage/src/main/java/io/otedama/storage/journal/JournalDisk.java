@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** One directory on a disk: everything that journal and snapshots ask of the outside, so that tests can be the outside. Any thread. */
+/**
+ * A directory as the journal and the snapshot store see it. All their file access goes through this interface, so that
+ * tests can simulate disk failures. Implementations are thread-safe.
+ */
 public interface JournalDisk {
     /** Makes the directory if it is missing. */
     void makeDirectory() throws IOException;
@@ -12,7 +15,7 @@ public interface JournalDisk {
     /** Names of the files in the directory, in no order; empty when the directory does not exist. */
     List<String> list() throws IOException;
 
-    /** An empty file for reading and writing; an old one of that name loses its content. */
+    /** Creates an empty file for reading and writing, truncating an existing one. */
     JournalFile create(String name) throws IOException;
 
     /**
@@ -20,13 +23,13 @@ public interface JournalDisk {
      */
     JournalFile open(String name, boolean writable) throws IOException;
 
-    /** Gives a file another name; who had that name is gone in the same instant. */
+    /** Renames a file, atomically replacing any file with the new name. */
     void rename(String from, String to) throws IOException;
 
     /**
-     * Replaces a file as a whole. Its content and its name outlive a power loss; the directory is made when it is missing.
+     * Replaces a file atomically and durably, creating the directory if necessary.
      *
-     * @param unfinished its name until it is whole
+     * @param unfinished the temporary name used while writing
      */
     default void replace(String name, String unfinished, ByteBuffer content) throws IOException {
         makeDirectory();
@@ -39,7 +42,7 @@ public interface JournalDisk {
     }
 
     /**
-     * All of a file.
+     * Reads a whole file.
      *
      * @throws IllegalArgumentException when it has more than {@code most} bytes
      */
@@ -58,24 +61,24 @@ public interface JournalDisk {
         }
     }
 
-    /** No error when it is gone already. */
+    /** Deletes a file if it exists. */
     void delete(String name) throws IOException;
 
-    /** Makes created, renamed and deleted names survive a power loss. */
+    /** Fsyncs the directory, so that creations, renames and deletions survive a power loss. */
     void forceDirectory() throws IOException;
 
     long freeBytes() throws IOException;
 
     /**
-     * Takes the right to write, for as long as the result is not closed.
+     * Acquires the exclusive write lock, which is held until the result is closed.
      *
-     * @throws io.otedama.error.JournalException when another one has it, in this process or another
+     * @throws io.otedama.error.JournalException if it is already held, in this process or another
      */
     AutoCloseable lock() throws IOException;
 
-    /** Whether somebody writes. */
+    /** Returns whether the write lock is held. */
     boolean isLocked() throws IOException;
 
-    /** How messages name a file, or the directory when empty. */
+    /** Returns a file's name for use in messages, or the directory's if {@code name} is empty. */
     String describe(String name);
 }

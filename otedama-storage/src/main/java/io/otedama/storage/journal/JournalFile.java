@@ -4,19 +4,19 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** An open file. One thread at a time. */
+/** An open file of a {@link JournalDisk}. Not thread-safe. */
 public interface JournalFile extends Closeable {
     /** Writes all that remains in {@code bytes}. When it fails, any part may have been written. */
     void write(ByteBuffer bytes, long position) throws IOException;
 
     /**
-     * Reads as much as fits and there is.
+     * Reads until the buffer is full or the file ends.
      *
-     * @return how many bytes, 0 at the end
+     * @return the number of bytes read, 0 at the end of the file
      */
     int read(ByteBuffer target, long position) throws IOException;
 
-    /** Returns when what was written survives a power loss. After a failure nothing is known about any of it. */
+    /** Fsyncs the file. After a failure, the state of all unsynced data is unknown. */
     void force() throws IOException;
 
     void truncate(long size) throws IOException;

@@ -14,13 +14,12 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a journal without changing anything: of a stopped or killed pool, or beside a running one, in this process or
- * another. Any thread.
+ * Read-only access to the journal of a running, stopped or killed pool, in this process or another. Thread-safe.
  *
- * <p>Beside a running pool it gives what the pool has acknowledged so far, and follows it. Of a pool that does not run it
- * gives what the next start of the pool will find: everything acknowledged, and perhaps records of the last batch that
- * were complete on disk but never acknowledged. No record that it gives is ever taken back by a pool that keeps running; after
- * a power loss, a pool whose {@link Durability} is weaker than {@code batch} may have less than was read before.
+ * <p>While the pool runs, the reader returns the records acknowledged so far and follows new ones. Otherwise it returns
+ * what the pool will find at its next start: all acknowledged records, and possibly complete but unacknowledged records
+ * of the last batch. A pool that keeps running never rolls back a record that was read. After a power loss, a pool with
+ * a {@link Durability} weaker than {@code batch} may have fewer records than were read before.
  */
 public final class JournalReader implements JournalSource, AutoCloseable {
     private final JournalDisk disk;
@@ -45,7 +44,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         return open(new NioDisk(directory));
     }
 
-    /** As {@link #open(Path)}, for one that lies on another kind of disk. */
+    /** Like {@link #open(Path)}, for a journal on any {@link JournalDisk}. */
     public static JournalReader open(JournalDisk disk) {
         try {
             return new JournalReader(disk);
@@ -55,7 +54,8 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     }
 
     /**
-     * Whether there is any record; false without a journal. Reads no further than the first, where {@link #open} looks for the last.
+     * Returns whether the directory contains a journal with at least one record. Unlike {@link #open}, it reads only
+     * the first record.
      *
      * @throws JournalException when the directory cannot be read, or a newer Otedama wrote it
      */
@@ -86,7 +86,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         catalog = SegmentCatalog.read(disk);
         if (catalog.isEmpty()) {
             throw new JournalException("there is no journal in " + disk.describe("")
-                    + "; name the directory that holds the files ending in " + Segment.SUFFIX);
+                    + "; specify the directory that contains the files ending in " + Segment.SUFFIX);
         }
         limit = catalog.last().first() - 1;
         TornTail torn = null;
@@ -117,7 +117,7 @@ public final class JournalReader implements JournalSource, AutoCloseable {
             hasGoneBack |= mark != null && mark.acknowledged() < acknowledged;
             if (hasGoneBack) {
                 throw new JournalException("journal " + disk.describe("") + " has gone back from record " + acknowledged
-                        + ", as when a backup is restored: open it again");
+                        + ", for example because a backup was restored: reopen it");
             }
             if (mark != null && (live || !mark.equals(markAtOpen))) {
                 live = true;
@@ -189,12 +189,15 @@ public final class JournalReader implements JournalSource, AutoCloseable {
         return live;
     }
 
-    /** Empty beside a running pool: there an unfinished batch is no news. */
+    /** Returns the incomplete batch at the end, if any. Always empty while a pool is running, when one is normal. */
     public Optional<TornTail> tornTail() {
         return Optional.ofNullable(tornTail);
     }
 
-    /** All segments, oldest first. Of a damaged last one the last sequence is not known and given as its first minus one. */
+    /**
+     * Returns all segments, oldest first. If the last one is damaged, its last sequence is reported as its first minus
+     * one.
+     */
     public List<JournalSegment> segments() {
         long last = follow();
         SegmentCatalog now = current();
@@ -247,8 +250,8 @@ public final class JournalReader implements JournalSource, AutoCloseable {
     /**
      * Reads every record of every segment.
      *
-     * @param progress is told how many bytes of the files are done, after each segment
-     * @return the first damage of each damaged segment; empty when all is well
+     * @param progress receives the number of bytes checked, after each segment
+     * @return the first error in each damaged segment; empty if the journal is intact
      */
     public List<JournalDamagedException> verify(LongConsumer progress) {
         long last = follow();

@@ -8,16 +8,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a directory into the state in which it can be appended to. Cuts off a torn tail and forces what is left; changes
- * nothing when there is damage. May fail or be killed anywhere and begin again.
+ * Crash recovery: prepares a journal directory for appending. It truncates a torn tail and fsyncs the rest, and changes
+ * nothing if the journal is damaged. It can safely be run again after failing or being killed at any point.
  */
-record JournalRecovery(JournalDisk disk, JournalConfig config) {
+final class JournalRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
 
+    private final JournalDisk disk;
+    private final JournalConfig config;
+
+    JournalRecovery(JournalDisk disk, JournalConfig config) {
+        this.disk = disk;
+        this.config = config;
+    }
+
     /**
-     * @param chain ready to append
-     * @param lastSequence durable
-     * @param mark to be kept up to date
+     * The journal's state after recovery.
+     *
+     * @param chain the segments, ready for appending
+     * @param lastSequence the last durable record
+     * @param mark the progress file, which the writer keeps up to date
      */
     record Recovered(SegmentChain chain, long lastSequence, DurableMark mark) {}
 
@@ -33,7 +43,7 @@ record JournalRecovery(JournalDisk disk, JournalConfig config) {
         }
         if (!catalog.isEmpty() && catalog.last().isArchive()) {
             throw new JournalDamagedException(
-                    disk.describe(catalog.last().name()), 0, "the segment behind this archive is missing");
+                    disk.describe(catalog.last().name()), 0, "the segment after this archive is missing");
         }
         SegmentChain chain = new SegmentChain(disk, config, clock, catalog);
         long last = 0;
@@ -60,7 +70,7 @@ record JournalRecovery(JournalDisk disk, JournalConfig config) {
         try {
             if (tail.tornBytes() > 0) {
                 LOG.warn(
-                        "{}: {} bytes of an unfinished batch at offset {} cut off, last record is {}",
+                        "{}: truncated {} bytes of an incomplete batch at offset {}; the last record is {}",
                         disk.describe(segment.name()),
                         tail.tornBytes(),
                         tail.endOffset(),

@@ -3,12 +3,12 @@ package io.otedama.storage.journal;
 import java.time.Instant;
 
 /**
- * A segment file, for whoever inspects a journal.
+ * Describes a segment file, for tools that inspect a journal.
  *
  * @param file its path
- * @param lastSequence one before the first when it holds no record
- * @param bytes size of the file, preallocated zeros included
- * @param voidFrom what the segment before holds from this sequence on was taken back; 0 when nothing was
+ * @param lastSequence {@code firstSequence - 1} if it holds no record
+ * @param bytes file size, including preallocated zeros
+ * @param voidFrom records of the previous segment from this sequence on were rolled back; 0 if none were
  */
 public record JournalSegment(
         String file,

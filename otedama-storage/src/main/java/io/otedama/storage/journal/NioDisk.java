@@ -21,8 +21,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory of the operating system, whose files lie there as they are unless a subclass says otherwise. Once it is locked, names
- * are changed in that directory only: a disk that is mounted over it later may have another journal.
+ * A {@link JournalDisk} on a file system directory. Files are stored as they are, unless a subclass transforms them.
+ * Once locked, it modifies entries only in that same directory, because a disk mounted over the path later may hold a
+ * different journal.
  */
 public class NioDisk implements JournalDisk {
     private static final String LOCK = "LOCK";
@@ -37,22 +38,23 @@ public class NioDisk implements JournalDisk {
         this.directory = directory.toAbsolutePath().normalize();
     }
 
-    /** Where it is. */
+    /** Returns the directory's path. */
     public final Path path() {
         return directory;
     }
 
-    /** A directory in this one, whose files lie there in the same way. */
+    /** Returns a subdirectory that stores its files in the same way. */
     public NioDisk below(String name) {
         return new NioDisk(directory.resolve(name));
     }
 
     /**
-     * Copies a file from elsewhere, of a directory with owner, rights and time. It replaces one that is there, and is not forced to the disk.
+     * Copies a file from another disk, replacing any existing one, without an fsync. A copy from a local directory
+     * preserves owner, permissions and modification time.
      *
-     * @param as its name here
+     * @param as the name of the copy
      * @return its size
-     * @throws java.nio.file.NoSuchFileException when there is none; then nothing has changed here
+     * @throws java.nio.file.NoSuchFileException if the source does not exist; nothing is changed then
      */
     public final long copyFrom(JournalDisk other, String name, String as) throws IOException {
         Path copy = directory.resolve(as);
@@ -92,9 +94,10 @@ public class NioDisk implements JournalDisk {
     }
 
     /**
-     * Gives a file of another directory a place here, too, instead of one that is there.
+     * Hard-links a file of another directory into this one, replacing any existing one.
      *
-     * @return false when this disk has no links, or is not that one's, or files lie there in another way
+     * @return false if the file system has no hard links, the directories are on different file systems, or they store
+     *     files differently
      */
     public final boolean linkFrom(NioDisk other, String name) throws IOException {
         if (!getClass().equals(other.getClass())) {
@@ -219,14 +222,14 @@ public class NioDisk implements JournalDisk {
         }
     }
 
-    /** Another directory lies at the path than the one that was locked. */
+    /** Thrown when the path no longer refers to the directory that was locked. */
     static final class OtherDirectoryException extends IOException {
         private static final long serialVersionUID = 1L;
 
         OtherDirectoryException(Path directory) {
-            super("another directory lies at " + directory
-                    + " now, as after a disk was mounted late: nothing is written there."
-                    + " Restart the pool to go on with that one; what it wrote until now is in the directory below");
+            super("another directory is now at " + directory
+                    + ", probably because a disk was mounted late; nothing is written to it. Restart the pool to"
+                    + " use that directory; the data written so far is underneath the mount point");
         }
     }
 

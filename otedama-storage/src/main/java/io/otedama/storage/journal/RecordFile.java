@@ -6,7 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 
-/** The records of one file of the journal in order, whatever its form. Not thread-safe. */
+/** Reads the records of one journal file, segment or archive, in order. Not thread-safe. */
 interface RecordFile extends Closeable {
     /**
      * Opens the file of a segment, or its archive when it has become one meanwhile.

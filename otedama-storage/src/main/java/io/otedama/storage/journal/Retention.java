@@ -4,11 +4,11 @@ import io.otedama.error.ConfigurationException;
 import java.time.Duration;
 
 /**
- * Which old segments are deleted when a new one begins. Whatever this says, nothing goes that {@code retain} asks for, and
- * nothing at all before {@code retain} was called.
+ * Determines which old segments are deleted when a new one starts. Regardless of this policy, records protected by
+ * {@code retain} are kept, and nothing is deleted until {@code retain} has been called.
  *
- * @param newerSegments a segment stays as long as not more than this many newer ones exist
- * @param age and as long as its last record may be younger than this
+ * @param newerSegments a segment is kept while at most this many newer ones exist
+ * @param age a segment is also kept while its last record may be younger than this
  */
 public record Retention(int newerSegments, Duration age) {
     /** Nothing is ever deleted. */
@@ -19,7 +19,7 @@ public record Retention(int newerSegments, Duration age) {
             throw new ConfigurationException(
                     "journal retention",
                     newerSegments + " newer segments and an age of " + age + " are out of range",
-                    "Keep at least 1 segment; an age is not negative.");
+                    "Keep at least 1 segment, and use an age of 0 or more.");
         }
     }
 
@@ -28,7 +28,7 @@ public record Retention(int newerSegments, Duration age) {
         return new Retention(newerSegments, Duration.ZERO);
     }
 
-    /** Keeps what is younger. */
+    /** Keeps segments that are younger than {@code age}. */
     public static Retention younger(Duration age) {
         return new Retention(1, age);
     }

@@ -7,15 +7,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A segment file and what its header says, or the archive that it has become. Two are equal only when they are the same file: the salt
- * differs otherwise.
+ * The header fields of a segment file or its archive. The random salt makes two instances equal only if they describe
+ * the same file.
  *
- * @param version of the frames' format; 0 of an archive
- * @param salt of the frames' checksums
- * @param first sequence of its first record
- * @param voidFrom from this sequence on the segment before is not read; 0 when nothing of it was taken back
- * @param createdMillis since 1970
- * @param cutsHashes whether its archive keeps only the first bytes of the hashes of shares that were no blocks
+ * @param version the frame format; 0 for an archive
+ * @param salt mixed into the frame checksums
+ * @param first sequence of the first record
+ * @param voidFrom records of the previous segment from this sequence on were rolled back; 0 if none were
+ * @param createdMillis creation time in epoch milliseconds
+ * @param cutsHashes whether its archive truncates the hashes of shares that were not blocks
  */
 record Segment(int version, int salt, long first, long voidFrom, long createdMillis, boolean cutsHashes) {
     static final String SUFFIX = ".seg";
@@ -64,7 +64,7 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
             }
         }
         if (bytes.rewind().getLong() != MAGIC) {
-            throw new JournalDamagedException(disk.describe(name), 0, "the header does not begin as a segment does");
+            throw new JournalDamagedException(disk.describe(name), 0, "the header lacks the magic number of a segment");
         }
         if (bytes.getInt(CRC_AT) != CheckedFile.crc(bytes.slice(0, CRC_AT))) {
             throw new JournalDamagedException(disk.describe(name), VERSION_AT, "the header's checksum does not match");
@@ -79,7 +79,7 @@ record Segment(int version, int salt, long first, long voidFrom, long createdMil
             throw new JournalDamagedException(
                     disk.describe(name),
                     FIRST_AT,
-                    "the file is not what its name says, its first sequence is " + segment.first());
+                    "the file name does not match the header, whose first sequence is " + segment.first());
         }
         return segment;
     }

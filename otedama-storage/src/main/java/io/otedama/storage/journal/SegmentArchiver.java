@@ -18,14 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns closed segments into archives, the oldest first, on a thread of its own that begins with the first call of {@link #upTo}.
+ * Compresses closed segments into archives, oldest first, on a background thread that the first call of {@link #upTo}
+ * starts.
  *
  * <pre>
  *   N.seg --records--> N.archive.new -> force -> both read and compared -> rename to N.archive, which counts from here on
  *                                                                       -> force directory -> delete N.seg
  * </pre>
  *
- * <p>Whatever fails or is killed on the way leaves the segment, or its archive, or both; the next start deletes what is too much.
+ * <p>A failure or kill at any step leaves the segment, its archive or both; the next start deletes the redundant file.
  */
 final class SegmentArchiver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentArchiver.class);
@@ -52,7 +53,7 @@ final class SegmentArchiver implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Everything before that sequence may be archived. Any thread; returns at once. */
+    /** Everything before that sequence may be archived. Thread-safe; returns at once. */
     synchronized void upTo(long sequence) {
         before = sequence;
         if (thread == null && !stopped) {
@@ -66,7 +67,7 @@ final class SegmentArchiver implements AutoCloseable {
         try {
             archive(sequence);
         } catch (IOException | RuntimeException | Error e) { // any would end the thread
-            repeats.warn("archive", "an old journal segment is not archived, tried again later: " + e.getMessage());
+            repeats.warn("archive", "Failed to archive an old journal segment; will retry later: " + e.getMessage());
         }
     }
 
@@ -79,7 +80,7 @@ final class SegmentArchiver implements AutoCloseable {
                     disk.delete(unfinished);
                 }
             } catch (JournalDamagedException e) {
-                LOG.error("a journal segment is not archived and stays as it is: {}", e.getMessage());
+                LOG.error("A journal segment cannot be archived and is left unchanged: {}", e.getMessage());
                 unreadable.add(segment);
                 disk.delete(unfinished);
             } catch (IOException e) {
@@ -158,7 +159,7 @@ final class SegmentArchiver implements AutoCloseable {
             throw new JournalDamagedException(
                     disk.describe(Segment.archive(next).name()),
                     archive.offset(),
-                    "record " + next + " reads back as another one");
+                    "record " + next + " differs when read back from the archive");
         }
     }
 
@@ -171,7 +172,7 @@ final class SegmentArchiver implements AutoCloseable {
             running = thread;
         }
         if (running != null && !Threads.end(running, WAIT_MS)) {
-            LOG.warn("the journal's archive was broken off");
+            LOG.warn("Journal archiving was interrupted");
         }
     }
 }

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segment that is written, and the making of the next one. A segment that a write or force failed on is closed for
- * ever. Guarded by the journal's lock, but for what is said otherwise.
+ * Manages the active segment and rolls over to new ones. A segment is never written again after a failed write or
+ * fsync. Guarded by the journal's lock unless noted otherwise.
  *
  * <pre>
  *   begin: N.seg.new: header, kept frames, zeros -> force -> rename to N.seg -> force directory -> catalog
@@ -37,7 +37,7 @@ final class SegmentChain {
         this.catalog = catalog;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     SegmentCatalog catalog() {
         return catalog;
     }
@@ -106,7 +106,7 @@ final class SegmentChain {
         try {
             disk.delete(name);
         } catch (IOException e) {
-            LOG.debug("{} stays until the next start: {}", disk.describe(name), e.getMessage());
+            LOG.debug("Could not delete {}; it remains until the next start: {}", disk.describe(name), e.getMessage());
         }
     }
 
@@ -131,7 +131,7 @@ final class SegmentChain {
                 deleteOldest();
             }
         } catch (IOException | JournalException e) { // a damaged archive must not refuse new records
-            LOG.warn("old journal segments stay: {}", e.getMessage());
+            LOG.warn("Failed to delete old journal segments: {}", e.getMessage());
         }
     }
 

@@ -102,7 +102,7 @@ final class SegmentCursor implements JournalCursor {
         try {
             records = RecordFile.open(disk, found);
         } catch (NoSuchFileException e) {
-            throw new JournalException("sequence " + next + " was deleted while it was to be read", e);
+            throw new JournalException("sequence " + next + " was deleted before it could be read", e);
         }
         segment = found;
         segmentEnd = catalog.lastOf(found);
@@ -138,7 +138,7 @@ final class SegmentCursor implements JournalCursor {
     private JournalDamagedException damaged(RecordFile records, long expected) {
         String name = segment == null ? "" : segment.name();
         return new JournalDamagedException(
-                disk.describe(name), records.offset(), "record " + expected + " is not there or not readable");
+                disk.describe(name), records.offset(), "record " + expected + " is missing or unreadable");
     }
 
     @Override

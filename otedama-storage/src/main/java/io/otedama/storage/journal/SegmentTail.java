@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 
 /**
- * Where a segment ends and what lies behind.
+ * The end of a segment's valid records, and the size of any torn write after it.
  *
- * @param lastSequence of its last record; one before its first when it has none
+ * @param lastSequence of the last record; the first sequence minus one if there is none
  * @param endOffset where the next frame goes
- * @param tornBytes length of what lies from there on and is not zero: frames of a batch that nobody was promised
+ * @param tornBytes length of the non-zero data from there on: frames of a batch that was never acknowledged
  */
 record SegmentTail(long lastSequence, long endOffset, long tornBytes) {
     private static final int ALIGNMENT = FrameFormat.ALIGNMENT;
@@ -77,7 +77,7 @@ record SegmentTail(long lastSequence, long endOffset, long tornBytes) {
                 throw new JournalDamagedException(
                         disk.describe(segment.name()),
                         records.offset(),
-                        "it ends with record " + last + ", the file behind it begins with " + (lastExpected + 1));
+                        "it ends with record " + last + ", but the next file begins with " + (lastExpected + 1));
             }
             return new SegmentTail(last, records.offset(), 0);
         }

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Writes at the end of one segment file. Room is made with zeros before anything is written into it, so a full disk shows
- * while no record has touched the file. After any exception the file is not written again. Not thread-safe.
+ * Appends to one segment file. Space is preallocated with zeros, so a full disk is detected before any record is
+ * written. After any exception the file is never written again. Not thread-safe.
  */
 final class SegmentWriter implements Closeable {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 << 10);

@@ -1,10 +1,11 @@
 package io.otedama.storage.journal;
 
 /**
- * The rest of a batch that was being written when the process or the power went; the next start of the pool cuts it off.
+ * The incomplete batch left at the end of the journal by a crash or power loss. The pool truncates it at its next
+ * start.
  *
  * @param file path of the segment
  * @param offset where it begins
- * @param bytes how long it is
+ * @param bytes its length
  */
 public record TornTail(String file, long offset, long bytes) {}

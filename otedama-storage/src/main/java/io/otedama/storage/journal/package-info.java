@@ -1,5 +1,6 @@
 /**
- * The durable share journal: an append-only log in segment files, adapter of {@code spi.ShareJournal}. Little-endian.
+ * The durable share journal: an append-only log in segment files that implements {@code spi.ShareJournal}. All numbers
+ * are little-endian.
  *
  * <pre>
  *   DIRECTORY/  LOCK                        held by the one process that writes
@@ -16,7 +17,8 @@
  *             up to a multiple of 8
  * </pre>
  *
- * <b>An archive</b> has the same records in about 6 bytes a share, or 29 with whole hashes. Where both files are there, the archive counts.
+ * <p><b>An archive</b> holds the same records in about 6 bytes per share, or 29 with whole hashes. If both files exist,
+ * the archive takes precedence.
  *
  * <pre>
  *   archive   header 96 | block …
@@ -27,14 +29,15 @@
  *             24 packed with Deflate: length of each column 4 … | {@link ArchiveColumns column} …
  * </pre>
  *
- * <b>Lag</b> = the frame's sequence minus the last sequence that was forced when the frame was written. So each frame proves
- * that everything up to {@code sequence - lag} had reached the disk. Of a frame that cannot be read, recovery knows by a
- * later one whether it was durable once: then the disk is damaged and the place is reported. Without proof it is the torn
- * tail of a batch that nobody was promised, and is cut off. Lag 0 marks a clean close: a frame of 24 bytes that is no
- * record, with the sequence of the last one. The salt keeps bytes of another file from looking like frames of this one.
+ * <p><b>Lag</b> is a frame's sequence minus the last sequence that had been fsynced when the frame was written, so each
+ * frame proves that everything up to {@code sequence - lag} reached the disk. If a later frame proves that an
+ * unreadable frame was once durable, recovery reports disk damage at that position. Otherwise the frame is the torn
+ * tail of an unacknowledged batch and is truncated. Lag 0 marks a clean close: a 24-byte frame without a record,
+ * carrying the last sequence. The salt prevents bytes from another file from passing as frames of this one.
  *
- * <p><b>Void from N</b> in a segment's header: the segment before ended by a failed write or force; whatever it holds from
- * N on was taken back and is never read. N is always the first sequence of the segment that says so.
+ * <p><b>Void from N</b> in a segment's header means that the previous segment ended with a failed write or fsync; its
+ * records from N on were rolled back and are never read. N is always the first sequence of the segment with that
+ * header.
  *
  * <pre>
  *   FileJournal -> GroupCommit (FrameBatch) -> SegmentChain -> SegmentWriter -> JournalFile -> disk

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Up to where the journal on this disk has what the members agreed on: older entries are not needed for a start.
+ * The last Raft entry that is durable in the local journal. Earlier entries are not needed for a restart.
  *
- * @param term of the last such entry
- * @param index of that entry, -1 before the first
- * @param leadership that may write after it
+ * @param term Raft term of that entry
+ * @param index Raft index of that entry, -1 before the first
+ * @param leadership the leadership that may write after it
  */
 record AppliedMark(long term, long index, long leadership) {
     static final AppliedMark NONE = new AppliedMark(0, -1, 0);

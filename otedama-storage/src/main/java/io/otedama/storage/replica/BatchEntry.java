@@ -12,15 +12,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members agree on at once: the begin of a leadership, or records that follow each other in the journal.
+ * One Raft log entry: either the start of a leadership, or a run of consecutive journal records.
  *
  * <pre>
  *   0 format 1 | 1 leadership 8 | 9 sequence of the first record 8 | 17 before this sequence the journal may be archived 8
  *   25 records, none at the begin of a leadership
  * </pre>
  *
- * <p>Only the newest leadership may write: an entry of an older one that comes late counts for nobody. Earlier versions take for such a one
- * what a member says of itself:
+ * <p>Only the latest leadership may write, so every node ignores a late entry from an earlier one. A node announces the
+ * formats that it reads with the following entry, which earlier versions ignore in the same way:
  *
  * <pre>
  *   0 format 1 | 1 -1 8 | 9 newest format of a BOOT that it reads 8 | 17 reserved 8 | 25 its name
@@ -54,7 +54,7 @@ final class BatchEntry {
         return memory.clear().put(FORMAT).putLong(leadership).putLong(first).putLong(archiveBefore);
     }
 
-    /** What a member says of itself. */
+    /** What a node says of itself. */
     static ByteBuffer statement(String member, int format) {
         byte[] name = member.getBytes(StandardCharsets.US_ASCII);
         return begin(LittleEndian.bytes(HEADER_BYTES + name.length), STATEMENT, format, 0)
@@ -86,7 +86,7 @@ final class BatchEntry {
         return bytes.getLong(FIRST_OFFSET);
     }
 
-    /** As {@code ShareJournal.archiveBefore}; 0 when the leader's books have not said it yet. */
+    /** As {@code ShareJournal.archiveBefore}; 0 when the leader's ledger has not reported it yet. */
     long archiveBefore() {
         return bytes.getLong(ARCHIVE_OFFSET);
     }
@@ -118,20 +118,21 @@ final class BatchEntry {
     }
 
     /**
-     * A journal is continued with these records of another member only when they have its last one: else it is of another pool.
+     * A journal is continued with these records of another node only when they have its last one: else it is of another pool.
      *
      * @param last of the journal; 0 when it has none, which goes with everything
      * @throws JournalException when they differ there, or there is no such record here
      */
     void requireCommon(ShareJournal journal, long last) {
         if (last > 0 && !isCommon(journal, last)) {
-            throw new JournalException("record " + last
-                    + " of this machine's journal is not that of the group: move the journal away, and join again");
+            throw new JournalException(
+                    "record " + last
+                            + " of this node's journal differs from the cluster's: move the journal away, and run `replica join`");
         }
     }
 
     /**
-     * Of another member's records from this sequence on: whether they begin with another one than the journal has, or end before. False
+     * Of another node's records from this sequence on: whether they begin with another one than the journal has, or end before. False
      * when either has dropped it.
      */
     boolean lacks(ShareJournal journal, long sequence) {

@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Is given what the members agreed on, in its order, for the {@link AgreedWriter}; after a start, again from the last {@link AppliedMark}
- * on. One thread applies; another one forces the journal once a second, so that no acknowledgement waits for that, and copies what the
- * members' log no longer has.
+ * The Raft state machine: passes committed entries in order to the {@link CommittedEntryWriter}, replaying from the
+ * last {@link AppliedMark} after a restart. One thread applies entries. A second fsyncs the journal once a second, so
+ * that acknowledgements do not wait for it, and copies records that are no longer in the Raft log from another node.
  */
 final class JournalStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(JournalStateMachine.class);
@@ -45,12 +45,12 @@ final class JournalStateMachine extends BaseStateMachine {
 
     private final ReplicaConfig config;
     private final @Nullable FileJournal journal;
-    private final AgreedWriter entries;
+    private final CommittedEntryWriter entries;
     private final ReplicaFormats formats;
 
     private final Path markFile;
     private final Leadership leadership;
-    private final GroupHealth health;
+    private final ClusterHealth health;
     private final ScheduledExecutorService forces = Threads.scheduler("otedama-replica-force");
     private volatile AppliedMark applied;
     private volatile AppliedMark forced;
@@ -61,17 +61,17 @@ final class JournalStateMachine extends BaseStateMachine {
 
     private boolean isForceLate;
     private volatile String failure = "";
-    private volatile GroupTrouble.@Nullable Case copying;
+    private volatile ClusterProblem.@Nullable Case copying;
 
-    /** Is told when this member has begun to lead, and has all that was agreed on before, and when it no longer does. */
+    /** Notified when this node has become the leader and applied all earlier entries, and when it loses leadership. */
     interface Leadership {
         default void begins() {}
 
         default void ends() {}
 
-        /** Reads what a machine has noted that led before. Completes when the journal has it. */
+        /** Reads what a node has noted that led before. Completes when the journal has it. */
         default CompletableFuture<?> note(String text) {
-            return CompletableFuture.failedFuture(new JournalException("no pool runs here"));
+            return CompletableFuture.failedFuture(new JournalException("no pool is running on this node"));
         }
     }
 
@@ -85,7 +85,7 @@ final class JournalStateMachine extends BaseStateMachine {
             Path markFile,
             ReplicaFormats formats,
             Leadership leadership,
-            GroupHealth health)
+            ClusterHealth health)
             throws IOException {
         this.config = config;
         this.journal = journal;
@@ -95,18 +95,18 @@ final class JournalStateMachine extends BaseStateMachine {
         this.health = health;
         this.forced = AppliedMark.read(markFile);
         this.applied = forced;
-        this.entries = new AgreedWriter(journal, forced.leadership(), formats);
+        this.entries = new CommittedEntryWriter(journal, forced.leadership(), formats);
     }
 
-    /** Whether the journal on this machine takes no records. */
+    /** Whether the journal on this node takes no records. */
     boolean isStuck() {
         return !entries.trouble().isEmpty();
     }
 
-    /** Why the journal on this machine is not that of the others; null when it is, or is about to be. */
-    GroupTrouble.@Nullable Case trouble() {
+    /** Why the journal on this node is not that of the others; null when it is, or is about to be. */
+    ClusterProblem.@Nullable Case trouble() {
         String disk = entries.trouble();
-        return disk.isEmpty() ? copying : GroupTrouble.DISK.with(disk);
+        return disk.isEmpty() ? copying : ClusterProblem.DISK.with(disk);
     }
 
     ReplicaReport report() {
@@ -119,13 +119,13 @@ final class JournalStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Why the members' log on this machine has ended; empty while it has not. Ratis refuses all entries from the begin of a copy until a
+     * Why the Raft log on this node has ended; empty while it has not. Ratis refuses all entries from the begin of a copy until a
      * leader asks for it again, which none does that finds its log long enough by then.
      */
     String failure() {
         Long since = copiedAtNs;
         return since != null && System.nanoTime() - since > ASKED_AGAIN_NS
-                ? "no leader asks for the copy that it has made"
+                ? "the leader has not requested the journal copy that it made"
                 : failure;
     }
 
@@ -149,7 +149,7 @@ final class JournalStateMachine extends BaseStateMachine {
         return counts
                 ? CompletableFuture.completedFuture(
                         entry.isStatement() ? Message.valueOf(String.valueOf(formats.written())) : Message.EMPTY)
-                : CompletableFuture.failedFuture(new JournalException("another pool leads since then"));
+                : CompletableFuture.failedFuture(new JournalException("a newer leader has taken over"));
     }
 
     @Override
@@ -168,7 +168,7 @@ final class JournalStateMachine extends BaseStateMachine {
             isForceLate = false;
         } catch (IOException | RuntimeException e) {
             if (!isForceLate) {
-                LOG.warn("what this member has applied is not on its disk yet, tried until it is: {}", e.getMessage());
+                LOG.warn("Failed to sync applied Raft entries to disk; retrying until it succeeds: {}", e.getMessage());
             }
             isForceLate = true;
         }
@@ -184,7 +184,7 @@ final class JournalStateMachine extends BaseStateMachine {
         forced = mark;
     }
 
-    /** Entries up to here are no longer needed, as soon as all members have them. */
+    /** Entries up to here are no longer needed, as soon as all nodes have them. */
     @Override
     public long takeSnapshot() {
         return forced.index() < 0 ? RaftLog.INVALID_LOG_INDEX : forced.index();
@@ -205,7 +205,7 @@ final class JournalStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Message> query(Message question) {
         try {
-            JournalQuestion asked = JournalQuestion.read(question.getContent().asReadOnlyByteBuffer());
+            JournalRequest asked = JournalRequest.read(question.getContent().asReadOnlyByteBuffer());
             return switch (asked.kind()) {
                 case NOTE -> leadership.note(asked.name()).thenApply(kept -> Message.EMPTY);
                 case REPORT -> {
@@ -221,7 +221,7 @@ final class JournalStateMachine extends BaseStateMachine {
         }
     }
 
-    /** The log of the leader begins behind what this member has: the journal in between is copied. */
+    /** The log of the leader begins behind what this node has: the journal in between is copied. */
     @Override
     public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex first) {
         RaftPeer leader =
@@ -231,7 +231,7 @@ final class JournalStateMachine extends BaseStateMachine {
 
     private TermIndex catchUpWith(RaftPeer leader) {
         if (copying == null) {
-            copying = GroupTrouble.BEHIND.with(config.self() + " copies the records that it lacks");
+            copying = ClusterProblem.BEHIND.with(config.self() + " is copying the records that it lacks");
         }
         try {
             copied = copyFrom(leader);
@@ -239,13 +239,13 @@ final class JournalStateMachine extends BaseStateMachine {
             copying = null;
             return TermIndex.valueOf(copied.term(), copied.index());
         } catch (IOException | RuntimeException e) {
-            copying = GroupTrouble.NOT_COPIED.with(
+            copying = ClusterProblem.NOT_COPIED.with(
                     "the journal of " + leader.getId() + " cannot be copied: " + ReplicaClient.reason(e));
-            throw new JournalException("not copied: " + e.getMessage(), e);
+            throw new JournalException("journal copy failed: " + e.getMessage(), e);
         }
     }
 
-    /** Returns what the other member had applied; the journal has that much then. */
+    /** Returns what the other node had applied; the journal has that much then. */
     private AppliedMark copyFrom(RaftPeer other) throws IOException {
         try (ReplicaClient client = new ReplicaClient(config, List.of(other), null)) {
             while (true) {
@@ -263,30 +263,34 @@ final class JournalStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Before this member takes part: a journal that was restored without the rest lacks records that the others count on. As leader it
+     * Before this node takes part: a journal that was restored without the rest lacks records that the others count on. As leader it
      * would give out their numbers again.
      *
-     * @throws IOException when no other member gives them
+     * @throws IOException when no other node gives them
      */
     void completeJournal() throws IOException {
         long had = AppliedMark.lastRecord(markFile);
         if (journal == null || journal.durableSequence() >= had) {
             return;
         }
-        LOG.warn("the journal ends at record {} and had {}: the rest is copied", journal.durableSequence(), had);
+        LOG.warn(
+                "The journal ends at record {} but previously reached {}; copying the rest from another"
+                        + " cluster node",
+                journal.durableSequence(),
+                had);
         for (RaftPeer other : RaftSettings.peers(config)) {
             try {
                 if (journal.durableSequence() < had && !other.getId().toString().equals(config.self())) {
                     var unused = copyFrom(other);
                 }
             } catch (IOException | RuntimeException e) {
-                LOG.info("{} does not give its journal: {}", other.getId(), ReplicaClient.reason(e));
+                LOG.info("Cannot copy the journal from cluster node {}: {}", other.getId(), ReplicaClient.reason(e));
             }
         }
         if (journal.durableSequence() < had) {
             throw new IOException("its journal lacks records " + (journal.durableSequence() + 1) + " to " + had
-                    + ", and no other member gives them. Start another machine first. If none has them, delete the"
-                    + " folder replica, and run `replica found`");
+                    + ", and no other cluster node provides them. Start another node first. If none has them,"
+                    + " delete the folder replica, and run `replica found`");
         }
     }
 
@@ -309,7 +313,7 @@ final class JournalStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
-        failure = "what the members agreed on cannot be written: " + cause.getMessage();
+        failure = "committed Raft entries cannot be written: " + cause.getMessage();
     }
 
     @Override
@@ -322,7 +326,7 @@ final class JournalStateMachine extends BaseStateMachine {
         leadership.ends();
     }
 
-    /** Gives up what this waits for; has to be called before the server is closed, which waits for this. Any thread. */
+    /** Gives up what this waits for; has to be called before the server is closed, which waits for this. Thread-safe. */
     void stopWaiting() {
         entries.close();
     }

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a member tells the leader: each second how it is; once which records it reads, and the notes of the pool that ran here before. On a
- * thread of its own, as an answer may take seconds.
+ * Sends this node's status to the leader every second and, once, the record formats that it reads and the notes left by
+ * the pool that last ran here. It has its own thread, because a response can take seconds.
  */
 final class LeaderReport implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderReport.class);
@@ -86,7 +86,7 @@ final class LeaderReport implements AutoCloseable {
                 tell(RaftSettings.all(division.getRaftConf()), leader.toString());
             }
         } catch (IOException | RuntimeException e) {
-            LOG.debug("the leader has not heard of {} yet", config.self(), e);
+            LOG.debug("Status report of {} has not reached the leader yet", config.self(), e);
             disconnect();
         }
     }
@@ -110,19 +110,19 @@ final class LeaderReport implements AutoCloseable {
         server.group().hearLeader(answer, server.division().getInfo().getLastAppliedIndex());
     }
 
-    /** The leader has answered a statement, so it has applied all that was agreed on before. */
+    /** The leader has answered a statement, so it has applied all that was committed before. */
     private void compare(ReplicaClient open, String leader) throws IOException {
         if (journal == null || uncompared == 0) {
             return;
         }
         try {
             if (open.records(leader, uncompared).entry().lacks(journal, uncompared)) {
-                server.endSoon(GroupTrouble.OTHER_JOURNAL.with(leader + " leads without record " + uncompared + " of "
-                        + config.self() + ", as after a restore from an older copy"));
+                server.endSoon(ClusterProblem.OTHER_JOURNAL.with(leader + " is the leader but lacks record "
+                        + uncompared + " of " + config.self() + ", for example after a restore from an older backup"));
             }
             uncompared = 0;
         } catch (IOException | RuntimeException e) {
-            LOG.debug("{} does not give record {}: it may be a witness, or have dropped it", leader, uncompared, e);
+            LOG.debug("{} did not return record {}: it may be a witness, or have deleted it", leader, uncompared, e);
             uncompared = ++refusals < MOST_REFUSALS ? uncompared : 0;
         }
     }
@@ -135,10 +135,10 @@ final class LeaderReport implements AutoCloseable {
     /** One that is not taken comes again later, and holds back no other. */
     private void tellNote(ReplicaClient client, String leader, String note) {
         try {
-            var unused = client.ask(leader, new JournalQuestion(JournalQuestion.Kind.NOTE, 0, note));
+            var unused = client.ask(leader, new JournalRequest(JournalRequest.Kind.NOTE, 0, note));
             told.add(note);
         } catch (IOException e) {
-            LOG.debug("{} does not take a note of {} yet", leader, config.self(), e);
+            LOG.debug("{} has not accepted a note from {} yet", leader, config.self(), e);
         }
     }
 

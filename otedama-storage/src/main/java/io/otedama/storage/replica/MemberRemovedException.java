@@ -2,7 +2,10 @@ package io.otedama.storage.replica;
 
 import io.otedama.error.PoolException;
 
-/** The others have taken this member out. It may {@linkplain Replica#join join} again, which is its operator's decision. */
+/**
+ * Thrown when this node has been removed from the cluster. Its operator may let it {@linkplain Replica#join join}
+ * again.
+ */
 public final class MemberRemovedException extends PoolException {
     private static final long serialVersionUID = 1L;
 

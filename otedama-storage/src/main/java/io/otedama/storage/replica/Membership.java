@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who is in a group, how far each one is, who votes, and the end of a membership. It asks the running members, from any machine that has a certificate
- * of the group; a machine {@linkplain Replica#join joins} by itself. One thread.
+ * Administers a running Raft cluster: lists its nodes and their progress, promotes a node to voter, and removes nodes.
+ * It works from any host with a cluster certificate; a new node {@linkplain Replica#join joins} by itself. Not
+ * thread-safe.
  */
 public final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
@@ -39,29 +40,32 @@ public final class Membership {
     private final ReplicaConfig config;
 
     /**
-     * @param config of which one member at least is still in the group
+     * @param config of which one node at least is still in the cluster
      */
     public Membership(ReplicaConfig config) {
         this.config = config;
     }
 
-    /** What a member does. */
+    /** A node's current role in the cluster. */
     public enum Role {
         LEADS,
         FOLLOWS,
-        /** It runs and knows no leader: a majority is not there. */
+        /** It runs and knows no leader: a quorum is not there. */
         WAITS,
         /** It does not answer, for whatever reason. */
         AWAY
     }
 
     /**
-     * @param applied number of the last entry that it has; members with the same one have the same records. -1 when it is away
+     * The role and progress of one cluster node.
+     *
+     * @param applied index of its last applied Raft entry, or -1 if it is unreachable; nodes with the same index have
+     *     the same records
      */
     public record MemberState(Member member, Role role, long applied) {}
 
     /**
-     * All members, by name. Members that are away cost up to ten seconds each.
+     * All nodes, by name. Nodes that are unreachable cost up to ten seconds each.
      *
      * @throws PoolException when nobody answers
      */
@@ -76,7 +80,7 @@ public final class Membership {
             members.sort(Comparator.comparing(one -> one.member().name()));
             return members;
         } catch (IOException e) {
-            throw new PoolException("the members cannot be asked: " + e.getMessage(), e);
+            throw new PoolException("the cluster cannot be queried: " + e.getMessage(), e);
         }
     }
 
@@ -85,14 +89,14 @@ public final class Membership {
         try {
             return Optional.of(client.info(peer));
         } catch (IOException e) {
-            LOG.debug("member {} does not answer", peer.getId(), e);
+            LOG.debug("Cluster node {} does not respond", peer.getId(), e);
             return Optional.empty();
         }
     }
 
     /**
-     * Who knows best who the members are: a leader, else the one that is the furthest. That may be a witness, since
-     * changes of the group are in the members' log and not in the journal.
+     * Who knows best who the nodes are: a leader, else the one that is the furthest. That may be a witness, since
+     * changes of the cluster are in the Raft log and not in the journal.
      */
     GroupInfoReply newest(Collection<Optional<GroupInfoReply>> answers) {
         return answers.stream()
@@ -100,13 +104,13 @@ public final class Membership {
                 .filter(answer -> !peersOf(answer).isEmpty())
                 .max(Comparator.comparing((GroupInfoReply answer) -> roleOf(answer) == Role.LEADS)
                         .thenComparingLong(Membership::appliedOf))
-                .orElseThrow(() -> new PoolException("no member answers, of "
+                .orElseThrow(() -> new PoolException("no cluster node responds; tried "
                         + config.members().stream()
                                 .map(member -> member.name() + "@" + member.address())
                                 .collect(Collectors.joining(", "))));
     }
 
-    /** While a change is under way the former members count. */
+    /** While a change is under way the former nodes count. */
     private static List<RaftPeer> peersOf(GroupInfoReply answer) {
         return answer.getConf().stream()
                 .flatMap(conf -> conf.getOldPeersCount() > 0
@@ -136,9 +140,9 @@ public final class Membership {
     }
 
     /**
-     * Ends a membership, through the member that leads. The machine may be gone for good; if it runs, it follows no longer.
+     * Ends a membership, through the node that leads. The node may be gone for good; if it runs, it follows no longer.
      *
-     * @throws PoolException when there is no such member, or no majority to agree
+     * @throws PoolException when there is no such node, or no quorum to agree
      */
     public void remove(String name) {
         List<MemberState> members = members();
@@ -146,7 +150,7 @@ public final class Membership {
                 .map(MemberState::member)
                 .anyMatch(one -> one.kind() == Kind.MACHINE && !one.name().equals(name));
         if (find(members, name).kind() == Kind.MACHINE && !othersVote) {
-            throw new PoolException("'" + name + "' is the last machine that votes: stop it, and delete its directory");
+            throw new PoolException("'" + name + "' is the last voting node: stop it, and delete its directory");
         }
         untilAgreed("remove '" + name + "'", members, name, null);
     }
@@ -154,7 +158,7 @@ public final class Membership {
     /**
      * Gives an {@linkplain Kind#OBSERVER observer} a vote, so that it may lead. Nothing changes for one that has a vote.
      *
-     * @throws PoolException when there is no such member, or no majority to agree
+     * @throws PoolException when there is no such node, or no quorum to agree
      */
     public void promote(String name) {
         List<MemberState> members = members();
@@ -169,12 +173,12 @@ public final class Membership {
                 .map(MemberState::member)
                 .filter(one -> one.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new PoolException("there is no member '" + name + "': " + names(members)));
+                .orElseThrow(() -> new PoolException("there is no cluster node '" + name + "': " + names(members)));
     }
 
     /**
-     * @param known the members as they are now: to ask them once more takes long when one is away
-     * @param with instead of the former member; null: nobody
+     * @param known the nodes as they are now: to ask them once more takes long when one is unreachable
+     * @param with instead of the former node; null: nobody
      */
     private void untilAgreed(String what, List<MemberState> known, String former, @Nullable Member with) {
         long start = System.nanoTime();
@@ -187,7 +191,7 @@ public final class Membership {
                 return;
             } catch (IOException e) {
                 if (System.nanoTime() - start > AGREE_NS || !Threads.sleep(PAUSE_MS)) {
-                    throw new PoolException("the members did not agree to " + what + ": " + e.getMessage(), e);
+                    throw new PoolException("the cluster did not agree to " + what + ": " + e.getMessage(), e);
                 }
             }
             members = members();
@@ -204,7 +208,7 @@ public final class Membership {
                 .filter(one -> one.role() == Role.LEADS)
                 .map(one -> one.member().name())
                 .findFirst()
-                .orElseThrow(() -> new IOException("no member leads"));
+                .orElseThrow(() -> new IOException("the cluster has no leader"));
         List<RaftPeer> after = new ArrayList<>(before);
         after.removeIf(peer -> peer.getId().toString().equals(without));
         if (with != null) {
@@ -216,7 +220,7 @@ public final class Membership {
     }
 
     /**
-     * Before this machine begins with nothing, the others must not count on what it had.
+     * Before this node begins with nothing, the others must not count on what it had.
      *
      * @throws PoolException when interrupted
      */
@@ -228,7 +232,7 @@ public final class Membership {
         });
     }
 
-    /** Whether a leader says that this machine is no member; false when none answers. */
+    /** Whether a leader says that this node is not in the cluster; false when none answers. */
     boolean isWithoutSelf() {
         try {
             List<MemberState> members = members();
@@ -239,7 +243,7 @@ public final class Membership {
         }
     }
 
-    /** As {@link Replica#copyJournal}. A machine that follows has more time than the one that leads. */
+    /** As {@link Replica#copyJournal}. A node that follows has more time than the one that leads. */
     void copyJournal(Path directory, LongConsumer progress) {
         List<MemberState> members = members();
         String source = members.stream()
@@ -247,15 +251,16 @@ public final class Membership {
                 .filter(one -> one.role() != Role.AWAY)
                 .max(Comparator.comparing(one -> one.role() == Role.FOLLOWS))
                 .map(one -> one.member().name())
-                .orElseThrow(() -> new PoolException("no member that has the journal answers"));
-        LOG.info("the journal of {} is copied to {}", source, directory);
+                .orElseThrow(() -> new PoolException("no cluster node that has the journal responds"));
+        LOG.info("Copying the journal of {} to {}", source, directory);
         try (ReplicaClient client = new ReplicaClient(config, peers(members), null)) {
             JournalCopy copy = new JournalCopy(
                     new RemoteJournal(source, question -> client.ask(source, question)), new NioDisk(directory), null);
             copy.copyClosed(progress);
             copy.copyAll(progress);
         } catch (IOException e) {
-            throw new PoolException("the journal of member " + source + " cannot be copied: " + e.getMessage(), e);
+            throw new PoolException(
+                    "the journal of cluster node " + source + " cannot be copied: " + e.getMessage(), e);
         }
     }
 
@@ -264,7 +269,7 @@ public final class Membership {
     }
 
     /**
-     * Makes this machine, which runs, a member. Returns when it is one: it then lacks at most 1,000 of their entries.
+     * Adds this running node to the cluster. Returns when it has joined: it then lacks at most 1,000 of their entries.
      *
      * @throws PoolException when interrupted
      */
@@ -281,7 +286,7 @@ public final class Membership {
         void run() throws IOException;
     }
 
-    /** The others may be away, or only a part of them may be there. */
+    /** The others may be unreachable, or only a part of them may be there. */
     private static void untilDone(Step step) {
         String last = "";
         while (true) {
@@ -291,12 +296,12 @@ public final class Membership {
             } catch (IOException | PoolException e) {
                 String why = String.valueOf(e.getMessage());
                 if (!why.equals(last)) {
-                    LOG.info("this machine is not a member yet, tried again until it is: {}", why);
+                    LOG.info("This node has not joined the cluster yet; retrying: {}", why);
                     last = why;
                 }
             }
             if (!Threads.sleep(PAUSE_MS)) {
-                throw new PoolException("interrupted before this machine was a member");
+                throw new PoolException("interrupted before this node had joined the cluster");
             }
         }
     }

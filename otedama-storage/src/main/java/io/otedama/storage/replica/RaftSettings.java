@@ -21,19 +21,19 @@ import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** What Ratis is told. The members' own log stays short, the journal stays whole. */
+/** The Apache Ratis configuration. The Raft log is kept short, because the journal holds the full history. */
 final class RaftSettings {
     static final long ELECTION_MIN_MS = 1_000;
     private static final long ELECTION_MAX_MS = 2_000;
     private static final long REQUEST_MS = 3_000;
 
-    /** A machine that joins may be silent for so long: its Java has just begun, and all are busy. */
+    /** A node that joins may be silent for so long: its Java has just begun, and all are busy. */
     private static final long JOIN_MS = 60_000;
 
     /** A command's first question is slow: its Java has just begun. */
     private static final long CLIENT_MS = 10_000;
 
-    /** Pauses after errors, and how many of each. Ratis would go up to five seconds, in which a member that is back counts as away. */
+    /** Pauses after errors, and how many of each. Ratis would go up to five seconds, in which a node that is back counts as unreachable. */
     private static final String ASK_AGAIN = "1ms,10, 500ms,1000000000";
 
     private static final long RETRY_CACHE_S = 5;
@@ -46,7 +46,7 @@ final class RaftSettings {
     private static final String PREALLOCATED = "512KB";
     private static final String CACHE = "32MB";
 
-    /** A member gives leadership to one with more, as soon as that one has all that it has. */
+    /** A node gives leadership to one with more, as soon as that one has all that it has. */
     private static final int MACHINE = 1;
 
     private static final int WITNESS = 0;
@@ -65,7 +65,7 @@ final class RaftSettings {
         RaftServerConfigKeys.setStagingTimeout(p, ms(JOIN_MS));
         Snapshot.setAutoTriggerEnabled(p, true);
         Snapshot.setAutoTriggerThreshold(p, ENTRIES_BETWEEN_MARKS);
-        Log.setPurgeUptoSnapshotIndex(p, false); // what another member still lacks stays
+        Log.setPurgeUptoSnapshotIndex(p, false); // what another node still lacks stays
         Log.setPurgeGap(p, 1);
         Log.Appender.setInstallSnapshotEnabled(p, false);
         Log.Appender.setRetryPolicy(p, ASK_AGAIN);

@@ -12,8 +12,9 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Ratis' gRPC, with a leader that believes a member that has less than before. Ratis never lowers what it has noted of a member, so one that
- * was restored from an older copy would be offered only entries that it cannot take, and never the journal. Ratis makes this by its name.
+ * The Ratis gRPC transport, modified so that the leader accepts that a follower's log has become shorter. Ratis never
+ * lowers its record of a follower's progress, so a node restored from an older backup would only be offered entries
+ * that it cannot append, and never the journal. Ratis instantiates this class by name.
  */
 final class RaftTransport implements RpcType {
     @Override
@@ -51,7 +52,7 @@ final class RaftTransport implements RpcType {
             boolean hasLost = replyNextIndex <= getFollower().getMatchIndex()
                     && !getLeaderState().isFollowerBootstrapping(getFollower());
             if (hasLost && answers.incrementAndGet() == SAME_ANSWERS && isRunning()) {
-                getLeaderState().restart(this); // with another appender, which knows nothing of the member
+                getLeaderState().restart(this); // with another appender, which knows nothing of the node
             }
             return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
         }

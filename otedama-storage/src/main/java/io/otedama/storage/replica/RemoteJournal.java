@@ -2,22 +2,30 @@ package io.otedama.storage.replica;
 
 import io.otedama.storage.journal.JournalDisk;
 import io.otedama.storage.journal.JournalFile;
-import io.otedama.storage.replica.JournalQuestion.Kind;
+import io.otedama.storage.replica.JournalRequest.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 
-/** The journal directory of another member, to read only. */
-record RemoteJournal(String member, Answers answers) implements JournalDisk {
-    /** Of that member. */
+/** A read-only view of another cluster node's journal directory. */
+final class RemoteJournal implements JournalDisk {
+    private final String member;
+    private final Answers answers;
+
+    RemoteJournal(String member, Answers answers) {
+        this.member = member;
+        this.answers = answers;
+    }
+
+    /** Sends requests to that node. */
     interface Answers {
-        ByteBuffer answer(JournalQuestion question) throws IOException;
+        ByteBuffer answer(JournalRequest question) throws IOException;
     }
 
     private ByteBuffer ask(Kind kind, long position, String name) throws IOException {
-        ByteBuffer answer = answers.answer(new JournalQuestion(kind, position, name));
+        ByteBuffer answer = answers.answer(new JournalRequest(kind, position, name));
         if (answer.get() == 0) {
             throw new NoSuchFileException(describe(name));
         }
@@ -73,11 +81,11 @@ record RemoteJournal(String member, Answers answers) implements JournalDisk {
 
         @Override
         public void close() {
-            // the other member has closed it
+            // the other node has closed it
         }
     }
 
-    /** Its pool or its member writes there. */
+    /** Its pool or its node writes there. */
     @Override
     public boolean isLocked() {
         return true;
@@ -85,11 +93,11 @@ record RemoteJournal(String member, Answers answers) implements JournalDisk {
 
     @Override
     public String describe(String name) {
-        return "of member " + member + (name.isEmpty() ? "" : "/" + name);
+        return "of cluster node " + member + (name.isEmpty() ? "" : "/" + name);
     }
 
     private static UnsupportedOperationException readOnly() {
-        return new UnsupportedOperationException("another member's journal is only read");
+        return new UnsupportedOperationException("another cluster node's journal is read-only");
     }
 
     @Override

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This machine's part in a journal that several machines keep. It follows the others by itself; when they have made it their leader, {@link
- * #awaitLeadership} returns the journal for a pool.
+ * One node of a Raft cluster that replicates the share journal. It follows the leader automatically; once it is elected
+ * leader itself, {@link #awaitLeadership} returns the journal on which to run a pool.
  *
  * <pre>{@code
  * while (true) {
@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>A group begins with one machine or several: {@link #found}. Further machines {@link #join}, and so does one whose disk was emptied. {@link
- * Membership} tells who is there and removes members.
+ * <p>{@link #found} starts a cluster of one or more nodes. Further nodes {@link #join} it, as does a node whose disk
+ * was wiped. {@link Membership} lists and removes nodes.
  */
 public final class Replica implements AutoCloseable {
     private static final long PAUSE_MS = 100;
-    private static final String OTHER_LEADS = "another member leads, or none";
+    private static final String OTHER_LEADS = "this node has lost the Raft leadership";
 
     private final FileJournal journal;
     private final ReplicaServer server;
@@ -52,59 +52,59 @@ public final class Replica implements AutoCloseable {
         this.ended = server.ended();
     }
 
-    /** Whether this machine is a member already, which has to {@link #start}; false for a new one, or one whose disk was emptied. */
+    /** Whether this node is in the cluster already, which has to {@link #start}; false for a new one, or one whose disk was emptied. */
     public static boolean isMember(ReplicaConfig config) {
         return new ReplicaDirectory(config).isMember();
     }
 
     /**
-     * Begins a group: every member of the configuration is founded once, all with equal journals. With one member this may be the journal of
+     * Founds a cluster: every node of the configuration is founded once, all with equal journals. With one node this may be the journal of
      * a pool that was alone until now.
      *
-     * @throws PoolException when this one is a member already, or its port is taken
+     * @throws PoolException when this one is in the cluster already, or its port is taken
      */
     public static Replica found(ReplicaConfig config, FileJournal journal) {
         return new Replica(config, journal, ReplicaServer.Start.FOUND, BootRecord.newestFormat());
     }
 
     /**
-     * Brings the group's journal to a machine that is to {@link #join}, before it is opened there. May be interrupted or killed, and called
+     * Brings the cluster's journal to a node that is to {@link #join}, before it is opened there. May be interrupted or killed, and called
      * again.
      *
      * @param directory for the journal, empty at the first time
      * @param progress is told up to which record it is done
-     * @throws PoolException when another journal is there, or no machine gives this one
+     * @throws PoolException when another journal is there, or no node gives this one
      */
     public static void copyJournal(ReplicaConfig config, Path directory, LongConsumer progress) {
         new ReplicaDirectory(config).copyJournal(directory, progress);
     }
 
     /**
-     * Makes this machine a member of a group that runs: a new one, or one whose disk was emptied. Returns when it lacks at most 1,000
+     * Adds this node to a running cluster: a new one, or one whose disk was emptied. Returns when it lacks at most 1,000
      * of their entries; killed before, it has to join again.
      *
      * @param journal as {@link #copyJournal} has left it; what came since then is copied here
-     * @throws PoolException when this one is a member already, or the others do not agree
+     * @throws PoolException when this one is in the cluster already, or the others do not agree
      */
     public static Replica join(ReplicaConfig config, FileJournal journal) {
         return new Replica(config, journal, ReplicaServer.Start.JOIN, BootRecord.newestFormat());
     }
 
     /**
-     * Goes on as a member.
+     * Restarts a node that is already in the cluster.
      *
      * @param journal which nobody else writes
-     * @throws PoolException when it is none: an emptied member could help to elect one that lacks acknowledged shares
+     * @throws PoolException when it is none: an emptied node could help to elect one that lacks acknowledged shares
      */
     public static Replica start(ReplicaConfig config, FileJournal journal) {
         return new Replica(config, journal, ReplicaServer.Start.GO_ON, BootRecord.newestFormat());
     }
 
     /**
-     * Waits until this machine leads. A pool that led before has to be closed by then.
+     * Waits until this node leads. A pool that led before has to be closed by then.
      *
      * @return for one pool, which has everything that was acknowledged by earlier ones
-     * @throws MemberRemovedException when the others have taken this machine out
+     * @throws MemberRemovedException when the others have taken this node out
      * @throws PoolException when this is closed, is an older version than the others, or has records that they have lost
      */
     public ReplicatedJournal awaitLeadership() throws InterruptedException {
@@ -117,7 +117,7 @@ public final class Replica implements AutoCloseable {
                     wait();
                 }
                 if (closed) {
-                    throw new PoolException("the member is closed");
+                    throw new PoolException("the cluster node is closed");
                 }
             }
             try {
@@ -147,17 +147,17 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
-     * What a pool that ran here has left for the next one, such as a block that no other member has heard of. Each machine that begins to lead
+     * What a pool that ran here has left for the next one, such as a block that no other node has heard of. Each node that begins to lead
      * is told, also again: its pool reads it by {@link ReplicatedJournal#onNote}.
      *
-     * @param notes texts, up to 1 MB each; asked while another machine leads
+     * @param notes texts, up to 1 MB each; asked while another node leads
      */
     public void leaveNotes(Supplier<List<String>> notes) {
         server.leaveNotes(notes);
     }
 
     /**
-     * Settings that have to be the same on all machines. Where those of a machine differ from the leader's, both say so in log and health.
+     * Settings that have to be the same on all nodes. Where those of a node differ from the leader's, both say so in log and health.
      *
      * @param settings by key, without secrets; empty for one that is not set. A key that only one of the two has is not compared
      */
@@ -166,7 +166,7 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
-     * Tells log, health and the leader that no pool could start on this machine.
+     * Tells log, health and the leader that no pool could start on this node.
      *
      * @param why without secrets; empty once one could
      */
@@ -174,12 +174,12 @@ public final class Replica implements AutoCloseable {
         server.group().cannotLead(why);
     }
 
-    /** {@link Role#FOLLOWS} when another machine leads, {@link Role#WAITS} when none does. */
+    /** {@link Role#FOLLOWS} when another node leads, {@link Role#WAITS} when none does. */
     public Role role() {
         return server.role();
     }
 
-    /** Whether this machine keeps up, and who leads; on the leader with a part for each member. */
+    /** Whether this node keeps up, and who leads; on the leader with a part for each node. */
     public ComponentHealth health() {
         return server.health();
     }
@@ -189,7 +189,7 @@ public final class Replica implements AutoCloseable {
     public void close() {
         synchronized (this) {
             closed = true;
-            endLeadership("the member is closed");
+            endLeadership("the cluster node is closed");
         }
         server.close();
     }
@@ -211,7 +211,7 @@ public final class Replica implements AutoCloseable {
         public CompletableFuture<?> note(String text) {
             ReplicatedJournal now = leading;
             return now == null
-                    ? CompletableFuture.failedFuture(new JournalException("this machine does not lead"))
+                    ? CompletableFuture.failedFuture(new JournalException("this node is not the leader"))
                     : now.readNote(text);
         }
     }

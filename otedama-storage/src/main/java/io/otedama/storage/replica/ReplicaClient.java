@@ -22,13 +22,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks members, over the same port and with the same certificates as they ask each other. Nothing is tried again here. */
+/** Sends requests to cluster nodes, using the same port and certificates as the Raft traffic. It does not retry. */
 final class ReplicaClient implements AutoCloseable {
     private final RaftGroupId group;
     private final RaftClient client;
 
     /**
-     * @param leader who is to change the group; null: nobody
+     * @param leader who is to change the cluster; null: nobody
      */
     ReplicaClient(ReplicaConfig config, Collection<RaftPeer> members, @Nullable String leader) {
         this.group = RaftGroupId.valueOf(config.group());
@@ -43,8 +43,8 @@ final class ReplicaClient implements AutoCloseable {
         this.client = builder.build();
     }
 
-    /** From its first byte on what {@link JournalQuestion} says. */
-    ByteBuffer ask(String member, JournalQuestion question) throws IOException {
+    /** From its first byte on what {@link JournalRequest} says. */
+    ByteBuffer ask(String member, JournalRequest question) throws IOException {
         RaftClientReply reply = client.io()
                 .sendStaleRead(
                         Message.valueOf(UnsafeByteOperations.unsafeWrap(question.toBytes())),
@@ -54,27 +54,27 @@ final class ReplicaClient implements AutoCloseable {
     }
 
     /**
-     * Records of another member.
+     * Records fetched from another cluster node.
      *
-     * @param mark what that member had applied before it read them
+     * @param mark the last entry that the node had applied before reading them
      */
     record Records(AppliedMark mark, BatchEntry entry) {}
 
     /** From this sequence on, as many as one answer holds. */
     Records records(String member, long first) throws IOException {
-        ByteBuffer answer = ask(member, new JournalQuestion(JournalQuestion.Kind.RECORDS, first, ""))
+        ByteBuffer answer = ask(member, new JournalRequest(JournalRequest.Kind.RECORDS, first, ""))
                 .position(1);
         return new Records(AppliedMark.read(answer), new BatchEntry(answer));
     }
 
     /** Returns the report of the other one. */
     ReplicaReport exchange(String member, ReplicaReport own) throws IOException {
-        ByteBuffer answer = ask(member, new JournalQuestion(JournalQuestion.Kind.REPORT, 0, own.toText()));
+        ByteBuffer answer = ask(member, new JournalRequest(JournalRequest.Kind.REPORT, 0, own.toText()));
         return ReplicaReport.parse(StandardCharsets.UTF_8.decode(answer).toString());
     }
 
     /**
-     * Says something of this member to all.
+     * Says something of this node to all.
      *
      * @param statement as {@link BatchEntry#statement} has made it
      * @return newest format of a BOOT in the journal, as far as the leader knows; 0 when it is of a version that does not tell
@@ -90,7 +90,7 @@ final class ReplicaClient implements AutoCloseable {
         }
     }
 
-    /** What a member knows of the group. */
+    /** What a node knows of the cluster. */
     GroupInfoReply info(RaftPeer member) throws IOException {
         client.getClientRpc().addRaftPeers(List.of(member));
         try {
@@ -100,7 +100,7 @@ final class ReplicaClient implements AutoCloseable {
         }
     }
 
-    /** Returns when the group has these members; fails when others were meant to be there before. */
+    /** Returns when the cluster has these nodes; fails when others were meant to be there before. */
     void change(List<RaftPeer> before, List<RaftPeer> after) throws IOException {
         var unused = client.admin()
                 .setConfiguration(SetConfigurationRequest.Arguments.newBuilder()
@@ -112,7 +112,7 @@ final class ReplicaClient implements AutoCloseable {
                         .build());
     }
 
-    /** What the other member has said, without the wrappers of Ratis. */
+    /** What the other node has said, without the wrappers of Ratis. */
     static String reason(Exception failure) {
         Throwable root = failure;
         while (root.getCause() != null) {

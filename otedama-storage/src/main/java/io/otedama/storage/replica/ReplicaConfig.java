@@ -12,35 +12,38 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Who keeps the same journal.
+ * The configuration of a Raft cluster node.
  *
- * @param group the same for all members, made once; members of different groups do not talk to each other
- * @param self name of this member
- * @param members this one, and those that it can ask for the others: when a group begins these are all, later the group knows better
- * @param directory for what the members compare; the journal itself is elsewhere
- * @param tls this member's certificate and key: members talk to each other encrypted, and to nobody else
- * @param authority certificate that has signed those of all members
+ * @param group the cluster ID, generated once and shared by all nodes; nodes of different clusters do not communicate
+ * @param self name of this node
+ * @param members this node and the nodes to contact first; all nodes when a cluster is founded, after which the
+ *     cluster's own membership takes precedence
+ * @param directory for the Raft log and state; the journal is stored elsewhere
+ * @param tls this node's certificate and key for mutual TLS
+ * @param authority the CA certificate that signed all nodes' certificates
  */
 public record ReplicaConfig(
         UUID group, String self, List<Member> members, Path directory, TlsFiles tls, Path authority) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,32}");
 
-    /** What a member is to the others. */
+    /** Whether a node votes and whether it stores the journal. */
     public enum Kind {
         /** Votes, and runs the pool when it leads. */
         MACHINE,
-        /** Only votes, and keeps what another member lacks: it has no journal and never runs a pool. */
+        /** Only votes, and keeps what another node lacks: it has no journal and never runs a pool. */
         WITNESS,
-        /** Has the journal and no vote, so that one far away holds up nobody; {@link Membership#promote} gives it one. */
+        /** Has the journal and no vote, so that one at a remote site does not delay commits; {@link Membership#promote} gives it one. */
         OBSERVER
     }
 
     /**
+     * The name, address and kind of one cluster node.
+     *
      * @param name letters, digits, {@code _} and {@code -}
-     * @param host where the others reach it
+     * @param host where the other nodes reach it
      */
     public record Member(String name, String host, int port, Kind kind) {
-        /** A machine that can run the pool. */
+        /** A full node, which can run the pool. */
         public Member(String name, String host, int port) {
             this(name, host, port, Kind.MACHINE);
         }
@@ -53,7 +56,7 @@ public record ReplicaConfig(
             return kind == Kind.WITNESS;
         }
 
-        /** The same machine in another part. */
+        /** The same node as another kind. */
         public Member as(Kind other) {
             return new Member(name, host, port, other);
         }
@@ -72,20 +75,21 @@ public record ReplicaConfig(
             checks.require(
                     NAME.matcher(name).matches(),
                     "replica member",
-                    "'" + name + "' is no name",
+                    "'" + name + "' is not a valid name",
                     "Use up to 32 letters, digits, _ and -.");
             boolean isPort = HostPorts.isPort(member.port());
-            checks.require(isPort, "replica member " + name, "port " + member.port() + " is none", "Use 1 to 65535.");
+            checks.require(
+                    isPort, "replica member " + name, "port " + member.port() + " is out of range", "Use 1 to 65535.");
             boolean isNew = names.add(name);
             isNew &= addresses.add(member.address());
             checks.require(
-                    isNew, "replica member " + name, "is there twice", "Give each a name and address of its own.");
+                    isNew, "replica member " + name, "is listed twice", "Give each a name and address of its own.");
         }
         checks.require(
                         names.contains(self),
                         "replica",
-                        "this machine, '" + self + "', is not among the members " + names,
-                        "Name it there.")
+                        "this node, '" + self + "', is not among the members " + names,
+                        "Add it to replica.members.")
                 .throwIfAny();
     }
 

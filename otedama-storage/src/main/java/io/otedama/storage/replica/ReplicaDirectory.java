@@ -15,8 +15,14 @@ import java.util.function.LongConsumer;
 import org.apache.ratis.util.FileUtils;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a member beside its journal, and how it may begin with them. */
-record ReplicaDirectory(ReplicaConfig config) {
+/** Manages a cluster node's Raft directory, and checks that its content permits founding, joining or restarting. */
+final class ReplicaDirectory {
+    private final ReplicaConfig config;
+
+    ReplicaDirectory(ReplicaConfig config) {
+        this.config = config;
+    }
+
     /** For the {@link AppliedMark}. */
     Path mark() {
         return config.directory().resolve("applied");
@@ -27,7 +33,7 @@ record ReplicaDirectory(ReplicaConfig config) {
         return config.directory().resolve("formats");
     }
 
-    /** There from the begin of a join to its end, and after a removal: what this machine has of the members' log is worth nothing then. */
+    /** There from the begin of a join to its end, and after a removal: what this node has of the Raft log is worth nothing then. */
     private Path joins() {
         return config.directory().resolve("joins");
     }
@@ -36,12 +42,12 @@ record ReplicaDirectory(ReplicaConfig config) {
         return config.directory().resolve(config.group().toString());
     }
 
-    /** Whether the machine was made a member, and has what it needs to go on. */
+    /** Whether this node has joined the cluster and has the state that it needs to resume. */
     boolean isMember() {
         return Files.exists(log()) && !Files.exists(joins());
     }
 
-    /** From now on the machine has to join. */
+    /** From now on the node has to join. */
     void leave() throws IOException {
         WholeFile.write(joins(), new byte[0]);
     }
@@ -58,7 +64,7 @@ record ReplicaDirectory(ReplicaConfig config) {
     }
 
     /**
-     * Brings the others' journal to a machine that is no member.
+     * Brings the others' journal to a host that is not in the cluster yet.
      *
      * @throws PoolException when the directory has another journal
      */
@@ -67,7 +73,7 @@ record ReplicaDirectory(ReplicaConfig config) {
             boolean isOurs =
                     Files.exists(joins()) || new NioDisk(directory).list().isEmpty();
             if (isMember() || !isOurs) {
-                throw new PoolException(directory + " has a journal already: move it away to let this machine join");
+                throw new PoolException(directory + " has a journal already: move it away to let this node join");
             }
             WholeFile.makeDirectory(config.directory());
             leave();
@@ -79,23 +85,23 @@ record ReplicaDirectory(ReplicaConfig config) {
 
     void requireBegin(@Nullable FileJournal journal, Start start) {
         if (config.own().isWitness() != (journal == null)) {
-            throw new PoolException("member " + config.self()
-                    + (journal == null ? " is no witness: it needs a journal" : " is a witness: it runs no pool"));
+            throw new PoolException("cluster node " + config.self()
+                    + (journal == null ? " is not a witness: it needs a journal" : " is a witness: it runs no pool"));
         }
         if (start == Start.FOUND && config.own().kind() == ReplicaConfig.Kind.OBSERVER) {
-            throw new PoolException("member " + config.self() + " begins the group: it has to vote");
+            throw new PoolException("cluster node " + config.self() + " founds the cluster, so it must be a voter");
         }
         if (start == Start.GO_ON && !isMember()) {
-            throw new PoolException(
-                    config.directory() + " has nothing of this group: let this machine join, or found the group");
+            throw new PoolException(config.directory()
+                    + " has no state of this cluster: run `replica join`, or `replica found` to start a new cluster");
         }
         if (start != Start.GO_ON && isMember()) {
-            throw new PoolException(config.directory() + " is of a member already: start it");
+            throw new PoolException(config.directory() + " already belongs to a cluster node: start that node instead");
         }
         boolean isCopied = Files.exists(joins());
         if (start == Start.JOIN && !isCopied && journal != null && journal.durableSequence() > 0) {
             throw new PoolException("the journal " + journal.disk().describe("")
-                    + " has records of its own: move it away to let this machine join");
+                    + " has records of its own: move it away to let this node join");
         }
     }
 

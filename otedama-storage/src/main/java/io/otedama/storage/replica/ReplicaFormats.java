@@ -16,14 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which records each machine reads, as it has said last: machines are upgraded one after the other, and the one that leads writes what all of
- * them read. It is counted in formats of {@link BootRecord}, which announce every other new record. Any thread.
+ * Tracks the newest record format that each cluster node can read, so that during a rolling upgrade the leader writes
+ * only what all nodes support. Formats are counted as versions of {@link BootRecord}, which announces every other new
+ * record type. Thread-safe.
  */
 final class ReplicaFormats {
-    /** What a machine reads that has never said it: the first version that could follow another one read this. */
+    /** What a node reads that has never said it: the first version that could follow another one read this. */
     private static final int UNSAID = 3;
 
-    /** No machine has this name. */
+    /** No node has this name. */
     private static final String WRITTEN = "*";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFormats.class);
@@ -35,7 +36,7 @@ final class ReplicaFormats {
 
     /**
      * @param file that keeps them
-     * @param own newest format that this machine reads
+     * @param own newest format that this node reads
      * @throws PoolException when the file cannot be read
      */
     ReplicaFormats(Path file, String self, int own) {
@@ -53,12 +54,12 @@ final class ReplicaFormats {
         }
     }
 
-    /** The newest that this machine reads. */
+    /** The newest that this node reads. */
     int own() {
         return own;
     }
 
-    /** The newest that is in the journal, as far as this machine has seen it; 0 when it has seen none. */
+    /** The newest that is in the journal, as far as this node has seen it; 0 when it has seen none. */
     int written() {
         return formats.getOrDefault(WRITTEN, 0);
     }
@@ -70,7 +71,7 @@ final class ReplicaFormats {
         }
     }
 
-    /** What a machine says that it reads. */
+    /** What a node says that it reads. */
     synchronized void say(String name, int format) {
         Integer before = formats.put(name, format);
         if (before != null && before == format) {
@@ -82,12 +83,17 @@ final class ReplicaFormats {
         try {
             WholeFile.write(file, text.toString().getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
-            LOG.warn("after a restart {} reads format {} only when it says so again: {}", name, format, e.getMessage());
+            LOG.warn(
+                    "Could not save that cluster node {} reads format {}; after a restart it must announce that"
+                            + " again: {}",
+                    name,
+                    format,
+                    e.getMessage());
         }
     }
 
     /**
-     * The newest that all machines read. One that is away counts with what it has said last. What is in the journal stays in force: who does
+     * The newest that all nodes read. One that is unreachable counts with what it has said last. What is in the journal stays in force: who does
      * not read that cannot follow anyway.
      */
     int common(Collection<String> machines) {

@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member tells the leader of itself each second, and the leader in its answer. It travels as the text of {@link Properties}; what a
- * later version adds is passed over.
+ * The status that a follower sends to the leader every second, and that the leader returns about itself. It is encoded
+ * as {@link Properties} text, and unknown keys from later versions are ignored.
  *
- * @param applied number of the last entry that it has
- * @param trouble null: none
- * @param settings that have to be the same on all machines; empty on a witness
+ * @param applied index of the last applied Raft entry
+ * @param trouble the node's problem, null if it has none
+ * @param settings the settings that must match on all nodes; empty on a witness
  */
-record ReplicaReport(String name, long applied, GroupTrouble.@Nullable Case trouble, Map<String, String> settings) {
+record ReplicaReport(String name, long applied, ClusterProblem.@Nullable Case trouble, Map<String, String> settings) {
     private static final String SETTING = "setting.";
     private static final String UNSET = "not set";
 
@@ -32,7 +32,7 @@ record ReplicaReport(String name, long applied, GroupTrouble.@Nullable Case trou
         return new ReplicaReport(
                 said.getProperty("name", ""),
                 Long.parseLong(said.getProperty("applied", "-1")),
-                Arrays.stream(GroupTrouble.values())
+                Arrays.stream(ClusterProblem.values())
                         .filter(known -> known.name().equals(said.getProperty("trouble")))
                         .map(known -> known.with(said.getProperty("detail", "")))
                         .findFirst()
@@ -54,15 +54,15 @@ record ReplicaReport(String name, long applied, GroupTrouble.@Nullable Case trou
         return text.toString();
     }
 
-    /** In which settings this member differs from the leader; null when in none. A key that only one of them has does not count. */
-    GroupTrouble.@Nullable Case differenceTo(ReplicaReport leader) {
+    /** In which settings this node differs from the leader; null when in none. A key that only one of them has does not count. */
+    ClusterProblem.@Nullable Case differenceTo(ReplicaReport leader) {
         String differences = settings.keySet().stream()
                 .sorted()
                 .filter(key -> leader.settings.containsKey(key) && !setting(key).equals(leader.setting(key)))
                 .map(key -> key + " is " + setting(key) + " on " + name + " and " + leader.setting(key) + " on "
                         + leader.name)
                 .collect(Collectors.joining("; "));
-        return differences.isEmpty() ? null : GroupTrouble.OTHER_SETTINGS.with(differences);
+        return differences.isEmpty() ? null : ClusterProblem.OTHER_SETTINGS.with(differences);
     }
 
     private String setting(String key) {

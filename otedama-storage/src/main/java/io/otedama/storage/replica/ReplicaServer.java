@@ -8,7 +8,7 @@ import io.otedama.internal.Threads;
 import io.otedama.internal.WholeFile;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.storage.journal.FileJournal;
-import io.otedama.storage.replica.GroupTrouble.Case;
+import io.otedama.storage.replica.ClusterProblem.Case;
 import io.otedama.storage.replica.Membership.Role;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -40,19 +40,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Through which this machine and the other members talk. Looks after itself once a second: when the disk for the members' log was full or the
- * machine stood still for long, Ratis gives up for good, and is built anew; when the journal takes no records, another machine is to lead.
+ * The Raft endpoint of this cluster node: replicates the journal to the other nodes over mutual TLS. It checks itself
+ * once a second. If Ratis has shut down permanently, after a full Raft log disk or a long pause of the host, it starts
+ * a new Ratis server; if the journal is not writable, it transfers leadership to another node.
  */
 final class ReplicaServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaServer.class);
 
-    /** A leader without a majority steps down long before. */
+    /** A leader without a quorum steps down long before. */
     private static final long AGREE_S = 60;
 
     private static final long HAND_OVER_MS = 3_000;
     private static final long LOOK_MS = 1_000;
 
-    /** A new connection gets some seconds, as a machine that was just started needs them. */
+    /** A new connection gets some seconds, as a node that was just started needs them. */
     private static final int LOOKS_TO_CONNECT = 3;
 
     private static final long CLOSE_MS = 10_000;
@@ -62,7 +63,7 @@ final class ReplicaServer implements AutoCloseable {
 
     private final ReplicaConfig config;
     private final ReplicaDirectory files;
-    private final GroupHealth health;
+    private final ClusterHealth health;
     private final @Nullable FileJournal journal;
     private final JournalStateMachine.Leadership leadership;
     private final RaftGroupId group;
@@ -74,20 +75,20 @@ final class ReplicaServer implements AutoCloseable {
     private final LeaderReport report;
     private volatile boolean closed;
 
-    /** Why this machine follows no more. */
+    /** Why this node follows no more. */
     private final CompletableFuture<Case> end = new CompletableFuture<>();
 
     private int nextToLead;
     private int looksWithoutLeader;
 
-    /** Between two failures. */
+    /** One Ratis server instance and its state machine; replaced after a failure. */
     private record Life(RaftServer server, JournalStateMachine machine) {}
 
-    /** How a member begins. */
+    /** How a cluster node starts. */
     enum Start {
-        /** With a new group. */
+        /** With a new cluster. */
         FOUND,
-        /** As one that was a member before. */
+        /** As a node that is already in the cluster. */
         GO_ON,
         /** As one that the others have to accept first. */
         JOIN
@@ -109,12 +110,12 @@ final class ReplicaServer implements AutoCloseable {
         this.leadership = leadership;
         this.group = RaftGroupId.valueOf(config.group());
         this.files = new ReplicaDirectory(config);
-        this.health = new GroupHealth(config.self());
+        this.health = new ClusterHealth(config.self());
         this.formats = new ReplicaFormats(files.formats(), config.self(), bootFormat);
         files.requireBegin(journal, start);
         report = new LeaderReport(config, formats, journal, this);
         try {
-            requireFreePort(); // before a join takes this member out of the group
+            requireFreePort(); // before a join takes this node out of the cluster
             WholeFile.makeDirectory(config.directory());
             this.life = switch (start) {
                 case FOUND -> begin(start);
@@ -123,18 +124,18 @@ final class ReplicaServer implements AutoCloseable {
             };
         } catch (IOException e) {
             watch.shutdownNow();
-            throw new PoolException("member " + config.self() + " does not start: " + e.getMessage(), e);
+            throw new PoolException("cluster node " + config.self() + " failed to start: " + e.getMessage(), e);
         }
         var unused = watch.scheduleWithFixedDelay(this::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
         report.start();
     }
 
-    /** How this member is now. */
+    /** How this node is now. */
     ReplicaReport report() {
         return life.machine().report();
     }
 
-    /** This member can follow no more. */
+    /** This node can follow no more. */
     void endSoon(Case why) {
         watch.execute(() -> followNoMore(why));
     }
@@ -162,8 +163,8 @@ final class ReplicaServer implements AutoCloseable {
         try {
             HostPorts.requireFree(new InetSocketAddress(own.host(), own.port()));
         } catch (IOException e) {
-            String remedy = "; stop the program that has it, or name a free port at an address of this machine";
-            throw new IOException(own.address() + " cannot be taken: " + e.getMessage() + remedy, e);
+            String remedy = "; stop the program that uses it, or configure a free port on an address of this host";
+            throw new IOException(own.address() + " cannot be bound: " + e.getMessage() + remedy, e);
         }
     }
 
@@ -171,13 +172,13 @@ final class ReplicaServer implements AutoCloseable {
         if (files.hasVote()) {
             return begin(Start.GO_ON);
         }
-        LOG.warn("member {} no longer knows for whom it has voted: it joins again", config.self());
+        LOG.warn("Cluster node {} has lost the record of its Raft vote and is rejoining the cluster", config.self());
         return join();
     }
 
     /**
-     * The others must not count on what a former disk of this machine had: they remove it before they hear of it again. It begins without
-     * members, and so votes for nobody until they have accepted it.
+     * The others must not count on what a former disk of this node had: they remove it before they hear of it again. It begins without
+     * nodes, and so votes for nobody until they have accepted it.
      */
     private Life join() throws IOException {
         Membership membership = new Membership(config);
@@ -207,14 +208,15 @@ final class ReplicaServer implements AutoCloseable {
             String failure = failure();
             String unknown = life.machine().unknown();
             if (!unknown.isEmpty()) {
-                followNoMore(GroupTrouble.OLDER.with(unknown));
+                followNoMore(ClusterProblem.OLDER.with(unknown));
             } else if (!failure.isEmpty()) {
                 renew(failure);
             } else {
                 lookAtGroup();
             }
         } catch (IOException | RuntimeException e) {
-            LOG.warn("member {} does not run, tried again until it does: {}", config.self(), e.getMessage());
+            LOG.warn(
+                    "Cluster node {} failed to restart; retrying until it succeeds: {}", config.self(), e.getMessage());
         }
     }
 
@@ -238,25 +240,25 @@ final class ReplicaServer implements AutoCloseable {
             return false;
         }
         files.leave();
-        followNoMore(GroupTrouble.REMOVED.with("member " + config.self() + " was removed from the group"));
+        followNoMore(ClusterProblem.REMOVED.with("node " + config.self() + " was removed from the cluster"));
         return true;
     }
 
     private void followNoMore(Case why) {
-        LOG.error("member {} follows no more: {}", config.self(), why.sentence());
+        LOG.error("Cluster node {} has stopped replicating: {}", config.self(), why.sentence());
         end.complete(why);
         SafeClose.close(() -> end(life));
         leadership.ends();
     }
 
-    /** Completes when this member follows no more, with what its process is to end with. */
+    /** Completes when this node follows no more, with what its process is to end with. */
     CompletableFuture<PoolException> ended() {
-        return end.thenApply(why -> why.trouble() == GroupTrouble.REMOVED
+        return end.thenApply(why -> why.trouble() == ClusterProblem.REMOVED
                 ? new MemberRemovedException(why.sentence())
                 : new PoolException(why.sentence()));
     }
 
-    /** The newest format of a BOOT that all machines read. */
+    /** The newest format of a BOOT that all nodes read. */
     int bootFormat() {
         try {
             return formats.common(members().stream()
@@ -265,7 +267,7 @@ final class ReplicaServer implements AutoCloseable {
                     .map(ReplicaConfig.Member::name)
                     .toList());
         } catch (IOException e) {
-            throw new JournalException("this machine does not lead: " + e.getMessage(), e);
+            throw new JournalException("this node is not the leader: " + e.getMessage(), e);
         }
     }
 
@@ -286,7 +288,7 @@ final class ReplicaServer implements AutoCloseable {
     /** Why Ratis has given up; empty when it has not. */
     private String failure() {
         String failure = life.machine().failure();
-        return failure.isEmpty() && !isAlive() ? "it has ended" : failure;
+        return failure.isEmpty() && !isAlive() ? "the Raft server has stopped" : failure;
     }
 
     private boolean isAlive() {
@@ -301,7 +303,7 @@ final class ReplicaServer implements AutoCloseable {
         if (Files.getFileStore(config.directory()).getUsableSpace() < ROOM_BYTES) {
             return;
         }
-        LOG.warn("member {} begins again: {}", config.self(), why);
+        LOG.warn("Restarting cluster node {}: {}", config.self(), why);
         end(life);
         leadership.ends();
         if (isRemoved()) {
@@ -314,10 +316,12 @@ final class ReplicaServer implements AutoCloseable {
         }
     }
 
-    /** A connection to a member that was away is tried again after up to two minutes only, and elections fail until then. */
+    /** A connection to a node that was unreachable is tried again after up to two minutes only, and elections fail until then. */
     private void connectAnew() throws IOException {
         for (RaftPeer other : others()) {
-            life.server().getServerRpc().handleException(other.getId(), new IOException("no member leads"), true);
+            life.server()
+                    .getServerRpc()
+                    .handleException(other.getId(), new IOException("the cluster has no leader"), true);
         }
     }
 
@@ -327,7 +331,7 @@ final class ReplicaServer implements AutoCloseable {
                 .toList();
     }
 
-    /** To one machine after the other: which ones have room is not known here. */
+    /** To one node after the other: which ones have room is not known here. */
     private void handOver() throws IOException {
         List<RaftPeer> machines = others().stream()
                 .filter(peer -> RaftSettings.member(peer).kind() == ReplicaConfig.Kind.MACHINE)
@@ -336,7 +340,7 @@ final class ReplicaServer implements AutoCloseable {
             return;
         }
         RaftPeer next = machines.get(nextToLead++ % machines.size());
-        LOG.warn("the journal of {} takes no records: {} is asked to lead", config.self(), next.getId());
+        LOG.warn("The journal of {} is not writable; transferring leadership to {}", config.self(), next.getId());
         var unused = life.server()
                 .transferLeadership(new TransferLeadershipRequest(
                         client, life.server().getId(), group, calls.incrementAndGet(), next.getId(), HAND_OVER_MS));
@@ -347,7 +351,7 @@ final class ReplicaServer implements AutoCloseable {
         life.server().close();
     }
 
-    /** Whether this member leads and has applied all that was agreed on before. */
+    /** Whether this node leads and has applied all that was committed before. */
     boolean leads() {
         try {
             return info().isLeaderReady();
@@ -364,12 +368,12 @@ final class ReplicaServer implements AutoCloseable {
         try {
             return life.server().getDivision(group);
         } catch (IOException e) {
-            throw new PoolException("the member is not there any more: " + e.getMessage(), e);
+            throw new PoolException("the cluster node is no longer running: " + e.getMessage(), e);
         }
     }
 
     /**
-     * Makes the members agree on an entry.
+     * Commits an entry through Raft.
      *
      * @throws JournalException when it is not certain that they did
      */
@@ -386,35 +390,35 @@ final class ReplicaServer implements AutoCloseable {
         try {
             RaftClientReply reply = server.submitClientRequestAsync(request).get(AGREE_S, TimeUnit.SECONDS);
             if (!reply.isSuccess()) {
-                throw new JournalException("the members did not agree: " + reply.getException());
+                throw new JournalException("the cluster did not commit the entry: " + reply.getException());
             }
         } catch (IOException | ExecutionException | TimeoutException e) {
-            throw new JournalException("the members did not agree: " + e, e);
+            throw new JournalException("the cluster did not commit the entry: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new JournalException("interrupted while the members were asked", e);
+            throw new JournalException("interrupted while waiting for the cluster to commit", e);
         }
     }
 
     /** What is told to the others, and what they tell. */
-    GroupHealth group() {
+    ClusterHealth group() {
         return health;
     }
 
     /** Never {@link Role#AWAY}. */
     Role role() {
-        return end.isDone() || !isAlive() ? Role.WAITS : GroupHealth.role(division());
+        return end.isDone() || !isAlive() ? Role.WAITS : ClusterHealth.role(division());
     }
 
-    /** Whether this machine keeps up, and who leads; on the leader with a part for each member. */
+    /** Whether this node keeps up, and who leads; on the leader with a part for each node. */
     ComponentHealth health() {
         if (end.isDone()) {
-            return end.join().of(GroupHealth.NAME);
+            return end.join().of(ClusterHealth.NAME);
         }
         String failure = failure();
         return failure.isEmpty()
                 ? health.of(division(), life.machine().trouble())
-                : GroupTrouble.FAILED.with(failure).of(GroupHealth.NAME);
+                : ClusterProblem.FAILED.with(failure).of(ClusterHealth.NAME);
     }
 
     /** The journal stays open. */
@@ -431,7 +435,7 @@ final class ReplicaServer implements AutoCloseable {
                 end(life);
             }
         } catch (IOException e) {
-            throw new PoolException("the member did not close: " + e.getMessage(), e);
+            throw new PoolException("the cluster node could not be closed: " + e.getMessage(), e);
         }
     }
 }

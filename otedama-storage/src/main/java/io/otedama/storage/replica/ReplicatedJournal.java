@@ -13,11 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The journal of a pool as long as its machine leads. A flush returns when a majority of the members has the batch on disk, and this one
- * in its journal.
+ * The {@link ShareJournal} of a pool while its node is the Raft leader. A flush returns once a quorum has the batch on
+ * disk and this node has applied it to its journal.
  *
- * <p>When a flush fails, nobody knows whether the next leader has the batch: this journal takes nothing more, {@link #ended} tells it,
- * and the pool has to close. What it did not acknowledge may be in the journal of the next one.
+ * <p>After a failed flush it is unknown whether the next leader has the batch. The journal then rejects all further
+ * records, {@link #ended} completes, and the pool must close. Unacknowledged records may still appear in the next
+ * leader's journal.
  */
 public final class ReplicatedJournal implements ShareJournal {
     /** Entries that a batch may have; their records wait in memory. */
@@ -36,10 +37,10 @@ public final class ReplicatedJournal implements ShareJournal {
     private volatile Function<String, CompletableFuture<?>> notes =
             note -> CompletableFuture.failedFuture(new JournalException("the pool has not started"));
 
-    /** Makes the members agree on an entry. */
+    /** Commits an entry through Raft. */
     interface Members {
         /**
-         * Returns when a majority has it on disk and this member has applied it.
+         * Returns when a quorum has it on disk and this node has applied it.
          *
          * @throws JournalException when that is not certain
          */
@@ -49,10 +50,10 @@ public final class ReplicatedJournal implements ShareJournal {
     /**
      * Begins a leadership: older ones write nothing from here on.
      *
-     * @param local journal of this machine, which has everything that was agreed on before
+     * @param local journal of this node, which has everything that was committed before
      * @param leadership another number than any other
-     * @param bootFormat the newest that all members read
-     * @throws JournalException when this machine does not lead
+     * @param bootFormat the newest that all nodes read
+     * @throws JournalException when this node does not lead
      */
     ReplicatedJournal(ShareJournal local, Members members, long leadership, int bootFormat) {
         this.local = local;
@@ -71,7 +72,7 @@ public final class ReplicatedJournal implements ShareJournal {
     }
 
     /**
-     * Who reads what other machines have left for this pool by {@link Replica#leaveNotes}; until then they ask again.
+     * Who reads what other nodes have left for this pool by {@link Replica#leaveNotes}; until then they ask again.
      *
      * @param reader returns what completes when the journal has it; may get the same note again
      */
@@ -111,7 +112,7 @@ public final class ReplicatedJournal implements ShareJournal {
     }
 
     private String noLonger() {
-        return "this machine no longer leads: " + ended.join();
+        return "this node is no longer the leader: " + ended.join();
     }
 
     /** One entry after the other: none can be in the journal without those before it. */
@@ -128,7 +129,7 @@ public final class ReplicatedJournal implements ShareJournal {
                 durable = local.durableSequence();
             }
         } catch (JournalException e) {
-            end("nobody knows whether the other members have the last batch: " + e.getMessage());
+            end("it is unknown whether the other cluster nodes have the last batch: " + e.getMessage());
             throw new JournalEndedException(noLonger());
         } finally {
             full.clear();
@@ -167,7 +168,7 @@ public final class ReplicatedJournal implements ShareJournal {
         return local.dropsOldRecords();
     }
 
-    /** Each member is told with one of the next batches. */
+    /** Each node is told with one of the next batches. */
     @Override
     public void archiveBefore(long sequence) {
         archive = sequence;
@@ -188,12 +189,13 @@ public final class ReplicatedJournal implements ShareJournal {
         return ended.isDone()
                 ? ComponentHealth.down("journal", noLonger())
                         .because(
-                                "this machine no longer leads",
-                                "See with 'replica status' that another one leads, and in the log why this one has stopped.")
+                                "this node is no longer the leader",
+                                "Check with `replica status` that another node is the leader, and see the log for why this"
+                                        + " one stepped down.")
                 : local.health();
     }
 
-    /** The journal of the machine stays open: its member goes on. */
+    /** The journal of the node stays open: its node goes on. */
     @Override
     public void close() {
         end("the pool is closed");

@@ -6,8 +6,9 @@ import io.otedama.spi.ComponentHealth;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A member on a small machine, with which two others are three. It votes and keeps what another one still lacks, and has neither journal nor
- * pool. When it alone has the newest batch, it leads until a machine has it, too.
+ * A lightweight cluster node that gives two full nodes a third vote. It has no journal or pool, and keeps only the Raft
+ * entries that another node still lacks. If it alone has the latest batch, it acts as leader until a full node has
+ * caught up.
  */
 public final class Witness implements AutoCloseable {
     private final ReplicaServer server;

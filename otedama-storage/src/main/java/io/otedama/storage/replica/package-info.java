@@ -1,21 +1,22 @@
 /**
- * One share journal on several machines: a batch is acknowledged when a majority of them has it on disk.
+ * High availability: replicates the share journal across a Raft cluster. A batch is acknowledged once a quorum of nodes
+ * has it on disk.
  *
  * <pre>
- *   pool that leads ──> ReplicatedJournal ──> Raft ──────────────> JournalStateMachine ──> FileJournal     on every member
- *                        a batch as entries    a majority has them   in their order          the same files, the same tools
+ *   pool that leads ──> ReplicatedJournal ──> Raft ──────────────> JournalStateMachine ──> FileJournal     on every node
+ *                        a batch as entries    a quorum has them   in their order          the same files, the same tools
  * </pre>
  *
- * <p>{@link io.otedama.storage.replica.Replica} is a member. It tells when it leads, and gives a {@link
- * io.otedama.storage.replica.ReplicatedJournal} for that time. Everything else of a pool is as with a journal of one machine.
+ * <p>{@link io.otedama.storage.replica.Replica} is a cluster node. While it is the leader it provides a {@link
+ * io.otedama.storage.replica.ReplicatedJournal}; the rest of the pool works as it does with a local journal.
  *
- * <p>A group begins with one machine; others join it, first of all by a copy of its journal files. {@link
- * io.otedama.storage.replica.Witness} is a member without a journal. {@link io.otedama.storage.replica.Membership} tells who is there,
- * removes members, and gives a vote to one that has only followed.
+ * <p>A cluster starts with one node. Others join by first copying its journal files. {@link
+ * io.otedama.storage.replica.Witness} is a node without a journal. {@link io.otedama.storage.replica.Membership} lists
+ * and removes nodes, and promotes non-voting ones.
  *
- * <p>The members agree by Apache Ratis. An application that uses this package names {@code ratis-server}, {@code ratis-grpc} and {@code
- * ratis-metrics-default} among its own dependencies. Ratis warns each second of a member that is away, which health tells once: set the
- * logger {@code org.apache.ratis} to ERROR.
+ * <p>The Raft implementation is Apache Ratis. Applications that use this package must depend on {@code ratis-server},
+ * {@code ratis-grpc} and {@code ratis-metrics-default}. Ratis logs a warning every second for an unreachable node,
+ * which the health status already reports: set the logger {@code org.apache.ratis} to ERROR.
  */
 @NullMarked
 package io.otedama.storage.replica;

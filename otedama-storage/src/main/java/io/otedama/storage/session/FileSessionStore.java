@@ -26,8 +26,8 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Workers in memory, and in one file that every sync replaces as a whole: about 90 bytes for each worker. What was synced
- * survives a killed process and a power loss. A damaged file is set aside under another name and reported. Thread-safe.
+ * A {@link SessionStore} that keeps worker state in memory and rewrites one file atomically on each sync, at about 90
+ * bytes per worker. Synced state survives a kill and a power loss. A damaged file is renamed and reported. Thread-safe.
  */
 public final class FileSessionStore implements SessionStore {
     /** Longest file that is read; more than 6 million workers with the longest names. */
@@ -54,7 +54,7 @@ public final class FileSessionStore implements SessionStore {
             require(bytes <= MAX_BYTES, "it has " + bytes + " bytes, more than " + MAX_BYTES);
             return WorkerFileFormat.read(Files.readAllBytes(path));
         } catch (CheckedFile.UnknownFormatException e) {
-            String remedy = "; start the newer Otedama again or give this one its own file";
+            String remedy = "; run the newer Otedama again, or give this one its own file";
             throw new SessionStoreException(file + " cannot be read: " + e.getMessage() + remedy, e);
         } catch (IllegalArgumentException e) {
             damaged = file.setAside(String.valueOf(e.getMessage()), null);
@@ -68,17 +68,17 @@ public final class FileSessionStore implements SessionStore {
     }
 
     /**
-     * Reads the file, or begins a new one; makes its directory.
+     * Loads the file, or starts a new one, creating its directory if necessary.
      *
-     * @param maxWorkers at most; a file that has more is read whole and takes no new names
-     * @throws SessionStoreException when the file cannot be read or written, is in use, or is of a newer Otedama
-     * @throws IllegalArgumentException when {@code maxWorkers} is not positive
+     * @param maxWorkers the capacity; a file with more workers is loaded completely, but no new ones are added
+     * @throws SessionStoreException if the file cannot be read or written, is in use, or was written by a newer Otedama
+     * @throws IllegalArgumentException if {@code maxWorkers} is not positive
      */
     public static FileSessionStore open(Path file, int maxWorkers) {
         return SessionFile.open(file, ".lock", maxWorkers, held -> new FileSessionStore(file, maxWorkers, held));
     }
 
-    /** Where the damaged file is that this store found when it was opened. */
+    /** Returns the new path of the damaged file that was found on opening, if any. */
     public Optional<Path> damagedFile() {
         return Optional.ofNullable(damaged);
     }
@@ -152,7 +152,7 @@ public final class FileSessionStore implements SessionStore {
         return file.toString();
     }
 
-    /** Bytes of the file of workers, as the package draws them. */
+    /** Encodes and decodes the session file; the package documentation describes the format. */
     static final class WorkerFileFormat {
         static final CheckedFile FILE = new CheckedFile("OTEDSESS", 1, Integer.BYTES);
 
@@ -192,7 +192,7 @@ public final class FileSessionStore implements SessionStore {
             Map<String, WorkerState> workers = new LinkedHashMap<>();
             while (bytes.hasRemaining()) {
                 int length = bytes.get();
-                require(length > 0 && bytes.remaining() >= length + WorkerState.BYTES, "an entry is cut off");
+                require(length > 0 && bytes.remaining() >= length + WorkerState.BYTES, "an entry is truncated");
                 String name = new String(ByteArrays.take(bytes, length), StandardCharsets.US_ASCII);
                 workers.put(name, WorkerState.decode(bytes, bytes.position()));
                 bytes.position(bytes.position() + WorkerState.BYTES);

@@ -1,6 +1,6 @@
 /**
- * What a pool remembers of its workers over a restart. {@link io.otedama.storage.session.FileSessionStore} keeps all of it in
- * memory, and a copy in one file.
+ * Persists worker state, such as vardiff difficulty, across restarts. {@link
+ * io.otedama.storage.session.FileSessionStore} keeps it in memory and in one file.
  *
  * <pre>
  *   sessions.dat, little endian

@@ -28,12 +28,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Snapshots of the books in a directory, one file each; drawn in this package's description. A file is forced before it gets its
- * name, and its name before {@link #save} returns. The directory is made by the first save; commands may read beside a running
- * pool, and then a snapshot that is listed can be gone when it is loaded. One pool may write. Any thread.
+ * Stores ledger snapshots in a directory, one file each; the package documentation describes the format. Each file is
+ * fsynced before it is renamed into place, and the directory is fsynced before {@link #save} returns. The first save
+ * creates the directory. Only one pool may write. Commands may read while it runs, in which case a listed snapshot can
+ * be deleted before it is loaded. Thread-safe.
  */
 public final class FileLedgerStore implements LedgerStore {
-    /** Longest file that is read or written: the books of about four million miners. */
+    /** Longest file that is read or written: the ledger of about four million miners. */
     static final long MAX_BYTES = 1L << 30;
 
     static final String UNFINISHED = "snapshot.new";
@@ -48,7 +49,7 @@ public final class FileLedgerStore implements LedgerStore {
         this.disk = disk;
     }
 
-    /** Reads nothing yet. */
+    /** Creates a store for the directory, without reading it yet. */
     public static FileLedgerStore open(Path directory) {
         return new FileLedgerStore(new NioDisk(directory));
     }
@@ -138,7 +139,7 @@ public final class FileLedgerStore implements LedgerStore {
         }
     }
 
-    /** At once, also while a disk that hangs keeps another call. */
+    /** Returns immediately, even if another call is blocked on a hung disk. */
     @Override
     public void close() {
         closed = true;
@@ -149,12 +150,12 @@ public final class FileLedgerStore implements LedgerStore {
         return "ledger store " + disk.describe("");
     }
 
-    /** Bytes of a snapshot file, as the package draws them. */
+    /** Encodes and decodes a ledger snapshot file; the package documentation describes the format. */
     private static final class SnapshotFileFormat {
-        /** Of books without coins that are mined along: what every version reads. */
+        /** The format for a ledger without merge-mined coins, which every version reads. */
         static final int VERSION = 1;
 
-        /** With such coins. Versions that know nothing of their books here must not start from it. */
+        /** The format with merge-mined coins. Versions that do not know their ledgers must not start from it. */
         static final int VERSION_WITH_COINS = 2;
 
         /** Of the content before the name. */
@@ -198,7 +199,7 @@ public final class FileLedgerStore implements LedgerStore {
                 }
                 return coins;
             } catch (IllegalStateException e) {
-                throw new IllegalArgumentException("the books of its coins do not add up: " + e.getMessage(), e);
+                throw new IllegalArgumentException("the ledgers of its coins are malformed: " + e.getMessage(), e);
             }
         }
 
@@ -221,13 +222,13 @@ public final class FileLedgerStore implements LedgerStore {
             long coinsLength = (long) bytes.remaining() - nameLength - stateLength;
             boolean coinsFit = CheckedFile.format(bytes) == VERSION ? coinsLength == 0 : coinsLength > 0;
             require(nameLength >= 0 && stateLength >= 0 && coinsFit, "its lengths do not add up");
-            require(ofRecord == sequence, "it is of record " + ofRecord);
+            require(ofRecord == sequence, "it was taken at record " + ofRecord);
             String name = new String(ByteArrays.take(bytes, nameLength), StandardCharsets.US_ASCII);
             byte[] state = ByteArrays.take(bytes, stateLength);
             List<CoinState> coins = coins(ByteArrays.take(bytes, coinsLength));
             LedgerSnapshot snapshot =
                     new LedgerSnapshot(sequence, format, name, genesis, digest, replayFrom, retainFrom, state, coins);
-            require(snapshot.isIntact(), "its books do not have the digest that it names");
+            require(snapshot.isIntact(), "its ledger does not match the stored digest");
             return snapshot;
         }
     }

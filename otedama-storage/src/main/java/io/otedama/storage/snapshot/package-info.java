@@ -1,14 +1,14 @@
 /**
- * Snapshots of the books, one file each, written once and never changed.
+ * Ledger snapshots, one immutable file each.
  *
  * <pre>
  *   (sequence, 20 digits).snap, little endian
- *     0 "OTEDBOOK" 8 | 8 format of the file 4 | 12 format of the books 4 | 16 sequence 8 | 24 replay from 8 | 32 retain from 8
- *     40 genesis 32 | 72 SHA-256 of the books 32 | 104 length of the name 4 | 108 length of the books 4
- *     112 name, ASCII | books | coins | CRC-32C of everything before 4
+ *     0 "OTEDBOOK" 8 | 8 format of the file 4 | 12 format of the ledger 4 | 16 sequence 8 | 24 replay from 8 | 32 retain from 8
+ *     40 genesis 32 | 72 SHA-256 of the ledger 32 | 104 length of the name 4 | 108 length of the ledger 4
+ *     112 name, ASCII | ledger | coins | CRC-32C of everything before 4
  *
  *   coins: none in format 1, at least one in format 2
- *     chain: length 4, ASCII | ticker: length 4, ASCII | format of its books 4 | its books: length 4, bytes
+ *     chain: length 4, ASCII | ticker: length 4, ASCII | format of its ledger 4 | its ledger: length 4, bytes
  *
  *   save:   snapshot.new --force--> rename to (sequence).snap --force directory-->
  *   load:   wrong length, magic, CRC, SHA-256 or content: refused with file and reason; the file stays until it is deleted

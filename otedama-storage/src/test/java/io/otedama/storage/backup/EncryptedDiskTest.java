@@ -135,6 +135,6 @@ class EncryptedDiskTest {
         assertThat(other.hasKeyOf(NAME)).isFalse();
         assertThatThrownBy(() -> other.open(NAME, false)).hasMessageContaining("was encrypted with another key");
         assertThatThrownBy(() -> new EncryptedDisk(directory, () -> new byte[16]))
-                .hasMessageContaining("a key has 32 bytes, not 16");
+                .hasMessageContaining("32 bytes, not 16");
     }
 }

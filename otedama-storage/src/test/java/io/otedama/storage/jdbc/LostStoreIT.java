@@ -116,9 +116,9 @@ class LostStoreIT {
         try (StoreProjector projector = new StoreProjector(life.journal, store)) {
             projector.start();
             await().until(() -> projector.health().status() == Status.DEGRADED);
-            assertThat(projector.health().detail()).contains("store.db is no SQLite database: delete it");
-            assertThat(projector.health().cause()).isEqualTo("the query store is no SQLite database");
-            assertThat(projector.health().remedy()).isEqualTo("Delete it to have it filled again from the journal.");
+            assertThat(projector.health().detail()).contains("store.db is not a SQLite database: delete it");
+            assertThat(projector.health().cause()).isEqualTo("the query store is not a SQLite database");
+            assertThat(projector.health().remedy()).isEqualTo("Delete it to have it rebuilt from the journal.");
             delete("");
             await().until(() -> projector.health().status() == Status.UP);
         }

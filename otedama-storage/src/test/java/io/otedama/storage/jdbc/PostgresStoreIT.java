@@ -100,14 +100,14 @@ class PostgresStoreIT extends QueryStoreContract {
         try (PostgresStore stranger = PostgresStore.readOnly(url)) {
             assertThatThrownBy(stranger::position).hasMessageContaining("GRANT USAGE ON SCHEMA");
             sql("GRANT USAGE ON SCHEMA " + schema + " TO stranger");
-            assertThatThrownBy(stranger::position).hasMessageContaining("rights of the user");
+            assertThatThrownBy(stranger::position).hasMessageContaining("user's privileges");
         }
         try (PostgresStore stranger = PostgresStore.at(url)) {
             sql("GRANT SELECT ON ALL TABLES IN SCHEMA " + schema + " TO stranger");
             assertThat(stranger.position()).isEqualTo(StorePosition.NONE);
             assertThat(stranger.mayWrite()).isFalse();
             assertThat(((PostgresStore) store).mayWrite()).isTrue();
-            assertThatThrownBy(stranger::tryToWrite).hasMessageContaining("rights of the user");
+            assertThatThrownBy(stranger::tryToWrite).hasMessageContaining("user's privileges");
         }
     }
 

@@ -223,7 +223,7 @@ class SqliteStoreTest extends QueryStoreContract {
         Files.write(letter, "Dear store, ".repeat(1_000).getBytes(StandardCharsets.UTF_8));
         assertThatThrownBy(() -> SqliteStore.open(letter))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("is no SQLite database: delete it");
+                .hasMessageContaining("is not a SQLite database: delete it");
         assertThat(letter).hasSize(12_000);
     }
 

@@ -282,10 +282,7 @@ class ArchiveTest {
         } finally {
             logger.detachAppender(lines);
         }
-        assertThat(lines.list)
-                .singleElement()
-                .asString()
-                .contains("[WARN] an old journal segment is not archived, tried again later");
+        assertThat(lines.list).singleElement().asString().contains("[WARN] Failed to archive an old journal segment");
     }
 
     @Test

@@ -149,7 +149,7 @@ class DamageIT {
         written().close();
         String first = segments().get(0);
         disk.delete(segments().get(1));
-        assertThat(reopened()).asString().contains(first, "is not there or not readable");
+        assertThat(reopened()).asString().contains(first, "is missing or unreadable");
     }
 
     @Test

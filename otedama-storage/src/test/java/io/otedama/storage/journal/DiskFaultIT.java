@@ -190,7 +190,7 @@ class DiskFaultIT {
             journal.close();
         } catch (JournalException e) {
             assertThat(mayLoseEnd).as("a close fails: %s", e).isTrue();
-            assertThat(e).hasMessageContaining("were acknowledged and could not be forced");
+            assertThat(e).hasMessageContaining("their fsync failed");
         }
     }
 

@@ -49,7 +49,8 @@ class JournalUpkeepTest {
                         batch(journal);
                     })
                     .isInstanceOf(JournalException.class)
-                    .hasMessageContaining("journal disk full: 0 MiB free space in faulty/; the pool resumes by itself");
+                    .hasMessageContaining(
+                            "journal disk full: 0 MiB free space in faulty/; the pool resumes automatically");
             assertThat(journal.health().status()).isEqualTo(ComponentHealth.Status.DOWN);
             assertThat(journal.health().detail()).startsWith("journal disk full");
             long before = journal.durableSequence();
@@ -95,7 +96,7 @@ class JournalUpkeepTest {
                 assertThatThrownBy(() -> batch(journal)).hasMessageContaining("disk full");
             }
             assertThat(disk.operations()).isEqualTo(operations);
-            clock.advance(Duration.ofNanos(DiskTrouble.RETRY_NANOS));
+            clock.advance(Duration.ofNanos(DiskFailure.RETRY_NANOS));
             assertThatThrownBy(() -> batch(journal)).hasMessageContaining("disk full");
             assertThat(disk.operations()).isBetween(operations + 1, operations + 3);
             disk.makeRoom();

@@ -31,8 +31,8 @@ class NioDiskTest {
             Files.move(mounted, place);
             assertThatThrownBy(() -> write(early, 100))
                     .isInstanceOf(JournalException.class)
-                    .hasMessageContaining("another directory lies at " + place + " now");
-            assertThat(early.health().detail()).startsWith("another directory lies at " + place);
+                    .hasMessageContaining("another directory is now at " + place);
+            assertThat(early.health().detail()).startsWith("another directory is now at " + place);
         }
         assertThat(new NioDisk(place).list()).containsExactlyInAnyOrderElementsOf(before);
     }

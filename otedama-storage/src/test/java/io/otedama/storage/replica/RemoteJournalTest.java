@@ -12,7 +12,7 @@ import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.journal.JournalConfig;
 import io.otedama.storage.journal.JournalCopy;
 import io.otedama.storage.journal.NioDisk;
-import io.otedama.storage.replica.JournalQuestion.Kind;
+import io.otedama.storage.replica.JournalRequest.Kind;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ class RemoteJournalTest {
             RemoteJournal remote = new RemoteJournal("a", question -> question.answer(journal, AppliedMark.NONE));
             assertThatThrownBy(() -> remote.open("../b", false)).isInstanceOf(NoSuchFileException.class);
 
-            assertThatThrownBy(() -> new JournalQuestion(Kind.FILES, 0, "").answer(null, AppliedMark.NONE))
+            assertThatThrownBy(() -> new JournalRequest(Kind.FILES, 0, "").answer(null, AppliedMark.NONE))
                     .hasMessageContaining("a witness has no journal");
         }
     }

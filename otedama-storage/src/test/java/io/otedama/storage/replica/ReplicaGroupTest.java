@@ -116,12 +116,12 @@ class ReplicaGroupTest {
                         tuple(members.get(0), Role.LEADS),
                         tuple(members.get(1), Role.FOLLOWS),
                         tuple(members.get(2), Role.FOLLOWS));
-        assertThatThrownBy(() -> Replica.join(second, b)).hasMessageContaining("member already");
+        assertThatThrownBy(() -> Replica.join(second, b)).hasMessageContaining("already belongs to a cluster node");
         giveTheObserverItsVote();
         new Membership(config("b", 2)).remove("c");
         await().until(() -> witness.health().detail().contains("was removed"));
         assertThat(witness.ended().join()).isInstanceOf(MemberRemovedException.class);
-        assertThatThrownBy(() -> Witness.start(config("c", 3))).hasMessageContaining("let this machine join");
+        assertThatThrownBy(() -> Witness.start(config("c", 3))).hasMessageContaining("replica join");
         Witness again = Witness.join(config("c", 3));
         open.add(0, again);
         first.close();
@@ -138,7 +138,7 @@ class ReplicaGroupTest {
         try (ServerSocket other = new ServerSocket(config.own().port(), 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> Replica.found(config, journal))
                     .isInstanceOf(PoolException.class)
-                    .hasMessageContaining("127.0.0.1:" + other.getLocalPort() + " cannot be taken");
+                    .hasMessageContaining("127.0.0.1:" + other.getLocalPort() + " cannot be bound");
         }
         assertThat(Replica.isMember(config)).isFalse();
     }
@@ -181,7 +181,7 @@ class ReplicaGroupTest {
 
     private void giveTheObserverItsVote() {
         Membership group = new Membership(config("c", 3));
-        assertThatThrownBy(() -> group.remove("a")).hasMessageContaining("the last machine that votes");
+        assertThatThrownBy(() -> group.remove("a")).hasMessageContaining("last voting node");
         group.promote("b");
         group.promote("b");
         assertThat(group.members())

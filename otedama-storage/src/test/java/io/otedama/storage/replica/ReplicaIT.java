@@ -105,7 +105,7 @@ class ReplicaIT {
                     !group.read(last, RecordType.TARGET, RecordView::sequence).isEmpty());
             assertThat(group.read(last, RecordType.BOOT, RecordView::format)).contains(next);
             group.start(leader, "start");
-            assertThat(group.awaitEnd(leader)).contains("install the version of the others here");
+            assertThat(group.awaitEnd(leader)).contains("upgrade this node");
             group.start(leader, "start", upgraded);
             group.awaitAllEverywhere();
             group.assertOneJournal();

@@ -28,7 +28,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
     private final ShareJournal local = new InMemoryJournal();
     private final ReplicaFormats formats =
             new ReplicaFormats(directory.resolve(UUID.randomUUID().toString()), "a", FORMAT);
-    private final AgreedWriter writer = new AgreedWriter(local, 0, formats);
+    private final CommittedEntryWriter writer = new CommittedEntryWriter(local, 0, formats);
     private final List<ByteBuffer> agreed = new ArrayList<>();
     private boolean isCutOff;
 
@@ -70,7 +70,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
         assertThatThrownBy(journal::flush).isInstanceOf(JournalException.class).hasMessageContaining("nobody answers");
         assertThat(journal.durableSequence()).isEqualTo(1);
         isCutOff = false;
-        assertThatThrownBy(() -> journal.append(record(50, 2))).hasMessageContaining("no longer leads");
+        assertThatThrownBy(() -> journal.append(record(50, 2))).hasMessageContaining("no longer the leader");
         assertThat(((ReplicatedJournal) journal).ended()).isCompletedWithValueMatching(why -> why.contains("nobody"));
     }
 
@@ -95,7 +95,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
         ShareJournal other = new InMemoryJournal();
         other.append(record(50, 0)); // a power loss may cut an entry in two
         other.flush();
-        AgreedWriter late = new AgreedWriter(other, 1, formats);
+        CommittedEntryWriter late = new CommittedEntryWriter(other, 1, formats);
         for (ByteBuffer entry : List.copyOf(agreed)) {
             assertThat(late.apply(new BatchEntry(entry))).isTrue();
             assertThat(late.apply(new BatchEntry(entry))).isTrue();
@@ -109,7 +109,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
         journal.flush();
         journal.append(record(50, 2));
         journal.flush();
-        AgreedWriter emptied = new AgreedWriter(new InMemoryJournal(), 1, formats);
+        CommittedEntryWriter emptied = new CommittedEntryWriter(new InMemoryJournal(), 1, formats);
         assertThatThrownBy(() -> emptied.apply(new BatchEntry(agreed.get(agreed.size() - 1))))
                 .hasMessageContaining("lacks records 1 to 1");
     }
@@ -139,8 +139,8 @@ class ReplicatedJournalTest extends ShareJournalContract {
         own.append(record(70, 2));
         own.append(record(70, 3));
         own.flush();
-        assertThatThrownBy(() -> theirs.requireCommon(own, 2)).hasMessageContaining("not that of the group");
-        assertThatThrownBy(() -> theirs.requireCommon(own, 3)).hasMessageContaining("not that of the group");
+        assertThatThrownBy(() -> theirs.requireCommon(own, 2)).hasMessageContaining("differs from the cluster's");
+        assertThatThrownBy(() -> theirs.requireCommon(own, 3)).hasMessageContaining("differs from the cluster's");
     }
 
     private void boot(int format) {
@@ -153,7 +153,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
     @Test
     void aMachineThatDoesNotKnowARecordKeepsNothingOfIt() {
         boot(FORMAT);
-        assertThatThrownBy(() -> boot(FORMAT + 1)).hasMessageContaining("install the version of the others here");
+        assertThatThrownBy(() -> boot(FORMAT + 1)).hasMessageContaining("upgrade this node");
         assertThat(writer.unknown()).startsWith("from record 2 on the pool writes what this version does not know");
         assertThat(local.durableSequence()).isEqualTo(1);
     }
@@ -165,7 +165,7 @@ class ReplicatedJournalTest extends ShareJournalContract {
         ReplicaFormats next = new ReplicaFormats(file, "a", FORMAT + 1);
         assertThat(next.common(List.of("a"))).isEqualTo(FORMAT + 1);
         assertThat(next.common(all)).as("one has never said it").isEqualTo(3);
-        AgreedWriter hears = new AgreedWriter(local, 0, next);
+        CommittedEntryWriter hears = new CommittedEntryWriter(local, 0, next);
         for (String name : List.of("b", "c")) {
             assertThat(next.common(all)).as("one has never said it").isEqualTo(3);
             assertThat(hears.apply(new BatchEntry(BatchEntry.statement(name, FORMAT + 1))))

@@ -121,14 +121,14 @@ class RestoredMemberTest {
             stop(name);
         }
         restore("b", Path.of("journal"));
-        assertThatThrownBy(() -> start("b")).hasMessageContainingAll("lacks records", "Start another machine first");
+        assertThatThrownBy(() -> start("b")).hasMessageContainingAll("lacks records", "Start another node first");
 
         stop("b");
         restore("b", Path.of(""));
         start("b");
         start("w");
         await().until(() -> machines.get("b").health().detail().contains("a witness has no journal"));
-        assertThat(machines.get("b").health().remedy()).startsWith("Start the machine that led last");
+        assertThat(machines.get("b").health().remedy()).startsWith("Start the node that was the last leader");
         assertThat(machines.get("b").role()).isEqualTo(Role.WAITS);
 
         stop("w");
@@ -142,7 +142,7 @@ class RestoredMemberTest {
         start("a");
         await().until(() -> machines.get("a").health().status() == Status.DOWN);
         assertThatThrownBy(() -> machines.get("a").awaitLeadership())
-                .hasMessageContainingAll("b leads without record", "replica found");
+                .hasMessageContainingAll("b is the leader but lacks record", "replica found");
         assertThat(machines.get("a").role()).isEqualTo(Role.WAITS);
     }
 

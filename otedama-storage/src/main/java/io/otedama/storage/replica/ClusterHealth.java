@@ -2,7 +2,7 @@ package io.otedama.storage.replica;
 
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
-import io.otedama.storage.replica.GroupTrouble.Case;
+import io.otedama.storage.replica.ClusterProblem.Case;
 import io.otedama.storage.replica.Membership.Role;
 import io.otedama.storage.replica.ReplicaConfig.Member;
 import java.util.Comparator;
@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How the group is, as one member sees it: in health, and in the log when it changes. The leader knows from Ratis who answers; all else it
- * has from the {@link ReplicaReport}s. Any thread.
+ * Reports the state of the Raft cluster, as this node sees it, in the health status, and logs changes. The leader
+ * learns from Ratis which followers respond; everything else comes from {@link ReplicaReport}s. Thread-safe.
  */
-final class GroupHealth {
+final class ClusterHealth {
     static final String NAME = "replica";
 
-    private static final Logger LOG = LoggerFactory.getLogger(GroupHealth.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterHealth.class);
 
     /** The leader asks twice a second. */
     private static final long AWAY_MS = 5_000;
@@ -35,12 +35,12 @@ final class GroupHealth {
     /** An older report is of a process that has ended. */
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(15);
 
-    /** A member is behind that lacks more entries than this, or what the leader had so long ago. */
+    /** A node is behind that lacks more entries than this, or what the leader had so long ago. */
     private static final long BEHIND_ENTRIES = 1_000;
 
     private static final long BEHIND_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** An election takes a few looks, and is no trouble worth a line. */
+    /** An election takes a few looks, and is no problem worth a line. */
     private static final int LOOKS_TO_ELECT = 5;
 
     private final String self;
@@ -53,16 +53,20 @@ final class GroupHealth {
     private Map<String, Case> logged = Map.of();
     private int looksWithoutPool;
 
-    /** Who was silent at the last look of this member as leader; null when it did not lead. */
+    /** Who was silent at the last look of this node as leader; null when it did not lead. */
     private @Nullable List<String> silentWhileLeading;
 
     /**
-     * @param lag entries that the one of the two that follows lacked then
+     * The latest report received from another node.
+     *
+     * @param lag how many entries the follower was behind the leader at that time
      */
     private record Heard(ReplicaReport report, long lag, long atNs) {}
 
     /**
-     * @param trouble null: none
+     * The observed state of one cluster node.
+     *
+     * @param trouble null if it has no problem
      */
     private record Seen(
             Member member,
@@ -71,7 +75,7 @@ final class GroupHealth {
             long silentMs,
             @Nullable Case trouble) {}
 
-    GroupHealth(String self) {
+    ClusterHealth(String self) {
         this.self = self;
     }
 
@@ -82,14 +86,15 @@ final class GroupHealth {
 
     /** As {@link Replica#cannotLead}. */
     void cannotLead(String why) {
-        unfit = why.isEmpty() ? null : GroupTrouble.CANNOT_LEAD.with(why);
+        unfit = why.isEmpty() ? null : ClusterProblem.CANNOT_LEAD.with(why);
     }
 
     /**
-     * @param own trouble of this member's journal; null: none
+     * @param own problem of this node's journal; null: none
      */
     ReplicaReport report(long applied, @Nullable Case own) {
-        Case trouble = own == null && isBehind ? GroupTrouble.BEHIND.with(self + " catches up with the leader") : own;
+        Case trouble =
+                own == null && isBehind ? ClusterProblem.BEHIND.with(self + " is catching up with the leader") : own;
         return new ReplicaReport(self, applied, trouble == null ? unfit : trouble, settings);
     }
 
@@ -113,7 +118,7 @@ final class GroupHealth {
         return last == null || System.nanoTime() - last.atNs > REPORT_NS ? null : last;
     }
 
-    /** Under a witness nobody runs the pool: this member waits for one that does. */
+    /** Under a witness nobody runs the pool: this node waits for one that does. */
     static Role role(Division group) {
         DivisionInfo info = group.getInfo();
         if (info.isLeader()) {
@@ -132,7 +137,7 @@ final class GroupHealth {
     }
 
     /**
-     * @param own trouble of this member's journal; null: none
+     * @param own problem of this node's journal; null: none
      */
     ComponentHealth of(Division group, @Nullable Case own) {
         DivisionInfo info = group.getInfo();
@@ -155,11 +160,12 @@ final class GroupHealth {
             return own;
         }
         if (leader == null) {
-            return GroupTrouble.NO_LEADER.with("no member leads: a majority has to be there");
+            return ClusterProblem.NO_LEADER.with(
+                    "no leader is elected: a quorum (a majority of the voting nodes) must be reachable");
         }
         if (leader.isWitness()) {
-            return GroupTrouble.WITNESS_LEADS.with(
-                    "the witness " + leader.name() + " leads until a machine has the newest records");
+            return ClusterProblem.WITNESS_LEADS.with(
+                    "the witness " + leader.name() + " is the leader until a full node has the latest records");
         }
         Heard last = heard(leader.name());
         return last == null ? unfit : troubleOf(report(0, null), last.report);
@@ -169,7 +175,7 @@ final class GroupHealth {
         return follower.trouble() == null ? follower.differenceTo(leader) : follower.trouble();
     }
 
-    /** The pool runs, whatever is wrong with another member. */
+    /** The pool runs, whatever is wrong with another node. */
     private static ComponentHealth ofLeader(List<Seen> members) {
         List<Case> troubles = members.stream()
                 .map(Seen::trouble)
@@ -219,12 +225,12 @@ final class GroupHealth {
     }
 
     /**
-     * @param lag by what Ratis has heard last, which a member that was restored no longer has
+     * @param lag by what Ratis has heard last, which a node that was restored no longer has
      */
     private Seen other(Member member, long silentMs, long lag) {
         if (silentMs > AWAY_MS) {
             String who = member.name() + "@" + member.address();
-            return new Seen(member, Role.AWAY, lag, silentMs, GroupTrouble.AWAY.with(who + " does not answer"));
+            return new Seen(member, Role.AWAY, lag, silentMs, ClusterProblem.AWAY.with(who + " does not respond"));
         }
         Heard last = heard(member.name());
         return last == null
@@ -263,19 +269,19 @@ final class GroupHealth {
         }
         troubles.forEach((member, trouble) -> {
             if (!trouble.equals(logged.get(member))) {
-                LOG.warn("member {}: {}", member, trouble.sentence());
+                LOG.warn("Cluster node {}: {}", member, trouble.sentence());
             }
         });
         logged.keySet().stream()
                 .filter(member -> !troubles.containsKey(member))
-                .forEach(member -> LOG.info("member {}: that trouble is over", member));
+                .forEach(member -> LOG.info("Cluster node {}: the problem is resolved", member));
         logged = troubles;
     }
 
     private void endLeadership() {
         List<String> silent = silentWhileLeading;
         if (silent != null) {
-            LOG.warn("member {} no longer leads: {}", self, why(silent));
+            LOG.warn("Cluster node {} is no longer the leader: {}", self, why(silent));
             silentWhileLeading = null;
             logged = Map.of();
         }
@@ -283,7 +289,7 @@ final class GroupHealth {
 
     private static String why(List<String> silent) {
         return silent.isEmpty()
-                ? "the members choose anew"
-                : String.join(" and ", silent) + (silent.size() == 1 ? " does" : " do") + " not answer";
+                ? "a new leader election has started"
+                : String.join(" and ", silent) + (silent.size() == 1 ? " does" : " do") + " not respond";
     }
 }

@@ -14,7 +14,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member that lacks a part of the journal asks another one, or tells it.
+ * A request from one cluster node to another, outside the Raft log: to fetch missing parts of the journal, or to
+ * deliver a note or status report.
  *
  * <pre>
  *   question   0 letter of the kind 1 | 1 position 8 | 9 name of a file
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   REPORT     the {@link ReplicaReport} of the one that answers, from byte 0 on; the name is that of the one that asks
  * </pre>
  */
-record JournalQuestion(Kind kind, long position, String name) {
+record JournalRequest(Kind kind, long position, String name) {
     static final int MOST_BYTES = 1 << 20;
     private static final int HEADER_BYTES = 9;
 
@@ -49,15 +50,16 @@ record JournalQuestion(Kind kind, long position, String name) {
             return Arrays.stream(values())
                     .filter(kind -> kind.letter == letter)
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("a later version asks: update this one"));
+                    .orElseThrow(() ->
+                            new IllegalArgumentException("unknown request from a later version: upgrade this node"));
         }
     }
 
-    static JournalQuestion read(ByteBuffer bytes) {
+    static JournalRequest read(ByteBuffer bytes) {
         ByteBuffer question = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
         Kind kind = Kind.of(question.get());
         long position = question.getLong();
-        return new JournalQuestion(
+        return new JournalRequest(
                 kind, position, StandardCharsets.UTF_8.decode(question).toString());
     }
 
@@ -71,7 +73,7 @@ record JournalQuestion(Kind kind, long position, String name) {
     }
 
     /**
-     * Gives the journal of this member. Any thread.
+     * Gives the journal of this node. Thread-safe.
      *
      * @param journal null on a witness, which has none
      * @param applied which the journal has had before this call: its records may be newer

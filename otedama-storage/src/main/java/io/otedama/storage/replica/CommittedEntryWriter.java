@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes what the members agreed on into the journal of this machine. All members come to the same journal, also when
- * entries are given again. A witness only learns who may write. One thread.
+ * Applies committed Raft entries to this cluster node's journal. Applying is idempotent, so all nodes end up with the
+ * same journal even when entries are replayed. On a witness it only tracks which leadership may write. Not thread-safe.
  */
-final class AgreedWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(AgreedWriter.class);
+final class CommittedEntryWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(CommittedEntryWriter.class);
     private static final long RETRY_MS = 500;
-    private static final String UPDATE = ": install the version of the others here";
+    private static final String UPDATE = ": upgrade this node to the version of the others";
 
     private final @Nullable ShareJournal journal;
     private final ReplicaFormats formats;
@@ -30,7 +30,7 @@ final class AgreedWriter {
      * @param journal null on a witness
      * @param leadership that may write, before the first entry
      */
-    AgreedWriter(@Nullable ShareJournal journal, long leadership, ReplicaFormats formats) {
+    CommittedEntryWriter(@Nullable ShareJournal journal, long leadership, ReplicaFormats formats) {
         this.leadership = leadership;
         this.journal = journal;
         this.formats = formats;
@@ -49,11 +49,11 @@ final class AgreedWriter {
     /**
      * Returns false when another leadership has begun since the entry was made: then it counts for nobody.
      *
-     * @throws IllegalStateException when this member cannot go on: its journal lacks records, or a later version has made the entry
+     * @throws IllegalStateException when this node cannot go on: its journal lacks records, or a later version has made the entry
      */
     boolean apply(BatchEntry entry) {
         if (!entry.isKnown()) {
-            throw unknown("another member writes what this version does not know");
+            throw unknown("another cluster node writes a format that this version does not support");
         }
         if (entry.isStatement()) {
             if (journal != null) {
@@ -72,20 +72,20 @@ final class AgreedWriter {
         return true;
     }
 
-    /** What the others write and this version does not know; empty when it knows all. Any thread. */
+    /** What the others write and this version does not know; empty when it knows all. Thread-safe. */
     String unknown() {
         return formats.written() > formats.own()
-                ? "the pool's journal has what this version does not know" + UPDATE
+                ? "the cluster's journal contains a format that this version does not support" + UPDATE
                 : unknown;
     }
 
-    /** This member ends here, since it would keep what it cannot read. */
+    /** This node ends here, since it would keep what it cannot read. */
     private IllegalStateException unknown(String what) {
         unknown = what + UPDATE;
         return new IllegalStateException(unknown);
     }
 
-    /** Why this machine does not take records; empty when it does. Any thread. */
+    /** Why this node does not take records; empty when it does. Thread-safe. */
     String trouble() {
         return trouble;
     }
@@ -101,13 +101,14 @@ final class AgreedWriter {
                 return;
             }
         } catch (IllegalArgumentException e) {
-            LOG.debug("of a later version", e);
+            LOG.debug("Cannot decode data written by a later version", e);
         }
-        throw unknown("from record " + record.sequence() + " on the pool writes what this version does not know");
+        throw unknown("from record " + record.sequence()
+                + " on, the leader writes a format that this version does not support");
     }
 
     /**
-     * Keeps the records that are not there yet. On a full disk it waits for room: an exception would end this member.
+     * Keeps the records that are not there yet. On a full disk it waits for room: an exception would end this node.
      * One at a time, as copies come from another thread.
      */
     synchronized void write(BatchEntry entry) {
@@ -116,8 +117,8 @@ final class AgreedWriter {
         }
         long last = journal.durableSequence();
         if (entry.first() > last + 1) {
-            throw new IllegalStateException("the journal of this machine lacks records " + (last + 1) + " to "
-                    + (entry.first() - 1) + ": empty it, and let the machine join again");
+            throw new IllegalStateException("the journal of this cluster node lacks records " + (last + 1) + " to "
+                    + (entry.first() - 1) + ": empty it, and run `replica join`");
         }
         entry.readFrom(last + 1, this::requireKnown);
         while (true) {
@@ -132,7 +133,7 @@ final class AgreedWriter {
                 return;
             } catch (JournalException e) {
                 if (trouble.isEmpty()) {
-                    LOG.error("the journal of this machine takes no records, tried again until it does", e);
+                    LOG.error("Cannot write replicated records to this node's journal; retrying until it succeeds", e);
                 }
                 trouble = String.valueOf(e.getMessage());
                 if (closed || !Threads.sleep(RETRY_MS)) {
@@ -142,7 +143,7 @@ final class AgreedWriter {
         }
     }
 
-    /** Gives up what it waits for. Any thread. */
+    /** Gives up what it waits for. Thread-safe. */
     void close() {
         closed = true;
     }

@@ -7,24 +7,27 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Why the journal refuses records at the moment, and when it is worth another try. Guarded by the journal's lock. */
-final class DiskTrouble {
+/**
+ * Tracks the disk failure that currently makes the journal reject appends, and when to retry. Guarded by the journal's
+ * lock.
+ */
+final class DiskFailure {
     /** Between two tries to make a new segment. */
     static final long RETRY_NANOS = 500_000_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(DiskTrouble.class);
+    private static final Logger LOG = LoggerFactory.getLogger(DiskFailure.class);
 
     private final JournalDisk disk;
     private final PoolClock clock;
     private long retryAt;
     private volatile @Nullable String sentence;
 
-    DiskTrouble(JournalDisk disk, PoolClock clock) {
+    DiskFailure(JournalDisk disk, PoolClock clock) {
         this.disk = disk;
         this.clock = clock;
     }
 
-    /** Null when there is none. Any thread. */
+    /** Null when there is none. Thread-safe. */
     @Nullable
     String sentence() {
         return sentence;
@@ -47,7 +50,7 @@ final class DiskTrouble {
     void ends() {
         if (sentence != null) {
             sentence = null;
-            LOG.info("journal {} takes records again", disk.describe(""));
+            LOG.info("Journal {} is writable again", disk.describe(""));
         }
     }
 
@@ -59,10 +62,10 @@ final class DiskTrouble {
         String lower = reason.toLowerCase(Locale.ROOT);
         if (lower.contains("no space left") || lower.contains("quota exceeded") || lower.contains("not enough space")) {
             return "journal disk full: " + free() + " free space in " + disk.describe("")
-                    + "; the pool resumes by itself when there is room";
+                    + "; the pool resumes automatically once space is freed";
         }
         return "journal disk failed: " + reason + " in " + disk.describe("")
-                + "; the pool resumes by itself when the disk takes writes again";
+                + "; the pool resumes automatically once the disk is writable";
     }
 
     private String free() {

@@ -1,0 +1,87 @@
+package io.otedama.storage.replica;
+
+import io.otedama.spi.ComponentHealth;
+import io.otedama.spi.ComponentHealth.Status;
+
+/**
+ * The health problems that a cluster node can have, each with its remedy. The constant names are sent in {@link
+ * ReplicaReport}s and must not change.
+ */
+enum ClusterProblem {
+    AWAY(
+            Status.DOWN,
+            "a cluster node does not respond",
+            "Start it, and open its port to the other nodes; if it is permanently gone, run `replica"
+                    + " remove NAME`."),
+    BEHIND(
+            Status.DEGRADED,
+            "a cluster node is behind the leader",
+            "Keep the leader running until the node has caught up; if its lag does not fall, check its"
+                    + " disk and network."),
+    OTHER_SETTINGS(
+            Status.DEGRADED,
+            "cluster nodes differ in settings that affect payouts",
+            "Make these settings the same on all nodes, and restart those that you have changed."),
+    DISK(Status.DEGRADED, "a cluster node cannot write to its disk", "Free space on that disk, or repair it."),
+    NOT_COPIED(
+            Status.DEGRADED,
+            "a cluster node cannot copy the records that it lacks",
+            "Start the node that was the last leader; if it is the leader now, empty this node's data"
+                    + " directory and run `replica join`."),
+    CANNOT_LEAD(
+            Status.DEGRADED,
+            "a cluster node could not run the pool",
+            "Run `check` with its settings, and fix what it reports."),
+    NO_LEADER(
+            Status.DEGRADED,
+            "the cluster has no leader",
+            "Start the nodes that are down, and open their ports to each other."),
+    WITNESS_LEADS(
+            Status.DEGRADED,
+            "only a witness has the cluster's latest records",
+            "If this persists, start the node that was the last leader."),
+    FAILED(
+            Status.DOWN,
+            "a cluster node has failed and is restarting",
+            "If this persists, free space on its disk and read its log."),
+    OLDER(Status.DOWN, "a cluster node runs an older version than the others", "Upgrade Otedama on that node."),
+    REMOVED(Status.DOWN, "a node was removed from the cluster", "To let it join again, run `replica join` there."),
+    OTHER_JOURNAL(
+            Status.DOWN,
+            "a node has records that the cluster has lost",
+            "Stop the pool before it pays again, and start a new cluster from this node with `replica"
+                    + " found`; or discard these records: move its data directory away, and run `replica join`.");
+
+    private final Status status;
+    private final String cause;
+    private final String remedy;
+
+    ClusterProblem(Status status, String cause, String remedy) {
+        this.status = status;
+        this.cause = cause;
+        this.remedy = remedy;
+    }
+
+    /**
+     * @param detail the same for as long as the problem is: each new one is logged
+     */
+    Case with(String detail) {
+        return new Case(this, detail);
+    }
+
+    /** A current occurrence of a problem, with its details. */
+    record Case(ClusterProblem trouble, String detail) {
+        ComponentHealth of(String component) {
+            return of(component, trouble.status);
+        }
+
+        ComponentHealth of(String component, Status status) {
+            return ComponentHealth.of(component, status, detail).because(trouble.cause, trouble.remedy);
+        }
+
+        /** With the remedy. */
+        String sentence() {
+            return detail + ". " + trouble.remedy;
+        }
+    }
+}
