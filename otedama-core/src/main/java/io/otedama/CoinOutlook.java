@@ -5,15 +5,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What miners may expect of one of a pool's coins; a copy. Amounts are base units.
+ * What miners can expect from one of the pool's coins: the odds of a block, its reward, and how they are paid. An immutable snapshot;
+ * amounts are in base units.
  *
- * @param scheme that shares out its blocks; empty when the pool keeps everything
- * @param hasAddresses whether every account is an address of its chain
- * @param maturity confirmations after which a block can be spent
- * @param blockHashes what a block takes on average now; 0 while there is no work
- * @param reward what miners get of such a block together
- * @param coinbasePays whether blocks pay miners themselves; the wallet pays what did not fit
- * @param nextPayout null without a wallet
+ * @param scheme the name of the payout scheme; empty if every reward goes to the pool's address
+ * @param hasAddresses whether every account is an address of the coin's chain
+ * @param maturity the confirmations after which a block reward can be spent
+ * @param blockHashes the expected number of hashes per block at the current difficulty; 0 while there is no work
+ * @param reward what all miners together receive from such a block
+ * @param coinbasePays whether miners are paid directly in the coinbase; the wallet then pays only what did not fit
+ * @param nextPayout the wallet's next payout run; null without a wallet
+ * @param needsApproval whether a payout run waits for the operator's approval
+ * @param feeBasisPoints the pool fee
  */
 public record CoinOutlook(
         String ticker,
@@ -23,13 +26,29 @@ public record CoinOutlook(
         double blockHashes,
         long reward,
         boolean coinbasePays,
-        PayoutStatus.@Nullable Next nextPayout) {
-    /** How long a block takes on average with so many hashes a second; null without work or hashes. */
+        PayoutStatus.@Nullable Next nextPayout,
+        boolean needsApproval,
+        int feeBasisPoints) {
+
+    /** Creates the outlook of a pool without a fee whose payouts need no approval. */
+    public CoinOutlook(
+            String ticker,
+            String scheme,
+            boolean hasAddresses,
+            int maturity,
+            double blockHashes,
+            long reward,
+            boolean coinbasePays,
+            PayoutStatus.@Nullable Next nextPayout) {
+        this(ticker, scheme, hasAddresses, maturity, blockHashes, reward, coinbasePays, nextPayout, false, 0);
+    }
+
+    /** Returns the expected time to a block at this hashrate (hashes per second), or null without work or hashrate. */
     public @Nullable Double blockSeconds(double hashrate) {
         return blockHashes > 0 && hashrate >= Float.MIN_NORMAL ? blockHashes / hashrate : null;
     }
 
-    /** What so many hashes a second earn on an average day; null without work. */
+    /** Returns the expected earnings per day at this hashrate (hashes per second), or null without work. */
     public @Nullable Long dayEarnings(double hashrate) {
         return blockHashes > 0 ? Math.round(hashrate * TimeUnit.DAYS.toSeconds(1) / blockHashes * reward) : null;
     }

@@ -12,6 +12,7 @@ import io.otedama.payout.PayoutTerms;
 import io.otedama.pipeline.PipelineConfig;
 import io.otedama.pow.ProofOfWork;
 import io.otedama.security.GuardConfig;
+import io.otedama.security.MinerPassword;
 import io.otedama.security.detect.DetectionConfig;
 import io.otedama.session.FrontEnd;
 import io.otedama.session.StaticVardiff;
@@ -248,6 +249,12 @@ public final class PoolBuilder extends PoolSetup {
     /** As {@link #authenticator}, of one that is made once the node has said on which chain it is. */
     public PoolBuilder authenticatorByChain(Function<Network, MinerAuthenticator> maker) {
         authenticatorOn = Objects.requireNonNull(maker, "authenticatorByChain");
+        return this;
+    }
+
+    /** Makes the pool private: a login must carry this password before the {@link #authenticator} sees it. Default: no password. */
+    public PoolBuilder minerPassword(MinerPassword password) {
+        minerPassword = Objects.requireNonNull(password, "minerPassword");
         return this;
     }
 

@@ -1,5 +1,6 @@
 package io.otedama;
 
+import io.otedama.accounting.PendingWeights;
 import io.otedama.block.BlockClaim;
 import io.otedama.chain.Network;
 import io.otedama.coin.CoinBooks;
@@ -9,6 +10,7 @@ import io.otedama.history.StoreFollower;
 import io.otedama.internal.BackgroundPause;
 import io.otedama.internal.SafeClose;
 import io.otedama.ledger.Bucket;
+import io.otedama.payment.PaymentPolicy;
 import io.otedama.payment.PayoutRun;
 import io.otedama.payout.PayoutTerms;
 import io.otedama.spi.PoolClock;
@@ -95,7 +97,18 @@ public final class PoolCoin {
                 next == null ? 0 : 0x1p256 / (next.target().toBigInteger().doubleValue() + 1),
                 terms == null || next == null ? 0 : terms.minersPart(bearsRisk ? next.subsidy() : next.value()),
                 books.coinbasePays(),
-                payouts().map(PayoutRun::next).orElse(null));
+                payouts().map(PayoutRun::next).orElse(null),
+                coin.wallet() != null && coin.payments().approval() == PaymentPolicy.Approval.HELD,
+                terms == null ? 0 : terms.feeBasisPoints());
+    }
+
+    /**
+     * Estimates how a block found now would be shared. Takes one pass over the accounts on the pipeline thread, so cache the result.
+     *
+     * @throws io.otedama.error.PoolException if the ledger does not respond
+     */
+    public BlockForecast forecast() {
+        return BlockForecast.of(books.gate().ask(PendingWeights::of), outlook().reward());
     }
 
     CoinBooks books() {

@@ -20,6 +20,7 @@ import io.otedama.pow.ProofOfWork;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.security.AddressAuthenticator;
 import io.otedama.security.MergedAuthenticator;
+import io.otedama.security.MinerPassword;
 import io.otedama.security.detect.DetectionConfig;
 import io.otedama.session.FrontEnd;
 import io.otedama.session.PoissonVardiff;
@@ -121,6 +122,9 @@ class PoolSetup implements Cloneable {
     @Nullable
     Function<Network, MinerAuthenticator> authenticatorOn;
 
+    @Nullable
+    MinerPassword minerPassword;
+
     CoinbaseSplitSource splits = (value, clientClass, budget) -> CoinbaseSplit.POOL_ONLY;
     DetectionConfig detection = DetectionConfig.DEFAULT;
     PoolClock clock = PoolClock.system();
@@ -199,7 +203,9 @@ class PoolSetup implements Cloneable {
         merged.forEach(coin -> chains.put(coin.ticker(), coin.chain()));
         boolean ofHost = authenticator != null; // which may read passwords itself
         MinerAuthenticator all = ofHost && chains.isEmpty() ? own : new MergedAuthenticator(own, chains, !ofHost);
-        return new HostAuthenticator(config.payout() == null ? all : new OwnAccounts(all), errors);
+        MinerAuthenticator checked =
+                new HostAuthenticator(config.payout() == null ? all : new OwnAccounts(all), errors);
+        return minerPassword == null ? checked : minerPassword.protect(checked);
     }
 
     /** What the coinbase pays to the pool itself. */

@@ -3,19 +3,21 @@ package io.otedama;
 import io.otedama.chain.Difficulty;
 import io.otedama.metrics.BestShares;
 import io.otedama.metrics.HashrateSnapshot;
+import io.otedama.metrics.WorkerActivity;
 import io.otedama.session.Worker;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One worker at one moment.
+ * An immutable snapshot of one worker.
  *
- * @param id number by which the journal and blocks name it
- * @param account whom its work is credited to
- * @param connected true while a connection uses it, or a share of it is on its way
- * @param difficulty of its last credited share, null before the first
- * @param fixedDifficulty what the operator fixed it to, null when it follows the worker
- * @param lastShareMillis milliseconds since 1970, 0 when there was none
+ * @param id the number by which the journal and blocks refer to it
+ * @param account the account that its work is credited to
+ * @param connected true while a connection uses it, or one of its shares is still being processed
+ * @param difficulty the difficulty of its last credited share; null before the first
+ * @param fixedDifficulty the difficulty that the operator pinned; null under vardiff
+ * @param lastShareMillis the time of its last credited share in epoch milliseconds; 0 if there was none
+ * @param activity its device and recent rejections
  */
 public record WorkerSnapshot(
         int id,
@@ -28,13 +30,44 @@ public record WorkerSnapshot(
         long rejectedShares,
         long lastShareMillis,
         HashrateSnapshot hashrate,
-        BestShares bestShares) {
-    /** The report of an older version has no best shares. */
+        BestShares bestShares,
+        WorkerActivity activity) {
+
+    /** Fills in what a report from an older pool lacks. */
     public WorkerSnapshot {
         bestShares = Objects.requireNonNullElse(bestShares, BestShares.NONE);
+        activity = Objects.requireNonNullElse(activity, WorkerActivity.NONE);
     }
 
-    /** Without best shares. */
+    /** Creates a snapshot without activity. */
+    public WorkerSnapshot(
+            int id,
+            String name,
+            String account,
+            boolean connected,
+            @Nullable Difficulty difficulty,
+            @Nullable Difficulty fixedDifficulty,
+            long acceptedShares,
+            long rejectedShares,
+            long lastShareMillis,
+            HashrateSnapshot hashrate,
+            BestShares bestShares) {
+        this(
+                id,
+                name,
+                account,
+                connected,
+                difficulty,
+                fixedDifficulty,
+                acceptedShares,
+                rejectedShares,
+                lastShareMillis,
+                hashrate,
+                bestShares,
+                WorkerActivity.NONE);
+    }
+
+    /** Creates a snapshot without best shares and activity. */
     public WorkerSnapshot(
             int id,
             String name,
@@ -72,6 +105,7 @@ public record WorkerSnapshot(
                 worker.statistics().rejectedShares(),
                 worker.statistics().lastShareMillis(),
                 worker.statistics().hashrate().snapshot(nowMillis),
-                worker.statistics().bestShares());
+                worker.statistics().bestShares(),
+                worker.statistics().activity());
     }
 }

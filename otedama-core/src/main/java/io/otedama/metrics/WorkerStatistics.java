@@ -4,6 +4,7 @@ import io.otedama.chain.Difficulty;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts and hashrate of one worker, from credited work only. Accepted shares are written by one thread (the pipeline's
@@ -18,6 +19,13 @@ public final class WorkerStatistics {
     private final AtomicLong lastShareMillis = new AtomicLong();
 
     private volatile BestShares best = BestShares.NONE;
+    private volatile String userAgent = "";
+    private final AtomicLong firstLoginMillis = new AtomicLong();
+    private volatile @Nullable RejectReason lastRejection;
+    private final AtomicLong rejectedInARow = new AtomicLong();
+
+    /** The accepted count at the latest rejection. Comparing with it ends a run of rejections at no cost per accepted share. */
+    private final AtomicLong acceptedAtRejection = new AtomicLong();
 
     public WorkerStatistics() {}
 
@@ -48,6 +56,29 @@ public final class WorkerStatistics {
     public void rejected(RejectReason reason) {
         rejected.increment();
         byReason.getAndIncrement(reason.slot());
+        lastRejection = reason;
+        long acceptedNow = accepted.get();
+        if (acceptedAtRejection.getAndSet(acceptedNow) == acceptedNow) {
+            rejectedInARow.incrementAndGet();
+        } else {
+            rejectedInARow.set(1);
+        }
+    }
+
+    /**
+     * Records a successful login. Thread-safe.
+     *
+     * @param agent the user agent as the miner sent it; may be empty
+     */
+    public void loggedIn(String agent, long epochMillis) {
+        userAgent = agent.substring(0, Math.min(agent.length(), WorkerActivity.MAX_USER_AGENT_CHARS));
+        firstLoginMillis.compareAndSet(0, epochMillis);
+    }
+
+    /** Returns the worker's device and its current run of rejected shares. Allocates. */
+    public WorkerActivity activity() {
+        long run = acceptedAtRejection.get() == accepted.get() ? rejectedInARow.get() : 0;
+        return new WorkerActivity(userAgent, firstLoginMillis.get(), run, lastRejection);
     }
 
     /**

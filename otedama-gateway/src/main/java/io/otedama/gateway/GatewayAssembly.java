@@ -11,6 +11,7 @@ import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.ApiRouter;
 import io.otedama.gateway.http.ApiTerms;
 import io.otedama.gateway.http.ConnectionWatch;
+import io.otedama.gateway.http.Logo;
 import io.otedama.gateway.http.OriginRule;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
@@ -27,6 +28,7 @@ import io.otedama.gateway.route.MinerRoutes;
 import io.otedama.gateway.route.OtherPoolsRoutes;
 import io.otedama.gateway.route.PayoutRoutes;
 import io.otedama.gateway.route.PoolRoutes;
+import io.otedama.gateway.route.PublicPoolRoutes;
 import io.otedama.gateway.view.CoinList;
 import io.otedama.gateway.view.EventRing;
 import io.otedama.gateway.view.EventTimes;
@@ -34,6 +36,8 @@ import io.otedama.gateway.view.HistoryViews;
 import io.otedama.gateway.view.PictureCache;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PoolViews;
+import io.otedama.gateway.view.RangeCharts;
+import io.otedama.gateway.view.SampledHistory;
 import io.otedama.gateway.ws.LiveHub;
 import io.otedama.gateway.ws.LiveRoute;
 import io.otedama.security.RepeatLog;
@@ -67,6 +71,9 @@ final class GatewayAssembly implements AutoCloseable {
 
     private final PictureCache pictures;
     private final HistoryViews history;
+    private final SampledHistory sampled;
+    private final RangeCharts charts;
+    private final @Nullable Logo logo;
     private final EventRing events;
     private final List<PoolListener> listeners;
     private final ApiRouter api;
@@ -94,11 +101,13 @@ final class GatewayAssembly implements AutoCloseable {
         this.pictures = new PictureCache(pool, clock);
         this.events = new EventRing(clock.epochMillis());
         this.history = new HistoryViews(pool, clock);
+        this.sampled = new SampledHistory(config.dataDirectory());
+        this.charts = new RangeCharts(pool, pictures, sampled, clock);
+        this.logo = parts.logo();
         EventTimes memory = new EventTimes();
         CoinList coins = new CoinList(pool, pictures, memory, clock);
         this.own = new PoolSource.About(parts.card(), clock.epochMillis(), "", null);
-        PoolViews views =
-                new PoolViews(coins.own(), memory, () -> pool.elsewhere().orElse(own));
+        PoolViews views = new PoolViews(coins, memory, () -> pool.elsewhere().orElse(own));
         ApiTerms terms = terms(config, parts, coins);
         this.api = new ApiRouter(routes(config, parts, views), terms);
         this.hub = new LiveHub(terms, views, events, clock, config.limits().maxLiveClients());
@@ -126,7 +135,8 @@ final class GatewayAssembly implements AutoCloseable {
     private List<ApiRoute> routes(GatewayConfig config, GatewayParts parts, PoolViews views) {
         Stream<ApiRoute> routes = Stream.of(
                         new PoolRoutes(pool, views).routes(),
-                        new MinerRoutes(views, history).routes(),
+                        new MinerRoutes(views, history, charts).routes(),
+                        new PublicPoolRoutes(views).routes(),
                         new OtherPoolsRoutes(views, parts.clock()).routes(),
                         new ControlRoutes(pool).routes(),
                         new PayoutRoutes().routes(),
@@ -197,6 +207,7 @@ final class GatewayAssembly implements AutoCloseable {
         try {
             step(this::learnCredentials);
             step(() -> history.sample(pictures));
+            step(charts::sample);
             step(this::alarms);
             step(hub::tick);
             step(authenticator.keys()::saveUse);
@@ -244,7 +255,7 @@ final class GatewayAssembly implements AutoCloseable {
     void mountOn(Router router) {
         live.mountOn(router);
         api.mountOn(router);
-        new StaticPages().mountOn(router);
+        new StaticPages(logo).mountOn(router);
         api.mountRest(router);
     }
 
@@ -254,6 +265,7 @@ final class GatewayAssembly implements AutoCloseable {
         hub.close();
         listeners.forEach(pool::removeListener);
         pools.close();
+        sampled.save();
         try {
             authenticator.keys().close();
         } catch (PoolException e) {

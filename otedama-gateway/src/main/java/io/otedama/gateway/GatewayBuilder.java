@@ -3,6 +3,7 @@ package io.otedama.gateway;
 import io.otedama.Pool;
 import io.otedama.error.ConfigurationException;
 import io.otedama.gateway.http.HttpLimits;
+import io.otedama.gateway.http.Logo;
 import io.otedama.gateway.http.PublicAccess;
 import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.view.PoolCard;
@@ -32,6 +33,8 @@ public final class GatewayBuilder {
     private @Nullable Consumer<String> oneTimeKey;
     private @Nullable RequestLimit requestLimit;
 
+    private @Nullable Logo logo;
+
     GatewayBuilder() {}
 
     /** The pool that it serves. Required. */
@@ -48,6 +51,17 @@ public final class GatewayBuilder {
     /** What the pool tells of itself. */
     public GatewayBuilder card(PoolCard poolCard) {
         card = poolCard;
+        return this;
+    }
+
+    /**
+     * Sets the logo in the dashboard's header, which is also its favicon. Default: Otedama's icon.
+     *
+     * @param file a PNG, JPEG, WebP, GIF or SVG image of at most 1 MiB; it is read now
+     * @throws ConfigurationException if the file cannot be read or is not such an image
+     */
+    public GatewayBuilder logo(Path file) {
+        logo = Logo.read(file);
         return this;
     }
 
@@ -130,7 +144,7 @@ public final class GatewayBuilder {
         if (source == null) {
             throw new ConfigurationException("http.pool", "there is none", "Name the pool that it serves");
         }
-        return new Gateway(config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit));
+        return new Gateway(config, new GatewayParts(source, card, clock, metrics, oneTimeKey, requestLimit, logo));
     }
 
     /** What a gateway was given. */
@@ -140,5 +154,6 @@ public final class GatewayBuilder {
             PoolClock clock,
             Supplier<String> metrics,
             @Nullable Consumer<String> oneTimeKey,
-            @Nullable RequestLimit requestLimit) {}
+            @Nullable RequestLimit requestLimit,
+            @Nullable Logo logo) {}
 }

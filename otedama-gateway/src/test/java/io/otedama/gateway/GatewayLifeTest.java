@@ -13,6 +13,7 @@ import io.otedama.spi.ComponentHealth;
 import io.otedama.testkit.FakeFrontEnd;
 import io.otedama.testkit.FakeNode;
 import io.otedama.testkit.PlainPool;
+import io.otedama.testkit.VirtualClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
@@ -159,14 +160,18 @@ class GatewayLifeTest {
     }
 
     @Test
-    void aPoolWithAStoreIsNotLookedAtWhenNobodyAsks() throws Exception {
+    void aPoolWithAStoreIsLookedAtOnlyForWorkerHistoryWhenNobodyAsks() throws Exception {
         AtomicInteger looks = new AtomicInteger();
         CountDownLatch rounds = new CountDownLatch(3);
-        try (GatewayRig rig = GatewayRig.open(builder -> builder)) {
+        VirtualClock clock = new VirtualClock(1_700_000_000);
+        try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock))) {
             rig.source.beforeSnapshot = looks::incrementAndGet;
-            rig.source.control.beforeAlarms = rounds::countDown;
+            rig.source.control.beforeAlarms = () -> {
+                clock.advance(Duration.ofSeconds(2));
+                rounds.countDown();
+            };
             assertThat(rounds.await(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(looks).hasValue(0);
+            assertThat(looks).hasValueLessThanOrEqualTo(1);
         }
     }
 

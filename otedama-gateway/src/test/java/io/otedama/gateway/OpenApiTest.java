@@ -107,6 +107,13 @@ class OpenApiTest {
         get("/users/{account}", "/users/nobody", 404);
         get("/api/client/{account}", "/api/client/" + RigPool.ALICE, 200);
         get("/pool/pool.status");
+        List.of("/api/pool", "/api/info", "/api/network", "/api/v1/leaderboard", "/api/v1/devices")
+                .forEach(OpenApiTest::get);
+        get("/api/v1/hashrate", "/api/v1/hashrate?range=all", 200);
+        get("/api/v1/hashrate", "/api/v1/hashrate?range=year", 400);
+        get("/api/v1/hashrate", "/api/v1/hashrate?range=day&from=5", 400);
+        get("/api/v1/workers/{name}/hashrate", "/api/v1/workers/" + RigPool.ALICE_RIG + "/hashrate?range=week", 200);
+        get("/api/v1/workers/{name}/hashrate", "/api/v1/workers/nobody/hashrate", 404);
         get("/health/startup");
         get("/metrics");
     }

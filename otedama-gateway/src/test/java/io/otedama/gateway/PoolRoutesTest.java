@@ -118,8 +118,7 @@ class PoolRoutesTest {
             sum += item.get("owed").longValue() + item.get("direct").longValue();
         }
         assertThat(sum).isEqualTo(5_000_000_000L);
-        assertThat(credits.get("explanation").textValue())
-                .contains("5000000000 base units", "by the pool's terms of that time");
+        assertThat(credits.get("explanation").textValue()).contains("50 BTC went to 1 miner");
     }
 
     @Test
@@ -128,8 +127,7 @@ class PoolRoutesTest {
         assertThat(credits).hasSize(1);
         assertThat(credits.get(0).get("block").textValue()).isEqualTo(rig.pool.mature.toString());
         assertThat(credits.get(0).get("percent").doubleValue()).isEqualTo(100.0);
-        assertThat(credits.get(0).get("explanation").textValue())
-                .contains("height 1 is worth 5000000000", "100.00 %", "of that time");
+        assertThat(credits.get(0).get("explanation").textValue()).contains("worth 50 BTC", "100.00%");
         JsonNode payments = ok("/api/v1/miners/" + RigPool.ALICE + "/payments").get("items");
         assertThat(payments).hasSize(1);
         assertThat(payments.get(0).get("sent").longValue()).isEqualTo(5_000_000_000L);

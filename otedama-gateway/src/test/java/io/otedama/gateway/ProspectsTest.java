@@ -78,7 +78,7 @@ class ProspectsTest {
                 .isCloseTo(86_400 * RATE / blockHashes * value, withinPercentage(0.001));
         assertThat(miner.get("nextPayout"))
                 .hasToString(
-                        "{\"by\":\"WALLET\",\"state\":\"IDLE\",\"at\":null,\"threshold\":10000,\"missing\":10000}");
+                        "{\"by\":\"WALLET\",\"state\":\"IDLE\",\"at\":null,\"threshold\":10000,\"missing\":10000,\"needsApproval\":false}");
         assertThat(miner.at("/bestShare/ever").asDouble()).isEqualTo(7_000.5);
         assertThat(miner.at("/bestShare/today").isNull()).isTrue();
         assertThat(miner.get("silent").findValuesAsText("name")).containsExactly(CAROL + ".away", CAROL + ".mute");

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +71,7 @@ class ReportedPoolTest {
         if (node instanceof ObjectNode object) {
             object.remove(List.of(
                     "hashrate",
+                    "totalHashRate",
                     "blockSeconds",
                     "dayEarnings",
                     "health",
@@ -110,7 +112,7 @@ class ReportedPoolTest {
     }
 
     private static boolean isOfTheMoment(ApiRoute route) {
-        return route.path().endsWith("/components") || route.path().endsWith("/events");
+        return Stream.of("/components", "/events", "{name}/hashrate").anyMatch(route.path()::endsWith);
     }
 
     @Test

@@ -155,7 +155,7 @@ final class ApiDispatcher {
         try {
             Caller caller = caller(asked, route);
             NAMES.forEach(name ->
-                    path.computeIfPresent(name, (n, typed) -> terms.access().known(typed)));
+                    path.computeIfPresent(name, (n, typed) -> terms.access().known(withDots(typed))));
             terms.access().require(route.need(), caller, path.get("account"));
             JsonNode json = body == null ? null : Json.object(body);
             GivenKeys.requireUnderstood(route, given, json);
@@ -312,5 +312,13 @@ final class ApiDispatcher {
         private static String shown(String key) {
             return key.length() > ApiRequest.MAX_TEXT_CHARS ? key.substring(0, ApiRequest.MAX_TEXT_CHARS) + "…" : key;
         }
+    }
+
+    /**
+     * URL normalization removes the path segments {@code .} and {@code ..} even when they are percent-encoded, so a client writes those
+     * names with fullwidth full stops. Names are ASCII, which makes this unambiguous.
+     */
+    private static String withDots(String name) {
+        return name.replace('\uff0e', '.');
     }
 }

@@ -30,6 +30,7 @@ public final class StaticPages {
     public static final int MAX_FILES = 64;
 
     private static final String ROOT = "/webroot/";
+    private static final String LOGO = "/assets/logo";
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._-]{0,63}");
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
@@ -69,7 +70,20 @@ public final class StaticPages {
         }
     }
 
+    /**
+     * @param logo served as {@code /assets/logo}; null for Otedama's icon
+     */
+    public StaticPages(@Nullable Logo logo) {
+        if (logo != null) {
+            files.put(LOGO, StaticFile.of(logo.bytes(), logo.type()));
+        }
+    }
+
     public void mountOn(Router router) {
+        router.get(LOGO)
+                .method(HttpMethod.HEAD)
+                .handler(context ->
+                        serve(context, "icon.svg", files.containsKey(LOGO) ? LOGO : ROOT + "assets/icon.svg"));
         router.get("/").method(HttpMethod.HEAD).handler(context -> serve(context, "index.html", ROOT + "index.html"));
         router.get("/assets/:file").method(HttpMethod.HEAD).handler(context -> {
             String name = context.pathParam("file");

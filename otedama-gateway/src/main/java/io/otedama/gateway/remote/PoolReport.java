@@ -1,5 +1,6 @@
 package io.otedama.gateway.remote;
 
+import io.otedama.BlockForecast;
 import io.otedama.CoinOutlook;
 import io.otedama.MergedCoinStatus;
 import io.otedama.OfflineCoin;
@@ -75,8 +76,12 @@ record PoolReport(
     }
 
     /** The lists of a snapshot, which may be long. */
-    record Lists(List<WorkerSnapshot> workers, List<BlockBook.Entry> blocks, List<MergedCoinStatus> merged) {
-        static final Lists NONE = new Lists(List.of(), List.of(), List.of());
+    record Lists(
+            List<WorkerSnapshot> workers,
+            List<BlockBook.Entry> blocks,
+            List<MergedCoinStatus> merged,
+            @Nullable Map<String, BlockForecast> forecasts) {
+        static final Lists NONE = new Lists(List.of(), List.of(), List.of(), null);
     }
 
     PoolSnapshot snapshot(Lists lists) {

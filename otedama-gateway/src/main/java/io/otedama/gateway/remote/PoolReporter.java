@@ -1,5 +1,7 @@
 package io.otedama.gateway.remote;
 
+import io.otedama.BlockForecast;
+import io.otedama.CoinOutlook;
 import io.otedama.PoolSnapshot;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolEvent;
@@ -12,9 +14,11 @@ import io.otedama.spi.ReportStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,8 +110,8 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
         PoolSnapshot snapshot = snapshot();
         secondsToLists--;
         if (snapshot != null && secondsToLists <= 0) {
-            byte[] lists = ReportFormat.write(
-                    new PoolReport.Lists(snapshot.workers(), snapshot.blocks(), List.copyOf(pool.merged())));
+            byte[] lists = ReportFormat.write(new PoolReport.Lists(
+                    snapshot.workers(), snapshot.blocks(), List.copyOf(pool.merged()), forecasts()));
             store.report(LISTS, lists);
             secondsToLists = Math.min(MAX_SECONDS, lists.length / BYTES_A_SECOND + 1);
         }
@@ -127,6 +131,20 @@ public final class PoolReporter implements PoolListener, AutoCloseable {
             LOG.debug("health is told alone: {}", e.getMessage());
         }
         return last;
+    }
+
+    /** Returns the forecasts by ticker; none while the ledger does not respond. */
+    private Map<String, BlockForecast> forecasts() {
+        try {
+            return pool.health().isJournalDown()
+                    ? Map.of()
+                    : pool.outlooks().stream()
+                            .map(CoinOutlook::ticker)
+                            .distinct()
+                            .collect(Collectors.toMap(ticker -> ticker, pool::forecast));
+        } catch (PoolException e) {
+            return Map.of();
+        }
     }
 
     private PoolReport now(@Nullable PoolSnapshot snapshot) {

@@ -1,5 +1,6 @@
 package io.otedama.gateway.remote;
 
+import io.otedama.BlockForecast;
 import io.otedama.CoinOutlook;
 import io.otedama.MergedCoinStatus;
 import io.otedama.OfflineCoin;
@@ -192,6 +193,13 @@ public final class ReportedPool implements PoolSource, AutoCloseable {
     @Override
     public List<CoinOutlook> outlooks() {
         return Optional.ofNullable(now).map(PoolReport::outlooks).orElse(List.of());
+    }
+
+    @Override
+    public BlockForecast forecast(String ticker) {
+        return Optional.ofNullable(lists.forecasts())
+                .map(all -> all.get(ticker))
+                .orElse(BlockForecast.NONE);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.otedama.gateway.route;
 import io.otedama.PoolHealth;
 import io.otedama.Trouble;
 import io.otedama.gateway.view.Cached;
+import io.otedama.gateway.view.MinerNotice;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.ComponentHealth.Status;
@@ -44,7 +45,8 @@ public final class HealthProbe {
             List<String> reasons,
             List<ComponentHealth> components,
             boolean hasWork,
-            List<Trouble> troubles) {
+            List<Trouble> troubles,
+            List<MinerNotice> notices) {
         boolean isGood() {
             return status != Status.DOWN;
         }
@@ -64,12 +66,13 @@ public final class HealthProbe {
                     down,
                     told,
                     hasWork,
-                    troubles.stream().map(Trouble::withoutDetail).toList());
+                    troubles.stream().map(Trouble::withoutDetail).toList(),
+                    notices);
         }
 
         /** For those who may not look into the pool. */
         Report withoutDetail() {
-            return new Report(status, List.of(), List.of(), hasWork, List.of());
+            return new Report(status, List.of(), List.of(), hasWork, List.of(), List.of());
         }
     }
 
@@ -97,7 +100,8 @@ public final class HealthProbe {
                 good ? List.of() : health.reasons(),
                 health.components(),
                 health.hasWork(),
-                health.troubles());
+                health.troubles(),
+                MinerNotice.of(health));
     }
 
     /**

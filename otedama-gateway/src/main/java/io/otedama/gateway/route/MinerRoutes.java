@@ -7,6 +7,7 @@ import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiRoute;
 import io.otedama.gateway.http.Permission;
 import io.otedama.gateway.http.ProblemException;
+import io.otedama.gateway.view.ChartRange;
 import io.otedama.gateway.view.CoinViews;
 import io.otedama.gateway.view.CreditViews;
 import io.otedama.gateway.view.HistoryViews;
@@ -19,6 +20,7 @@ import io.otedama.gateway.view.PaymentViews;
 import io.otedama.gateway.view.PoolPicture;
 import io.otedama.gateway.view.PoolViews;
 import io.otedama.gateway.view.Prospects;
+import io.otedama.gateway.view.RangeCharts;
 import io.otedama.gateway.view.SortedPages;
 import io.otedama.gateway.view.WorkerOrder;
 import io.otedama.gateway.view.WorkerView;
@@ -31,18 +33,30 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Miners and what is theirs; workers; payments; the hash rate over time. */
-public record MinerRoutes(PoolViews views, HistoryViews history) {
+public final class MinerRoutes {
+    private static final String RANGE = "range";
     private static final List<String> SORTS =
             Arrays.stream(WorkerOrder.values()).map(WorkerOrder::word).toList();
     private static final List<String> DIRECTIONS = List.of("asc", "desc");
 
     /** Addresses of one merged coin that are told. */
     private static final int MAX_ADDRESSES = 100;
+
+    private final PoolViews views;
+    private final HistoryViews history;
+    private final RangeCharts charts;
+
+    public MinerRoutes(PoolViews views, HistoryViews history, RangeCharts charts) {
+        this.views = views;
+        this.history = history;
+        this.charts = charts;
+    }
 
     public List<ApiRoute> routes() {
         List<ApiRoute> ofCoins = List.of(
@@ -58,7 +72,7 @@ public record MinerRoutes(PoolViews views, HistoryViews history) {
                 ApiRoute.get("/api/v1/miners/{account}/credits", Permission.ACCOUNT, this::creditsOf)
                         .inPages(),
                 ApiRoute.get("/api/v1/miners/{account}/hashrate", Permission.ACCOUNT, this::hashrateOf)
-                        .taking("from", "to"),
+                        .taking("from", "to", RANGE),
                 ApiRoute.get("/api/v1/workers", Permission.MINERS, request -> workerPage(request, null))
                         .taking("sort", "order", "search")
                         .inPages(),
@@ -69,9 +83,14 @@ public record MinerRoutes(PoolViews views, HistoryViews history) {
                 ApiRoute.get("/api/v1/payments", Permission.POOL, this::payments)
                         .inPages(),
                 ApiRoute.get("/api/v1/hashrate", Permission.POOL, this::hashrate)
-                        .taking("account", "from", "to"));
+                        .taking("account", "from", "to", RANGE));
         List<ApiRoute> ofOwnCoin = List.of(
                 ApiRoute.get("/api/v1/workers/{name}", Permission.ACCOUNT_OF_WHAT_IS_FOUND, this::worker),
+                ApiRoute.get(
+                                "/api/v1/workers/{name}/hashrate",
+                                Permission.ACCOUNT_OF_WHAT_IS_FOUND,
+                                request -> charts.ofWorker(worker(request).worker(), range(request)))
+                        .taking(RANGE),
                 ApiRoute.list("/api/v1/miners/{account}/merged", Permission.ACCOUNT, this::merged));
         return Stream.concat(ofCoins.stream().map(ApiRoute::withCoins), ofOwnCoin.stream())
                 .toList();
@@ -108,11 +127,13 @@ public record MinerRoutes(PoolViews views, HistoryViews history) {
         boolean descending = request.word("order", DIRECTIONS).equals("desc");
         String search = request.text("search").orElse("");
         int limit = request.limit();
+        PoolPicture picture = request.coin().picture();
+        long now = picture.takenMillis();
         List<WorkerSnapshot> ascending = some == null
-                ? request.coin().picture().workers(order)
-                : some.stream().sorted(order).toList();
+                ? picture.workers(order)
+                : some.stream().sorted(order.at(now)).toList();
         return ApiRequest.page(
-                () -> SortedPages.ofWorkers(ascending, order, descending, search, request.cursor(), limit));
+                () -> SortedPages.ofWorkers(ascending, order, descending, search, request.cursor(), limit, now));
     }
 
     private WorkerView.Detail worker(ApiRequest request) {
@@ -146,7 +167,7 @@ public record MinerRoutes(PoolViews views, HistoryViews history) {
         return request.rows(
                         (before, limit) -> store.credits(account, before, limit),
                         credit -> credit.block().sequence())
-                .map(CreditViews::ofAccount);
+                .map(credit -> CreditViews.ofAccount(request.coin(), credit));
     }
 
     private SeriesView hashrate(ApiRequest request) {
@@ -160,7 +181,22 @@ public record MinerRoutes(PoolViews views, HistoryViews history) {
         return series(request, request.param("account"));
     }
 
+    private static ChartRange range(ApiRequest request) {
+        return ChartRange.of(request.word(RANGE, ChartRange.WORDS));
+    }
+
     private SeriesView series(ApiRequest request, @Nullable String account) {
+        if (request.text(RANGE).isEmpty()) {
+            return seriesBetween(request, account);
+        }
+        if (request.text("from").isPresent() || request.text("to").isPresent()) {
+            throw ApiRequest.bad("Use either range, or from and to");
+        }
+        CoinViews coin = request.coin();
+        return account == null ? charts.ofPool(range(request)) : charts.ofAccount(coin, account, range(request));
+    }
+
+    private SeriesView seriesBetween(ApiRequest request, @Nullable String account) {
         long now = history.now();
         long to = Math.min(request.number("to").orElse(now + 1), now + HistoryViews.MAX_MILLIS);
         long from = request.number("from").orElse(to - HistoryViews.DEFAULT_MILLIS);
@@ -187,7 +223,8 @@ public record MinerRoutes(PoolViews views, HistoryViews history) {
             String ticker,
             @Nullable String account,
             MinerView.@Nullable Balance balance,
-            @JsonUnwrapped Prospects prospects) {}
+            @JsonUnwrapped Prospects prospects,
+            int workersWithoutAddress) {}
 
     /** What an account of the pool's own coin has of those that are mined along. */
     private List<MinerCoinView> merged(ApiRequest request) {
@@ -211,15 +248,18 @@ public record MinerRoutes(PoolViews views, HistoryViews history) {
                     .computeIfAbsent(MergedName.account(worker.name(), coin.ticker()), first -> new ArrayList<>())
                     .add(worker);
         }
-        byAddress.remove("");
+        int unpaid = Objects.requireNonNullElse(byAddress.remove(""), List.<WorkerSnapshot>of()).stream()
+                .filter(WorkerSnapshot::connected)
+                .toList()
+                .size();
         if (byAddress.isEmpty()) {
             Prospects none = its.prospects(MinerTotals.of("", List.of()), null);
-            return Stream.of(new MinerCoinView(coin.chain(), coin.ticker(), null, null, none));
+            return Stream.of(new MinerCoinView(coin.chain(), coin.ticker(), null, null, none, unpaid));
         }
         return byAddress.entrySet().stream().limit(MAX_ADDRESSES).map(one -> {
             MinerView.Balance balance = balance(request, its, one.getKey());
             Prospects prospects = its.prospects(MinerTotals.of(one.getKey(), one.getValue()), balance);
-            return new MinerCoinView(coin.chain(), coin.ticker(), one.getKey(), balance, prospects);
+            return new MinerCoinView(coin.chain(), coin.ticker(), one.getKey(), balance, prospects, unpaid);
         });
     }
 

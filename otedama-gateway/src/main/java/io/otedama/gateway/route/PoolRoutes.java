@@ -13,6 +13,7 @@ import io.otedama.gateway.view.Page;
 import io.otedama.gateway.view.PoolPicture;
 import io.otedama.gateway.view.PoolSource;
 import io.otedama.gateway.view.PoolViews;
+import io.otedama.gateway.view.Rankings;
 import io.otedama.gateway.view.RoundView;
 import io.otedama.gateway.view.RoundView.LuckView;
 import io.otedama.ledger.BlockBook;
@@ -24,7 +25,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The pool as a whole: itself, its parts, blocks, rounds, luck. */
-public record PoolRoutes(PoolSource pool, PoolViews views) {
+public final class PoolRoutes {
+    private final PoolSource pool;
+    private final PoolViews views;
+
+    public PoolRoutes(PoolSource pool, PoolViews views) {
+        this.pool = pool;
+        this.views = views;
+    }
+
     public List<ApiRoute> routes() {
         return List.of(
                 ApiRoute.get("/api/v1/pool", Permission.POOL, request -> views.pool()),
@@ -41,8 +50,27 @@ public record PoolRoutes(PoolSource pool, PoolViews views) {
                         .inPages()
                         .withCoins(),
                 ApiRoute.get("/api/v1/luck", Permission.POOL, this::luck).withCoins(),
+                ApiRoute.list("/api/v1/leaderboard", Permission.POOL, this::leaderboard),
+                ApiRoute.list("/api/v1/devices", Permission.POOL, this::devices),
                 ApiRoute.list("/api/v1/backups", Permission.POOL, request -> pool.backupPools()),
                 ApiRoute.list("/api/v1/merged", Permission.POOL, this::merged).withCoins());
+    }
+
+    private List<Rankings.Leader> leaderboard(ApiRequest request) {
+        if (!views.site().leaderboard()) {
+            throw ApiRequest.notFound("The operator has turned the leaderboard off");
+        }
+        boolean names = request.access().allows(Permission.MINERS, request.caller(), null);
+        return views.coin().picture().rankings().leaders().stream()
+                .map(leader -> names ? leader : leader.withoutName())
+                .toList();
+    }
+
+    private List<Rankings.Device> devices(ApiRequest request) {
+        if (!views.site().devices()) {
+            throw ApiRequest.notFound("The operator has turned device statistics off");
+        }
+        return views.coin().picture().rankings().devices();
     }
 
     private List<MergedView> merged(ApiRequest request) {
@@ -88,7 +116,7 @@ public record PoolRoutes(PoolSource pool, PoolViews views) {
 
     private CreditViews.OfBlock credits(ApiRequest request) {
         BlockView block = block(request);
-        return CreditViews.ofBlock(block, request.store().credits(hash(request)));
+        return CreditViews.ofBlock(request.coin(), block, request.store().credits(hash(request)));
     }
 
     private Page<RoundView> rounds(ApiRequest request) {

@@ -1,11 +1,14 @@
 package io.otedama.gateway.view;
 
+import io.otedama.BlockForecast;
 import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
 import io.otedama.OfflineCoin;
 import io.otedama.PoolHealth;
+import io.otedama.chain.Amount;
 import io.otedama.chain.Hash256;
 import io.otedama.chain.Network;
+import io.otedama.error.PoolException;
 import io.otedama.error.StoreException;
 import io.otedama.ledger.BlockBook;
 import io.otedama.payment.PayoutRun;
@@ -16,6 +19,7 @@ import io.otedama.spi.PoolClock;
 import io.otedama.spi.PoolQuery;
 import io.otedama.spi.StoredAccount;
 import io.otedama.spi.StoredRound;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,10 +38,14 @@ public final class CoinViews {
     /** Whoever reads rounds holds up the others, for longer than a store takes to answer or fail. */
     private static final Duration ROUNDS_PATIENCE = Duration.ofMinutes(1);
 
+    /** A forecast costs the pipeline a pass over all accounts. */
+    private static final long FORECAST_AGE_NS = 5_000_000_000L;
+
     private final PoolSource pool;
     private final CoinList.Source source;
     private final EventTimes memory;
     private final Cached<RoundBook> rounds;
+    private final Cached<BlockForecast> forecast;
     private final PoolClock clock;
 
     CoinViews(PoolSource pool, CoinList.Source source, EventTimes memory, PoolClock clock) {
@@ -45,6 +53,7 @@ public final class CoinViews {
         this.source = source;
         this.memory = memory;
         this.clock = clock;
+        this.forecast = new Cached<>(this::readForecast, clock, FORECAST_AGE_NS, Duration.ofSeconds(1));
         this.rounds = new Cached<>(
                 () -> query().map(RoundBook::read).orElse(RoundBook.NONE), clock, ROUNDS_AGE_NS, ROUNDS_PATIENCE);
     }
@@ -151,15 +160,60 @@ public final class CoinViews {
         }
 
         MinerView.Balance has = store == null ? null : MinerView.Balance.of(balance.orElse(null));
-        return Optional.of(new MinerDetailView(
-                totals.view(has),
-                prospects(totals, has),
-                MinerDetailView.Silent.of(totals.workers(), clock.epochMillis())));
+        return Optional.of(
+                MinerDetailView.of(totals.view(has), prospects(totals, has), totals.workers(), clock.epochMillis()));
     }
 
     /** What these workers may expect of this coin. */
     public Prospects prospects(MinerTotals miner, MinerView.@Nullable Balance balance) {
-        return Prospects.of(outlook().orElse(null), miner, balance, clock.epochMillis());
+        BlockForecast next = miner.account().isEmpty() ? BlockForecast.NONE : forecast.get();
+        return Prospects.of(outlook().orElse(null), next, miner, balance, clock.epochMillis());
+    }
+
+    private BlockForecast readForecast() {
+        try {
+            // The ledger does not respond while the journal is stuck, and the page has to show that.
+            return pool.health().isJournalDown() ? BlockForecast.NONE : pool.forecast(name().ticker());
+        } catch (PoolException e) {
+            return BlockForecast.NONE;
+        }
+    }
+
+    /** Returns how many decimal places of a coin one base unit is. Every amount that the gateway displays is scaled by this. */
+    public int decimals() {
+        return BigDecimal.valueOf(Amount.UNITS_PER_COIN).precision() - 1;
+    }
+
+    /** Formats base units as coins with the ticker, such as {@code 12.5 LTC}. */
+    String format(long baseUnits) {
+        return BigDecimal.valueOf(baseUnits, decimals()).stripTrailingZeros().toPlainString() + " " + name().ticker();
+    }
+
+    CoinView view(PoolSite site) {
+        OfflineCoin name = name();
+        Optional<CoinOutlook> working = outlook().filter(coin -> coin.blockHashes() > 0);
+        Optional<Integer> blockSeconds = Network.named(name.chain())
+                .map(chain -> chain.rules().blockSeconds())
+                .filter(seconds -> seconds > 0);
+        return new CoinView(
+                name.ticker(),
+                name.chain(),
+                decimals(),
+                working.flatMap(coin -> blockSeconds.map(seconds -> coin.blockHashes() / seconds))
+                        .orElse(null),
+                working.filter(coin -> !coin.scheme().isEmpty())
+                        .map(CoinOutlook::reward)
+                        .orElse(null),
+                roundEffort(),
+                site.explorer(name).orElse(null));
+    }
+
+    private @Nullable Double roundEffort() {
+        try {
+            return rounds().stream().findFirst().map(RoundView::effort).orElse(null);
+        } catch (StoreException e) {
+            return null;
+        }
     }
 
     /** Empty for a pool that does not tell. */

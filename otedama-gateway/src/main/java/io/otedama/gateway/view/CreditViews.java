@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import io.otedama.ledger.AccountTable;
 import io.otedama.spi.BlockRecord.Status;
 import io.otedama.spi.StoredBlockCredit;
 import io.otedama.spi.StoredCredits;
@@ -8,17 +9,20 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** How blocks are shared out, in numbers and words. Amounts are base units. */
+/** Shows how a block's reward was shared, in figures (base units) and in a sentence for miners (coins). */
 public final class CreditViews {
+    private static final AccountTable POOL_ACCOUNTS = new AccountTable();
+    private static final String RESERVE = POOL_ACCOUNTS.name(AccountTable.RESERVE);
+
     private CreditViews() {}
 
-    /** One block, all accounts. */
+    /** The credits of all accounts for one block. */
     public record OfBlock(String hash, List<Credit> items, String explanation) {}
 
     /**
-     * One account's part of one block.
+     * One account's credit for one block.
      *
-     * @param percent of the block's value
+     * @param percent its part of the block's value
      */
     public record OfAccount(
             String block,
@@ -29,50 +33,60 @@ public final class CreditViews {
             @Nullable Double percent,
             String explanation) {}
 
-    public static OfBlock ofBlock(BlockView block, StoredCredits credits) {
-        return new OfBlock(block.hash(), credits.credits(), blockWords(block, credits.credits()));
+    public static OfBlock ofBlock(CoinViews coin, BlockView block, StoredCredits credits) {
+        return new OfBlock(block.hash(), credits.credits(), explain(coin, block, credits.credits()));
     }
 
-    private static String blockWords(BlockView block, List<Credit> items) {
-        if (items.isEmpty()) {
+    private static String explain(CoinViews coin, BlockView block, List<Credit> credits) {
+        if (credits.isEmpty()) {
             return block.status() == Status.ORPHANED
-                    ? "The chain has another block at height " + block.height()
-                            + ": nothing is credited for this one, and the work done counts for the next."
-                    : "Nothing is credited for it yet: it is not in the chain, or the store has not got to it.";
+                    ? "The block at height " + block.height()
+                            + " was orphaned, so it pays nothing. Its work counts towards the next block."
+                    : "Nothing has been credited yet: the block is not in the chain, or the query store is catching up.";
         }
-        long owed = items.stream().mapToLong(Credit::owed).sum();
-        long direct = items.stream().mapToLong(Credit::direct).sum();
-        return String.format(
-                Locale.ROOT,
-                "%d base units are shared out over %d accounts by the pool's terms of that time: %d are owed and paid"
-                        + " later, %d the block itself pays.%s",
-                owed + direct,
-                items.size(),
-                owed,
-                direct,
-                maturity(block.status()));
+        List<Credit> miners = credits.stream()
+                .filter(credit -> !AccountTable.isOwn(credit.account()))
+                .toList();
+        long reserve = total(credits.stream()
+                .filter(credit -> credit.account().equals(RESERVE))
+                .toList());
+        long pool = total(credits) - total(miners) - reserve;
+        StringBuilder text = new StringBuilder("Of " + coin.format(total(credits)) + ", " + coin.format(total(miners))
+                + " went to " + miners.size() + (miners.size() == 1 ? " miner." : " miners."));
+        if (pool > 0) {
+            text.append(" The pool's fee and rounding took ")
+                    .append(coin.format(pool))
+                    .append('.');
+        }
+        if (reserve > 0) {
+            text.append(' ')
+                    .append(coin.format(reserve))
+                    .append(
+                            miners.isEmpty()
+                                    ? " went to the pool's reserve, from which PPS pays for every share."
+                                    : " stayed in the pool's reserve. Under PPLNS this happens while the share window is not yet full.");
+        }
+        return text.toString();
     }
 
-    private static String maturity(Status status) {
-        return status == Status.MATURE ? "" : " It is not mature yet: should the chain drop it, all of this is undone.";
+    private static long total(List<Credit> credits) {
+        return credits.stream()
+                .mapToLong(credit -> credit.owed() + credit.direct())
+                .sum();
     }
 
-    public static OfAccount ofAccount(StoredBlockCredit credit) {
+    public static OfAccount ofAccount(CoinViews coin, StoredBlockCredit credit) {
         long value = credit.block().value();
         long mine = credit.owed() + credit.direct();
         Double percent = DifficultyWords.percent((double) mine, (double) value);
         Status status = credit.block().status();
-        String words = String.format(
-                Locale.ROOT,
-                "The block at height %d is worth %d base units. Work credited to this account earned %s of it by the"
-                        + " pool's terms of that time: %d, of which %d are owed and %d were paid by the block itself.%s",
-                credit.block().height(),
-                value,
-                percent == null ? "a part" : String.format(Locale.ROOT, "%.2f %%", percent),
-                mine,
-                credit.owed(),
-                credit.direct(),
-                maturity(status));
+        String explanation = "Block " + credit.block().height() + " was worth " + coin.format(value)
+                + ". Your shares earned "
+                + coin.format(mine) + (percent == null ? "" : String.format(Locale.ROOT, " (%.2f%%)", percent)) + "."
+                + (credit.direct() > 0 ? " The coinbase paid you " + coin.format(credit.direct()) + " directly." : "")
+                + (status == Status.MATURE
+                        ? ""
+                        : " The block is still immature: if it is orphaned, this credit is reversed.");
         return new OfAccount(
                 credit.block().hash().toString(),
                 credit.block().height(),
@@ -80,6 +94,6 @@ public final class CreditViews {
                 credit.owed(),
                 credit.direct(),
                 percent,
-                words);
+                explanation);
     }
 }

@@ -34,7 +34,7 @@ public final class HistoryViews {
     private static final long KEPT_NS = 60_000_000_000L;
 
     /** A bucket that has just begun counts as this old: a single share would look like a farm. */
-    private static final long MIN_BUCKET_MILLIS = 60_000;
+    static final long MIN_BUCKET_MILLIS = 60_000;
 
     private final PoolSource pool;
     private final PoolClock clock;

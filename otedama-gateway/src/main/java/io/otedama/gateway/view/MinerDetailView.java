@@ -2,38 +2,52 @@ package io.otedama.gateway.view;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.otedama.WorkerSnapshot;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An account, what it may expect, and which of its machines need a look.
+ * An account with its expected earnings and the workers that need attention.
  *
- * @param silent those that fell silent last first
+ * @param silent at most 100 workers that are rejected, offline or idle: rejected ones first, then the most recent
+ * @param silentCount how many there are in all
  */
 public record MinerDetailView(
-        @JsonUnwrapped MinerView miner, @JsonUnwrapped Prospects prospects, List<Silent> silent) {
-    /** A worker that is connected is silent after so long without a share; difficulties aim at one in seconds. */
-    static final Duration SILENCE = Duration.ofMinutes(10);
+        @JsonUnwrapped MinerView miner, @JsonUnwrapped Prospects prospects, List<Silent> silent, int silentCount) {
 
-    /** After that it has been put away. */
-    static final Duration RETIRED = Duration.ofDays(7);
+    private static final int MAX_SILENT = 100;
 
-    static final int MAX_SILENT = 100;
+    static MinerDetailView of(MinerView miner, Prospects prospects, List<WorkerSnapshot> workers, long nowMillis) {
+        List<Silent> silent = workers.stream()
+                .map(worker -> Silent.of(worker, nowMillis))
+                .filter(worker -> worker.status().needsAttention())
+                .sorted(Comparator.comparing((Silent worker) -> worker.status() != WorkerStatus.REJECTED)
+                        .thenComparing(Silent::sinceAt, Comparator.reverseOrder()))
+                .toList();
+        return new MinerDetailView(
+                miner, prospects, silent.stream().limit(MAX_SILENT).toList(), silent.size());
+    }
 
     /**
-     * @param sinceAt its last share
+     * A worker that is not earning.
+     *
+     * @param sinceAt its last accepted share or, if there was none, its first login
+     * @param reason as in {@link WorkerView}
      */
-    public record Silent(String name, boolean connected, long sinceAt) {
-        static List<Silent> of(List<WorkerSnapshot> workers, long nowMillis) {
-            return workers.stream()
-                    .filter(worker -> nowMillis - worker.lastShareMillis() < RETIRED.toMillis())
-                    .filter(worker -> !worker.connected() || nowMillis - worker.lastShareMillis() >= SILENCE.toMillis())
-                    .sorted(Comparator.comparingLong(WorkerSnapshot::lastShareMillis)
-                            .reversed())
-                    .limit(MAX_SILENT)
-                    .map(worker -> new Silent(worker.name(), worker.connected(), worker.lastShareMillis()))
-                    .toList();
+    public record Silent(
+            String name,
+            boolean connected,
+            long sinceAt,
+            WorkerStatus status,
+            @Nullable String reason) {
+        private static Silent of(WorkerSnapshot worker, long nowMillis) {
+            WorkerStatus status = WorkerStatus.of(worker, nowMillis);
+            return new Silent(
+                    worker.name(),
+                    worker.connected(),
+                    WorkerStatus.quietSince(worker),
+                    status,
+                    status.reason(worker.activity()));
         }
     }
 }

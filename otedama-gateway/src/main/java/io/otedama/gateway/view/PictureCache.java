@@ -26,7 +26,7 @@ public final class PictureCache implements PoolListener {
      * @param patience how long a pool may take before it counts as one that does not answer
      */
     public PictureCache(PoolSource pool, PoolClock clock, Duration patience) {
-        this.newest = new Cached<>(() -> take(pool), clock, MAX_AGE_NS, patience);
+        this.newest = new Cached<>(() -> take(pool, clock), clock, MAX_AGE_NS, patience);
     }
 
     /** Who hears of a block and asks for it is not shown a picture without it. */
@@ -46,9 +46,9 @@ public final class PictureCache implements PoolListener {
         return newest.get();
     }
 
-    private static PoolPicture take(PoolSource pool) {
+    private static PoolPicture take(PoolSource pool, PoolClock clock) {
         try {
-            return new PoolPicture(pool.snapshot());
+            return new PoolPicture(pool.snapshot(), clock.epochMillis());
         } catch (IllegalStateException e) {
             throw new NotStartedException(e);
         }

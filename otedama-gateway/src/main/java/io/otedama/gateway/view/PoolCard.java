@@ -7,14 +7,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pool tells of itself that its engine does not know.
+ * The facts that the dashboard and API show about a pool and that the engine does not know. Thread-safe.
  *
- * @param name for people
- * @param version of the software
- * @param payout terms of payout as text, {@code pplns:window=2}; null when nobody is credited
- * @param coinUnit such as {@code BTC}; null: that of the chain, and base units where it is not known
- * @param stratum addresses that miners connect to; a list that changes is read anew for each answer, on any thread
- * @param links to which its page leads
+ * @param name the pool's name. It is also the issuer of access tokens, so changing it invalidates them
+ * @param version the software version
+ * @param payout the payout scheme as text, such as {@code pplns:window=2}; null if miners are not credited
+ * @param coinUnit the ticker, such as {@code BTC}; null for the chain's own
+ * @param stratum the addresses that miners connect to. The list is not copied but read for every response, on any thread, so it may
+ *     change
+ * @param links links to other sites, shown in the page header
+ * @param endpoints the same ports in more detail, not copied either; if empty, the dashboard shows {@code stratum}
+ * @param site the operator's branding and switches
  */
 public record PoolCard(
         String name,
@@ -22,26 +25,42 @@ public record PoolCard(
         @Nullable String payout,
         @Nullable String coinUnit,
         List<String> stratum,
-        List<Link> links) {
-    /** The report of an older version has no links. */
+        List<Link> links,
+        List<StratumEndpoint> endpoints,
+        PoolSite site) {
+
+    /** Fills in what a report from an older pool lacks. */
     public PoolCard {
         stratum = Collections.unmodifiableList(stratum);
         links = List.copyOf(Objects.requireNonNullElse(links, List.of()));
+        endpoints = Collections.unmodifiableList(Objects.requireNonNullElse(endpoints, List.of()));
+        site = Objects.requireNonNullElse(site, PoolSite.DEFAULT);
     }
 
-    /** Without links. */
+    /** Creates a card without endpoints and branding. */
+    public PoolCard(
+            String name,
+            String version,
+            @Nullable String payout,
+            @Nullable String coinUnit,
+            List<String> stratum,
+            List<Link> links) {
+        this(name, version, payout, coinUnit, stratum, links, List.of(), PoolSite.DEFAULT);
+    }
+
+    /** Creates a card without links, endpoints and branding. */
     public PoolCard(
             String name, String version, @Nullable String payout, @Nullable String coinUnit, List<String> stratum) {
         this(name, version, payout, coinUnit, stratum, List.of());
     }
 
-    /** Another page, such as that of the operator's other pool. */
+    /** A link to another site, such as the operator's other pool. */
     public record Link(String name, String url) {
         /**
-         * @throws ConfigurationException when the URL is not that of a web page, or has a password
+         * @throws ConfigurationException if the URL is not HTTP(S), or contains a password
          */
         public Link {
-            if (!url.matches("(?i)https?://[^\\s/?#@]+([/?#]\\S*)?")) {
+            if (!isWebAddress(url)) {
                 throw new ConfigurationException(
                         "http.links",
                         "is not the address of a web page",
@@ -50,25 +69,37 @@ public record PoolCard(
         }
     }
 
-    /** Of a pool that tells nothing. */
+    static boolean isWebAddress(String url) {
+        return url.matches("(?i)https?://[^\\s/?#@]+([/?#]\\S*)?");
+    }
+
+    /** Returns a card with only a name and this library's version. */
     public static PoolCard of(String name) {
         String version = PoolCard.class.getPackage().getImplementationVersion();
         return new PoolCard(name, version == null ? "development" : version, null, null, List.of());
     }
 
     public PoolCard withPayout(String terms) {
-        return new PoolCard(name, version, terms, coinUnit, stratum, links);
+        return new PoolCard(name, version, terms, coinUnit, stratum, links, endpoints, site);
     }
 
     public PoolCard withCoinUnit(String unit) {
-        return new PoolCard(name, version, payout, unit, stratum, links);
+        return new PoolCard(name, version, payout, unit, stratum, links, endpoints, site);
     }
 
     public PoolCard withStratum(List<String> addresses) {
-        return new PoolCard(name, version, payout, coinUnit, addresses, links);
+        return new PoolCard(name, version, payout, coinUnit, addresses, links, endpoints, site);
     }
 
     public PoolCard withLinks(List<Link> pages) {
-        return new PoolCard(name, version, payout, coinUnit, stratum, pages);
+        return new PoolCard(name, version, payout, coinUnit, stratum, pages, endpoints, site);
+    }
+
+    public PoolCard withEndpoints(List<StratumEndpoint> ports) {
+        return new PoolCard(name, version, payout, coinUnit, stratum, links, ports, site);
+    }
+
+    public PoolCard withSite(PoolSite branding) {
+        return new PoolCard(name, version, payout, coinUnit, stratum, links, endpoints, branding);
     }
 }

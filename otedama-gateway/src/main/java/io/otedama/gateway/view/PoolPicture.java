@@ -29,19 +29,27 @@ public final class PoolPicture {
     private final List<WorkerSnapshot> workers;
     private final List<BlockBook.Entry> blocks;
     private final int height;
+    private final long takenMillis;
     private final Map<String, PoolPicture> coins = new ConcurrentHashMap<>();
     private final Map<WorkerOrder, List<WorkerSnapshot>> sorted = new EnumMap<>(WorkerOrder.class);
     private @Nullable Map<String, WorkerSnapshot> byName;
     private @Nullable Map<Integer, WorkerSnapshot> byId;
     private @Nullable Map<String, MinerTotals> miners;
     private @Nullable Map<Hash256, Integer> blockPlaces;
+    private @Nullable Rankings rankings;
 
-    public PoolPicture(PoolSnapshot snapshot) {
-        this(snapshot, snapshot.workers(), snapshot.blocks(), heightOfWork(snapshot.job()));
+    public PoolPicture(PoolSnapshot snapshot, long takenMillis) {
+        this(snapshot, takenMillis, snapshot.workers(), snapshot.blocks(), heightOfWork(snapshot.job()));
     }
 
-    private PoolPicture(PoolSnapshot snapshot, List<WorkerSnapshot> workers, List<BlockBook.Entry> blocks, int height) {
+    private PoolPicture(
+            PoolSnapshot snapshot,
+            long takenMillis,
+            List<WorkerSnapshot> workers,
+            List<BlockBook.Entry> blocks,
+            int height) {
         this.snapshot = snapshot;
+        this.takenMillis = takenMillis;
         this.workers = workers;
         this.blocks = blocks;
         this.height = height;
@@ -64,6 +72,7 @@ public final class PoolPicture {
                     .findFirst();
             return new PoolPicture(
                     snapshot,
+                    takenMillis,
                     workers.stream()
                             .map(worker -> withAccount(worker, MergedName.account(worker.name(), t)))
                             .filter(worker -> !worker.account().isEmpty())
@@ -76,6 +85,19 @@ public final class PoolPicture {
     /** Of the block that is worked on; 0 while there is no work. */
     int height() {
         return height;
+    }
+
+    /** Returns when the snapshot was taken, in epoch milliseconds. */
+    public long takenMillis() {
+        return takenMillis;
+    }
+
+    /** Returns the leaderboard and the device statistics, computed on first use. */
+    public synchronized Rankings rankings() {
+        if (rankings == null) {
+            rankings = Rankings.of(miners().values(), workers);
+        }
+        return rankings;
     }
 
     public PoolSnapshot snapshot() {
@@ -94,13 +116,14 @@ public final class PoolPicture {
                 worker.rejectedShares(),
                 worker.lastShareMillis(),
                 worker.hashrate(),
-                worker.bestShares());
+                worker.bestShares(),
+                worker.activity());
     }
 
     /** All workers in ascending order. */
     public synchronized List<WorkerSnapshot> workers(WorkerOrder order) {
         return sorted.computeIfAbsent(
-                order, first -> workers.stream().sorted(order).toList());
+                order, first -> workers.stream().sorted(order.at(takenMillis)).toList());
     }
 
     public synchronized Optional<WorkerSnapshot> worker(String name) {
@@ -115,12 +138,15 @@ public final class PoolPicture {
     }
 
     /** The account that a worker's work is credited to; empty when the number is not known. */
-    public synchronized String accountOf(int workerId) {
+    public String accountOf(int workerId) {
+        return worker(workerId).map(WorkerSnapshot::account).orElse("");
+    }
+
+    public synchronized Optional<WorkerSnapshot> worker(int workerId) {
         if (byId == null) {
             byId = index(WorkerSnapshot::id);
         }
-        WorkerSnapshot worker = byId.get(workerId);
-        return worker == null ? "" : worker.account();
+        return Optional.ofNullable(byId.get(workerId));
     }
 
     /** Accounts with a worker, by name; the workers of each in the order of their names. */

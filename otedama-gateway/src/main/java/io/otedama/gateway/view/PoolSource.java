@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import io.otedama.BlockForecast;
 import io.otedama.CoinOutlook;
 import io.otedama.LedgerCorrections;
 import io.otedama.MergedCoinStatus;
@@ -91,6 +92,11 @@ public interface PoolSource {
     /** What miners may expect of each coin, the pool's own first; empty when it does not tell. */
     default List<CoinOutlook> outlooks() {
         return engine().map(Pool::outlooks).orElse(List.of());
+    }
+
+    /** Estimates how a block of this coin, named by ticker or chain, would be shared now. Takes a pass over all accounts. */
+    default BlockForecast forecast(String name) {
+        return coin(name).map(PoolCoin::forecast).orElse(BlockForecast.NONE);
     }
 
     /** The coins of a pool in this JVM, its own first; empty before it has started. */

@@ -7,15 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pool at one moment. Times are milliseconds since 1970, amounts base units.
+ * The pool's current state as the API returns it. Times are epoch milliseconds, and amounts are base units.
  *
- * @param workers all that are connected or were ever credited
- * @param miners accounts of all workers
- * @param blocks those in the chain
- * @param orphans those that the chain has left aside
- * @param connectedMiners accounts with a worker that is connected
- * @param workAgeSeconds of the newest template; a job is younger when old work is announced again
- * @param troubles without their details
+ * @param workers workers that are connected or were ever credited
+ * @param miners the accounts of those workers
+ * @param blocks blocks of the pool that are in the chain
+ * @param orphans blocks of the pool that were orphaned
+ * @param connectedMiners accounts with at least one connected worker
+ * @param workAgeSeconds the age of the newest block template; a job can be younger, because old work is announced again
+ * @param troubles current health issues with cause and remedy, but without their private details
+ * @param notices the effect of those issues on miners
+ * @param coins the pool's own coin, followed by the merge-mined ones
  */
 public record PoolView(
         String name,
@@ -47,13 +49,27 @@ public record PoolView(
         @Nullable Long workAgeSeconds,
         List<Trouble> troubles,
         @JsonUnwrapped Prospects prospects,
-        List<PoolCard.Link> links) {
+        List<PoolCard.Link> links,
+        List<MinerNotice> notices,
+        List<CoinView> coins,
+        List<StratumEndpoint> endpoints,
+        Site site) {
+
     /**
-     * @param blocks rounds that it is over
+     * Blocks found relative to blocks expected.
+     *
+     * @param blocks the number of rounds that it covers
      * @param percent above 100 is lucky; null without rounds
      */
     public record Luck(int blocks, @Nullable Double percent) {
-        /** Nothing is known. */
+        /** No round has ended, or the rounds cannot be read. */
         public static final Luck NONE = new Luck(0, null);
+    }
+
+    /** The parts of a {@link PoolSite} that appear nowhere else in the view. */
+    public record Site(@Nullable String contact, boolean leaderboard, boolean devices, boolean passwordRequired) {
+        static Site of(PoolSite site) {
+            return new Site(site.contact(), site.leaderboard(), site.devices(), site.passwordRequired());
+        }
     }
 }

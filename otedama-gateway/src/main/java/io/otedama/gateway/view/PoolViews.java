@@ -14,18 +14,35 @@ import io.otedama.spi.BlockRecord;
 import io.otedama.spi.MiningJob;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The pool and its workers as clients see them. Any thread; may wait for the store.
- *
- * @param coin the pool's own coin
- * @param about what the pool tells of itself
- */
-public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.About> about) {
+/** Builds the API views of the pool and its workers. Thread-safe; may block on the query store. */
+public final class PoolViews {
+    private final CoinList coins;
+    private final CoinViews coin;
+    private final EventTimes memory;
+    private final Supplier<PoolSource.About> about;
+
+    public PoolViews(CoinList coins, EventTimes memory, Supplier<PoolSource.About> about) {
+        this.coins = coins;
+        this.coin = coins.own();
+        this.memory = memory;
+        this.about = about;
+    }
+
+    /** Returns the pool's own coin. */
+    public CoinViews coin() {
+        return coin;
+    }
+
+    public PoolSite site() {
+        return about.get().card().site();
+    }
+
     public PoolView pool() {
         PoolPicture picture = coin.picture();
         PoolSnapshot s = picture.snapshot();
@@ -35,7 +52,7 @@ public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.A
         PoolHealth health = coin.health();
         Collection<MinerTotals> miners = picture.miners().values();
         return new PoolView(
-                card.name(),
+                Objects.requireNonNullElse(card.site().name(), card.name()),
                 s.state().name(),
                 s.network(),
                 s.algorithm(),
@@ -64,7 +81,11 @@ public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.A
                 workAgeSeconds(health),
                 health.troubles().stream().map(Trouble::withoutDetail).toList(),
                 coin.prospects(picture.all(), null),
-                card.links());
+                card.links(),
+                MinerNotice.of(health),
+                coins.all().stream().map(one -> one.view(card.site())).toList(),
+                card.endpoints(),
+                PoolView.Site.of(card.site()));
     }
 
     private static @Nullable Long workAgeSeconds(PoolHealth health) {
@@ -114,7 +135,7 @@ public record PoolViews(CoinViews coin, EventTimes memory, Supplier<PoolSource.A
         PoolPicture picture = coin.picture();
         return picture.worker(name)
                 .map(worker -> new WorkerView.Detail(
-                        WorkerView.of(worker),
+                        WorkerView.of(worker, picture.takenMillis()),
                         DifficultyWords.explain(
                                 worker, multiplier(picture.snapshot().algorithm()))));
     }

@@ -1,5 +1,6 @@
 package io.otedama.gateway.view;
 
+import io.otedama.BlockForecast;
 import io.otedama.CoinOutlook;
 import io.otedama.metrics.BestShares;
 import io.otedama.payment.PayoutStatus;
@@ -20,7 +21,25 @@ public record Prospects(
         @Nullable Long dayEarnings,
         @Nullable String scheme,
         @Nullable Integer maturity,
-        @Nullable Payout nextPayout) {
+        @Nullable Payout nextPayout,
+        @Nullable NextBlock nextBlock) {
+
+    /**
+     * An account's part of a block found now.
+     *
+     * @param percent its part of all miners' work in the window or round
+     * @param amount what the block would credit to it, in base units
+     * @param windowFilledPercent below 100 while a PPLNS window is not full and the rest of the block stays in the reserve
+     */
+    public record NextBlock(double percent, long amount, double windowFilledPercent) {
+        static @Nullable NextBlock of(BlockForecast forecast, String account) {
+            BlockForecast.Portion portion = forecast.accounts().get(account);
+            return portion == null
+                    ? null
+                    : new NextBlock(100 * portion.fraction(), portion.amount(), 100 * forecast.filled());
+        }
+    }
+
     /** Difficulties, null where there is no share; days are those of UTC. */
     public record Best(
             @Nullable Double today,
@@ -56,19 +75,21 @@ public record Prospects(
             @Nullable String state,
             @Nullable Long at,
             @Nullable Long threshold,
-            @Nullable Long missing) {
+            @Nullable Long missing,
+            boolean needsApproval) {
         /**
          * @param account empty: anybody without a threshold of its own
          */
         public static Payout of(CoinOutlook coin, String account, MinerView.@Nullable Balance balance) {
             PayoutStatus.Next next = coin.nextPayout();
             if (next == null) {
-                return new Payout(payer(coin), null, null, null, null);
+                return new Payout(payer(coin), null, null, null, null, false);
             }
             long threshold = next.thresholdOf(account);
             Long missing = balance == null ? null : Math.max(0, threshold - balance.payable());
-            return new Payout(
-                    payer(coin), next.state().name(), EpochMillis.orNull(next.atMillis()), threshold, missing);
+            // Nothing is sent at the scheduled time unless the operator approves.
+            Long at = coin.needsApproval() ? null : EpochMillis.orNull(next.atMillis());
+            return new Payout(payer(coin), next.state().name(), at, threshold, missing, coin.needsApproval());
         }
 
         private static Payer payer(CoinOutlook coin) {
@@ -83,17 +104,22 @@ public record Prospects(
     }
 
     static Prospects of(
-            @Nullable CoinOutlook coin, MinerTotals miner, MinerView.@Nullable Balance balance, long nowMillis) {
+            @Nullable CoinOutlook coin,
+            BlockForecast forecast,
+            MinerTotals miner,
+            MinerView.@Nullable Balance balance,
+            long nowMillis) {
         Best best = Best.of(miner.bestShares(), nowMillis);
         double rate = PoolPicture.shown(miner.hashrate());
         return coin == null
-                ? new Prospects(best, null, null, null, null, null)
+                ? new Prospects(best, null, null, null, null, null, null)
                 : new Prospects(
                         best,
                         coin.blockSeconds(rate),
                         coin.dayEarnings(rate),
                         coin.scheme(),
                         coin.maturity(),
-                        Payout.of(coin, miner.account(), balance));
+                        Payout.of(coin, miner.account(), balance),
+                        NextBlock.of(forecast, miner.account()));
     }
 }

@@ -34,18 +34,19 @@ public final class SortedPages {
             boolean descending,
             String search,
             @Nullable String cursor,
-            int limit) {
+            int limit,
+            long nowMillis) {
         String wanted = search.toLowerCase(Locale.ROOT);
         List<String> last = cursor == null ? null : Cursor.keyAndName(cursor, order.word(), String.valueOf(descending));
         long key = last == null ? 0 : Long.parseLong(last.get(0));
         int direction = descending ? -1 : 1;
         Stream<WorkerSnapshot> rows = IntStream.range(0, ascending.size())
                 .mapToObj(i -> ascending.get(descending ? ascending.size() - 1 - i : i))
-                .filter(worker -> last == null || direction * order.compare(worker, key, last.get(1)) > 0)
+                .filter(worker -> last == null || direction * order.compare(worker, key, last.get(1), nowMillis) > 0)
                 .filter(worker -> matches(worker, wanted));
-        Function<WorkerSnapshot, String> cursorAfter =
-                row -> Cursor.of(order.word(), String.valueOf(descending), Long.toString(order.key(row)), row.name());
-        return Page.first(rows, limit, cursorAfter).map(WorkerView::of);
+        Function<WorkerSnapshot, String> cursorAfter = row -> Cursor.of(
+                order.word(), String.valueOf(descending), Long.toString(order.key(row, nowMillis)), row.name());
+        return Page.first(rows, limit, cursorAfter).map(worker -> WorkerView.of(worker, nowMillis));
     }
 
     private static boolean matches(WorkerSnapshot worker, String wanted) {

@@ -7,13 +7,15 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** What workers are sorted by, then by name. Each key is a whole number, so that a cursor can carry it. */
-public enum WorkerOrder implements Comparator<WorkerSnapshot> {
+public enum WorkerOrder {
     NAME("name"),
     HASHRATE("hashrate"),
     ACCEPTED("accepted"),
     REJECTED("rejected"),
     DIFFICULTY("difficulty"),
-    LAST_SHARE("lastShare");
+    LAST_SHARE("lastShare"),
+    STATUS("status"),
+    BEST_SHARE("bestShare");
 
     private final String word;
 
@@ -31,7 +33,7 @@ public enum WorkerOrder implements Comparator<WorkerSnapshot> {
     }
 
     /** Rises with what it sorts by; the bits of a double that is not negative do. */
-    long key(WorkerSnapshot worker) {
+    long key(WorkerSnapshot worker, long nowMillis) {
         return switch (this) {
             case NAME -> 0;
             case HASHRATE -> Double.doubleToLongBits(PoolPicture.shown(worker.hashrate()));
@@ -39,6 +41,8 @@ public enum WorkerOrder implements Comparator<WorkerSnapshot> {
             case REJECTED -> worker.rejectedShares();
             case DIFFICULTY -> difficulty(worker);
             case LAST_SHARE -> worker.lastShareMillis();
+            case STATUS -> WorkerStatus.of(worker, nowMillis).rank();
+            case BEST_SHARE -> Double.doubleToLongBits(worker.bestShares().ever());
         };
     }
 
@@ -50,14 +54,14 @@ public enum WorkerOrder implements Comparator<WorkerSnapshot> {
                 : Double.doubleToLongBits(difficulty.toBigDecimal().doubleValue());
     }
 
-    @Override
-    public int compare(WorkerSnapshot a, WorkerSnapshot b) {
-        return compare(a, key(b), b.name());
+    /** Returns the ascending order at this time, on which a worker's status depends. */
+    public Comparator<WorkerSnapshot> at(long nowMillis) {
+        return (a, b) -> compare(a, key(b, nowMillis), b.name(), nowMillis);
     }
 
     /** With the worker that has this key and name, or had them. */
-    int compare(WorkerSnapshot worker, long key, String name) {
-        int byKey = Long.compare(key(worker), key);
+    int compare(WorkerSnapshot worker, long key, String name, long nowMillis) {
+        int byKey = Long.compare(key(worker, nowMillis), key);
         return byKey != 0 ? byKey : worker.name().compareTo(name);
     }
 }

@@ -6,7 +6,12 @@ import io.otedama.metrics.HashrateSnapshot;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One worker. Difficulties are decimal texts, times milliseconds since 1970. */
+/**
+ * One worker as the API returns it. Difficulties are decimal strings, and times are epoch milliseconds.
+ *
+ * @param reason why the worker is not earning and what to do about it; null if {@code status} says it all
+ * @param device its user agent; null if it sent none or has not logged in since the pool started
+ */
 public record WorkerView(
         String name,
         String account,
@@ -17,8 +22,14 @@ public record WorkerView(
         long rejectedShares,
         @Nullable Long lastShareAt,
         HashrateSnapshot hashrate,
-        @Nullable Double bestEver) {
-    public static WorkerView of(WorkerSnapshot worker) {
+        @Nullable Double bestEver,
+        WorkerStatus status,
+        @Nullable String reason,
+        @Nullable String device) {
+
+    public static WorkerView of(WorkerSnapshot worker, long nowMillis) {
+        WorkerStatus status = WorkerStatus.of(worker, nowMillis);
+        String device = worker.activity().userAgent();
         return new WorkerView(
                 worker.name(),
                 worker.account(),
@@ -29,13 +40,16 @@ public record WorkerView(
                 worker.rejectedShares(),
                 EpochMillis.orNull(worker.lastShareMillis()),
                 worker.hashrate(),
-                Prospects.Best.orNull(worker.bestShares().ever()));
+                Prospects.Best.orNull(worker.bestShares().ever()),
+                status,
+                status.reason(worker.activity()),
+                device.isBlank() ? null : device);
     }
 
     /**
-     * A worker and why its difficulty is what it is.
+     * A worker with an explanation of its current difficulty.
      *
-     * @param difficultyExplanation for people, one or two sentences
+     * @param difficultyExplanation one or two sentences for the miner
      */
     public record Detail(@JsonUnwrapped WorkerView worker, String difficultyExplanation) {}
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SortedPagesTest {
+    private static final long NOW = 1_700_000_000_000L;
     private static final int MANY = 5_000;
 
     private static WorkerSnapshot worker(int i) {
@@ -35,7 +36,7 @@ class SortedPagesTest {
     private static List<WorkerSnapshot> sorted(WorkerOrder order, int count) {
         return IntStream.range(0, count)
                 .mapToObj(SortedPagesTest::worker)
-                .sorted(order)
+                .sorted(order.at(NOW))
                 .toList();
     }
 
@@ -43,7 +44,7 @@ class SortedPagesTest {
         List<WorkerView> seen = new ArrayList<>();
         @Nullable String cursor = null;
         do {
-            Page<WorkerView> page = SortedPages.ofWorkers(all, order, descending, "", cursor, limit);
+            Page<WorkerView> page = SortedPages.ofWorkers(all, order, descending, "", cursor, limit, NOW);
             seen.addAll(page.items());
             cursor = page.next();
         } while (cursor != null);
@@ -77,21 +78,21 @@ class SortedPagesTest {
     @Test
     void aCursorHoldsItsPlaceWhileWorkersComeAndGo() {
         List<WorkerSnapshot> all = new ArrayList<>(sorted(WorkerOrder.NAME, 100));
-        Page<WorkerView> first = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10);
+        Page<WorkerView> first = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10, NOW);
         WorkerSnapshot next = all.get(10);
         all.remove(9); // the last one shown has left
         all.remove(0);
         all.add(worker(0));
         all.add(worker(9_999));
         all.sort(Comparator.comparing(WorkerSnapshot::name));
-        Page<WorkerView> second = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", first.next(), 10);
+        Page<WorkerView> second = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", first.next(), 10, NOW);
         assertThat(second.items().get(0).name()).isEqualTo(next.name());
     }
 
     @Test
     void aSearchFindsPartsOfNamesInAnyCase() {
         List<WorkerSnapshot> all = sorted(WorkerOrder.NAME, MANY);
-        Page<WorkerView> found = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "FARM07.w0", null, 500);
+        Page<WorkerView> found = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "FARM07.w0", null, 500, NOW);
         assertThat(found.items()).hasSize(20).allMatch(w -> w.name().startsWith("farm07.w0"));
         assertThat(found.next()).isNull();
     }
@@ -100,15 +101,15 @@ class SortedPagesTest {
     void aCursorOfAnotherOrderIsRefused() {
         List<WorkerSnapshot> all = sorted(WorkerOrder.NAME, 100);
         @Nullable
-        String cursor = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10)
+        String cursor = SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", null, 10, NOW)
                 .next();
         for (boolean descending : new boolean[] {true, false}) {
-            assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.ACCEPTED, descending, "", cursor, 10))
+            assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.ACCEPTED, descending, "", cursor, 10, NOW))
                     .isInstanceOf(IllegalArgumentException.class);
         }
-        assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.NAME, true, "", cursor, 10))
+        assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.NAME, true, "", cursor, 10, NOW))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", "%%%", 10))
+        assertThatThrownBy(() -> SortedPages.ofWorkers(all, WorkerOrder.NAME, false, "", "%%%", 10, NOW))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Cursor.parts("A".repeat(Cursor.MAX_CHARS + 1), 1))
                 .isInstanceOf(IllegalArgumentException.class);

@@ -54,7 +54,7 @@ class LiveHubTest {
                 new Addresses(List.of()),
                 pools);
         PoolViews views = new PoolViews(
-                coins.own(), memory, () -> new PoolSource.About(PoolCard.of("test"), clock.epochMillis(), "", null));
+                coins, memory, () -> new PoolSource.About(PoolCard.of("test"), clock.epochMillis(), "", null));
         return new LiveHub(terms, views, ring, clock, 10);
     }
 

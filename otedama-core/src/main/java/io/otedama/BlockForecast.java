@@ -1,0 +1,55 @@
+package io.otedama;
+
+import io.otedama.accounting.PendingWeights;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * How a block found right now would be shared among accounts. An immutable estimate for display: the ledger is credited only from
+ * blocks that were really found. It is empty under schemes where earlier shares do not decide, such as solo and PPS.
+ *
+ * @param accounts the portion of each account that has work in the window or round
+ * @param filled the fraction of the block that goes to miners, 0 to 1. It is below 1 while a PPLNS window is not full and the
+ *     remainder stays in the reserve
+ */
+public record BlockForecast(Map<String, Portion> accounts, double filled) {
+    /** No account has a portion. */
+    public static final BlockForecast NONE = new BlockForecast(Map.of(), 0);
+
+    public BlockForecast {
+        accounts = Map.copyOf(accounts);
+    }
+
+    /**
+     * One account's portion.
+     *
+     * @param fraction its part of all miners' work in the window or round, 0 to 1
+     * @param amount what the block would credit to it after fee and donation, in base units
+     */
+    public record Portion(double fraction, long amount) {}
+
+    /** Shares out {@code reward} by the weights, which the pipeline thread has only copied. */
+    static BlockForecast of(PendingWeights pending, long reward) {
+        BigInteger total = pending.total();
+        BigInteger earned = pending.miners().values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+        if (earned.signum() == 0) {
+            return NONE;
+        }
+        Map<String, Portion> accounts = new HashMap<>();
+        pending.miners().forEach((account, weight) -> {
+            long amount =
+                    BigInteger.valueOf(reward).multiply(weight).divide(total).longValueExact();
+            accounts.put(account, new Portion(fraction(weight, earned), amount));
+        });
+        return new BlockForecast(accounts, fraction(total.subtract(pending.retained()), total));
+    }
+
+    private static double fraction(BigInteger part, BigInteger whole) {
+        return new BigDecimal(part)
+                .divide(new BigDecimal(whole), MathContext.DECIMAL64)
+                .doubleValue();
+    }
+}

@@ -1,0 +1,40 @@
+package io.otedama.accounting;
+
+import io.otedama.ledger.AccountTable;
+import io.otedama.payout.BlockWeights;
+import io.otedama.payout.PayoutBook;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The weights by which a block found now would be shared, read without changing the ledger or ending a round.
+ *
+ * @param miners the weight of each miner's account
+ * @param retained the weight that nobody has earned and that the reserve would keep
+ * @param total the sum of all weights, including the pool's own
+ */
+public record PendingWeights(Map<String, BigInteger> miners, BigInteger retained, BigInteger total) {
+    /** Must be called on the thread that owns {@code accounting}. Takes one pass over the accounts. */
+    public static PendingWeights of(Accounting accounting) {
+        BlockWeights weights = weights(accounting);
+        Map<String, BigInteger> miners = new HashMap<>();
+        weights.forEach((weight, account) -> {
+            if (account >= AccountTable.FIRST_MINER) {
+                String owner = accounting.accounts().name(accounting.ledger().owner(account));
+                miners.merge(owner, weight, BigInteger::add);
+            }
+        });
+        return new PendingWeights(miners, weights.retained(), weights.total());
+    }
+
+    private static BlockWeights weights(Accounting accounting) {
+        PayoutBook book = accounting.book();
+        if (book == null || !book.weighsShares()) {
+            return BlockWeights.reserve();
+        }
+        // Weighing ends a round, so a round-based scheme is weighed on a copy.
+        byte[] round = book.isRoundBased() ? accounting.schemes().rounds().get(SchemePart.IN_FORCE) : null;
+        return round == null ? accounting.forecast() : accounting.schemes().weigh(round, AccountTable.POOL);
+    }
+}

@@ -1,0 +1,24 @@
+package io.otedama.metrics;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a worker's logins and rejected shares say about it since the pool started. Used to tell a miner why a device is not earning.
+ * Immutable.
+ *
+ * @param userAgent the user agent of its latest login; empty if it sent none or has not logged in since the pool started
+ * @param firstLoginMillis its first login since the pool started, in epoch milliseconds; 0 if there was none
+ * @param rejectedInARow shares rejected since its last accepted share
+ * @param lastRejection why its latest rejected share was rejected; null if there was none
+ */
+public record WorkerActivity(
+        String userAgent,
+        long firstLoginMillis,
+        long rejectedInARow,
+        @Nullable RejectReason lastRejection) {
+    /** A worker that has not logged in since the pool started. */
+    public static final WorkerActivity NONE = new WorkerActivity("", 0, 0, null);
+
+    /** Longer user agents are truncated. */
+    public static final int MAX_USER_AGENT_CHARS = 80;
+}

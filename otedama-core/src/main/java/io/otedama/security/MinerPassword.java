@@ -1,0 +1,112 @@
+package io.otedama.security;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.spi.Admission;
+import io.otedama.spi.MergedName;
+import io.otedama.spi.MinerAuthenticator;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The shared password of a private pool. Immutable; {@link #toString} does not reveal it.
+ *
+ * <p>A miner sends it as its Stratum password, alone or among the usual options ({@code SECRET,d=1024}). Stratum V2 has no password
+ * field, so it may also be appended to the user name as {@code .password=SECRET}. Either way it is removed before the login is passed on,
+ * and so never becomes part of a worker name.
+ */
+public final class MinerPassword {
+    /** Fits the password field of common firmware, with room for options. */
+    public static final int MAX_CHARS = 64;
+
+    private static final String IN_NAME = ".password=";
+
+    /** Printable ASCII without the characters that separate options. */
+    private static final Pattern FORM = Pattern.compile("[!-~&&[^,;=]]{1," + MAX_CHARS + "}");
+
+    private static final Pattern WORD = Pattern.compile("[^,;\\s]+");
+
+    private final String secret;
+
+    private MinerPassword(String secret) {
+        this.secret = secret;
+    }
+
+    /**
+     * @throws ConfigurationException if a miner could not send this password among its options
+     */
+    public static MinerPassword of(String secret) {
+        if (!FORM.matcher(secret).matches()) {
+            throw new ConfigurationException(
+                    "minerPassword",
+                    "cannot be sent by a miner",
+                    "Use 1 to " + MAX_CHARS + " printable ASCII characters without spaces, commas, semicolons or '='");
+        }
+        return new MinerPassword(secret);
+    }
+
+    /** Returns an authenticator that rejects logins without this password and passes all others to {@code next}. */
+    public MinerAuthenticator protect(MinerAuthenticator next) {
+        return new MinerAuthenticator() {
+            @Override
+            public Admission admit(String user, String password) {
+                return check(user, password, next);
+            }
+
+            @Override
+            public int maxNameChars() {
+                // The longest password counts, so that the limit does not reveal the length of this one.
+                return Math.max(
+                        next.maxNameChars(),
+                        Math.min(MergedName.MAX_CHARS, next.maxNameChars() + IN_NAME.length() + MAX_CHARS));
+            }
+        };
+    }
+
+    private Admission check(String user, String password, MinerAuthenticator next) {
+        int at = user.indexOf(IN_NAME);
+        String name = at < 0 ? user : user.substring(0, at);
+        boolean inName =
+                at >= 0 && matches(user.substring(at + IN_NAME.length()).strip());
+        Optional<MatchResult> word = WORD.matcher(password)
+                .results()
+                .filter(one -> matches(one.group()))
+                .findFirst();
+        if (!inName && word.isEmpty()) {
+            return Admission.refused("wrong password: this pool is private. Enter its password, or append " + IN_NAME
+                    + "PASSWORD to the user name");
+        }
+        if (name.isEmpty() || name.length() > next.maxNameChars()) {
+            return Admission.refused("user name must be 1 to " + next.maxNameChars() + " characters");
+        }
+        String options = word.map(one -> password.substring(0, one.start()) + password.substring(one.end()))
+                .orElse(password);
+        Admission answer = next.admit(name, options);
+        return answer instanceof Admission.Admitted admitted && admitted.worker() == null
+                ? Admission.admitted(admitted.owner(), name, admitted.remark())
+                : answer;
+    }
+
+    /** Takes the same time wherever the two differ. */
+    private boolean matches(String given) {
+        return MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof MinerPassword password && matches(password.secret);
+    }
+
+    @Override
+    public int hashCode() {
+        return secret.length();
+    }
+
+    @Override
+    public String toString() {
+        return "MinerPassword[hidden]";
+    }
+}

@@ -1,0 +1,72 @@
+package io.otedama.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.otedama.error.ConfigurationException;
+import io.otedama.spi.Admission;
+import io.otedama.spi.MinerAuthenticator;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MinerPasswordTest {
+    private static final String SECRET = "c0rrect.horse";
+
+    private final List<String> seen = new ArrayList<>();
+    private final MinerAuthenticator login = MinerPassword.of(SECRET).protect((user, password) -> {
+        seen.add(user + " " + password);
+        return MinerAuthenticator.everybody().admit(user, password);
+    });
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "bob.rig|c0rrect.horse",
+                "bob.rig|' c0rrect.horse '",
+                "bob.rig|d=512,c0rrect.horse",
+                "bob.rig|c0rrect.horse; d=512",
+                "bob.rig.password=c0rrect.horse|''",
+                "bob.rig.password=old|c0rrect.horse"
+            })
+    void thePasswordAdmitsAndIsNotPassedOn(String user, String password) {
+        assertThat(login.admit(user, password))
+                .isInstanceOfSatisfying(
+                        Admission.Admitted.class,
+                        admitted -> assertThat(admitted.worker()).isEqualTo("bob.rig"));
+        assertThat(seen).singleElement().asString().doesNotContain(SECRET);
+        assertThat(seen.get(0).contains("d=512")).isEqualTo(password.contains("d=512"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "bob|x",
+                "bob|''",
+                "bob|c0rrect",
+                "bob|C0RRECT.HORSE",
+                "bob|c0rrect.horse2",
+                "bob.password=|x",
+                "c0rrect.horse|x",
+                ".password=c0rrect.horse|x"
+            })
+    void anythingElseIsAFailedLogin(String user, String password) {
+        assertThat(login.admit(user, password))
+                .isInstanceOfSatisfying(
+                        Admission.Refused.class,
+                        refused -> assertThat(refused.loginFailed()).isTrue());
+        assertThat(seen).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "two words", "a,b", "a;b", "d=1", "pässword"})
+    void aPasswordThatMinersCannotSendIsRejected(String secret) {
+        assertThatThrownBy(() -> MinerPassword.of(secret))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("minerPassword");
+    }
+}

@@ -1,0 +1,135 @@
+package io.otedama.gateway.route;
+
+import io.otedama.CoinOutlook;
+import io.otedama.WorkerSnapshot;
+import io.otedama.gateway.http.ApiRequest;
+import io.otedama.gateway.http.ApiRoute;
+import io.otedama.gateway.http.Permission;
+import io.otedama.gateway.view.PoolPicture;
+import io.otedama.gateway.view.PoolSite;
+import io.otedama.gateway.view.PoolView;
+import io.otedama.gateway.view.PoolViews;
+import io.otedama.gateway.view.Rankings;
+import io.otedama.ledger.BlockBook;
+import io.otedama.spi.BlockRecord;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pool-wide routes of public-pool, which listing sites and miners' apps read. Field names and types follow its
+ * {@code app.controller.ts} at commit b971e9ce. As there, a "miner" is a connected device.
+ */
+public final class PublicPoolRoutes {
+    private final PoolViews views;
+
+    public PublicPoolRoutes(PoolViews views) {
+        this.views = views;
+    }
+
+    /**
+     * @param blockHeight the height of the chain tip
+     * @param fee in percent
+     */
+    record Summary(
+            double totalHashRate, int blockHeight, int totalMiners, List<FoundBlock> blocksFound, BigDecimal fee) {}
+
+    /**
+     * @param uptime when the pool started, in ISO 8601
+     */
+    record Info(List<FoundBlock> blockData, List<UserAgent> userAgents, List<HighScore> highScores, String uptime) {}
+
+    /** The finder's fields are empty if the caller may not see account names. */
+    record FoundBlock(int height, String minerAddress, String worker, String sessionId) {}
+
+    record UserAgent(String userAgent, int count, double bestDifficulty, double totalHashRate) {}
+
+    record HighScore(
+            String updatedAt,
+            double bestDifficulty,
+            @Nullable String bestDifficultyUserAgent) {}
+
+    /** The fields of {@code getmininginfo} that follow from the pool's current work. */
+    record MiningInfo(int blocks, double difficulty, double networkhashps, String chain, String warnings) {}
+
+    public List<ApiRoute> routes() {
+        return List.of(
+                ApiRoute.get("/api/pool", Permission.POOL, this::summary),
+                ApiRoute.get("/api/info", Permission.POOL, this::info),
+                ApiRoute.get("/api/network", Permission.POOL, request -> network()));
+    }
+
+    private Summary summary(ApiRequest request) {
+        PoolView pool = views.pool();
+        int fee = views.coin().outlook().map(CoinOutlook::feeBasisPoints).orElse(0);
+        return new Summary(
+                pool.hashrate().fiveMinutes(),
+                tip(pool),
+                pool.connectedWorkers(),
+                blocks(request),
+                BigDecimal.valueOf(fee, 2));
+    }
+
+    private Info info(ApiRequest request) {
+        Rankings rankings = views.coin().picture().rankings();
+        List<UserAgent> devices = rankings.devices().stream()
+                .map(device -> new UserAgent(device.name(), device.workers(), device.bestShare(), device.hashrate()))
+                .toList();
+        List<HighScore> scores = rankings.leaders().stream()
+                .map(leader -> new HighScore(iso(leader.at()), leader.difficulty(), leader.device()))
+                .toList();
+        PoolSite site = views.site();
+        return new Info(
+                blocks(request),
+                site.devices() ? devices : List.of(),
+                site.leaderboard() ? scores : List.of(),
+                iso(views.pool().startedAt()));
+    }
+
+    private MiningInfo network() {
+        PoolView pool = views.pool();
+        String difficulty = pool.networkDifficulty();
+        if (difficulty == null) {
+            throw ApiRequest.notStarted();
+        }
+        String chain =
+                pool.network().contains("regtest") ? "regtest" : pool.network().contains("testnet") ? "test" : "main";
+        // A daemon states difficulty without the share multiplier that miners of scrypt use.
+        double asDaemon = Double.parseDouble(difficulty) / PoolViews.multiplier(pool.algorithm());
+        return new MiningInfo(
+                tip(pool),
+                asDaemon,
+                Objects.requireNonNullElse(pool.coins().get(0).networkHashrate(), 0.0),
+                chain,
+                "");
+    }
+
+    private List<FoundBlock> blocks(ApiRequest request) {
+        boolean names = request.access().allows(Permission.MINERS, request.caller(), null);
+        PoolPicture picture = views.coin().picture();
+        return picture.blocks().stream()
+                .filter(block -> block.status() != BlockRecord.Status.ORPHANED)
+                .map(block -> picture.worker(block.workerId())
+                        .filter(worker -> names)
+                        .map(worker -> found(block, worker))
+                        .orElseGet(() -> new FoundBlock(block.height(), "", "", "")))
+                .toList();
+    }
+
+    private static FoundBlock found(BlockBook.Entry block, WorkerSnapshot worker) {
+        String prefix = worker.account() + ".";
+        String name = worker.name().startsWith(prefix) ? worker.name().substring(prefix.length()) : "worker";
+        return new FoundBlock(block.height(), worker.account(), name, Integer.toHexString(worker.id()));
+    }
+
+    private static int tip(PoolView pool) {
+        Integer mined = pool.height();
+        return mined == null ? 0 : mined - 1;
+    }
+
+    private static String iso(long epochMillis) {
+        return Instant.ofEpochMilli(epochMillis).toString();
+    }
+}

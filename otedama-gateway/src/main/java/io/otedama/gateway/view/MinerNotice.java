@@ -1,0 +1,54 @@
+package io.otedama.gateway.view;
+
+import io.otedama.PoolHealth;
+import io.otedama.Trouble;
+import io.otedama.spi.ComponentHealth;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A health issue as miners need to hear it: the effect on them, without the cause and the remedy, which are for the operator.
+ *
+ * @param sinceAt when it began, in epoch milliseconds; null if unknown
+ */
+public record MinerNotice(
+        ComponentHealth.Status status,
+        String text,
+        @Nullable Long sinceAt) {
+    private static final String NO_WORK =
+            "The pool has no work for miners at the moment. Miners with a backup pool switch to it automatically.";
+
+    /** Returns one notice per effect, worst first. Issues that do not affect miners produce none. */
+    public static List<MinerNotice> of(PoolHealth health) {
+        Map<String, MinerNotice> byText = new LinkedHashMap<>();
+        for (Trouble issue : health.troubles()) {
+            String effect = effect(issue, health.hasWork());
+            if (effect != null) {
+                byText.putIfAbsent(effect, new MinerNotice(issue.status(), effect, issue.sinceMillis()));
+            }
+        }
+        return List.copyOf(byText.values());
+    }
+
+    private static @Nullable String effect(Trouble issue, boolean hasWork) {
+        boolean down = issue.status() == ComponentHealth.Status.DOWN;
+        // The component of a merged coin ends in its ticker: "payments DOGE".
+        String[] name = issue.component().split(" (?=[A-Z0-9]+$)", 2);
+        return switch (name[0]) {
+            case "payments" ->
+                (name.length > 1 ? name[1] + " payouts" : "Payouts") + " are delayed. Your balance is safe.";
+            case "store", "report" -> "Statistics and balances shown here may be out of date.";
+            case "merged" -> "Merged mining is interrupted. The main coin is mined as usual.";
+            case "node", "work" -> hasWork ? null : NO_WORK;
+            case "stratum" ->
+                down ? (hasWork ? "The pool is not accepting new connections at the moment." : NO_WORK) : null;
+            case "journal", "pipeline", "reserve" ->
+                down
+                        ? "The pool cannot accept shares at the moment. Shares that it has already accepted are safe."
+                        : null;
+            default -> null;
+        };
+    }
+}

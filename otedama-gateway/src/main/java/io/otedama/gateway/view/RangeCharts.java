@@ -1,0 +1,128 @@
+package io.otedama.gateway.view;
+
+import io.otedama.PoolSnapshot;
+import io.otedama.WorkerSnapshot;
+import io.otedama.gateway.view.HistoryViews.SeriesView;
+import io.otedama.spi.PoolClock;
+import io.otedama.spi.PoolQuery;
+import io.otedama.spi.StoredWork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hashrate charts for a {@link ChartRange}. The pool's and the accounts' come from the query store. Workers' charts, and all charts of a
+ * pool without a store, come from a {@link SampledHistory}. Thread-safe; may block on the store.
+ */
+public final class RangeCharts {
+    private static final long POOL_AGE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long SAVE_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+    private final PoolSource pool;
+    private final PictureCache pictures;
+    private final SampledHistory sampled;
+    private final PoolClock clock;
+    private final Map<ChartRange, Cached<SeriesView>> ofPool = new EnumMap<>(ChartRange.class);
+
+    /** Only {@link #sample} touches it. */
+    private long savedMillis;
+
+    public RangeCharts(PoolSource pool, PictureCache pictures, SampledHistory sampled, PoolClock clock) {
+        this.pool = pool;
+        this.pictures = pictures;
+        this.sampled = sampled;
+        this.clock = clock;
+        this.savedMillis = clock.epochMillis();
+        for (ChartRange range : ChartRange.values()) {
+            ofPool.put(range, new Cached<>(() -> readPool(range), clock, POOL_AGE_NS, Duration.ZERO));
+        }
+    }
+
+    /** Takes a sample when one is due, and saves the history hourly. Call it regularly, from one thread at a time. */
+    public void sample() {
+        long now = clock.epochMillis();
+        if (sampled.isDue(now) && !pool.health().isJournalDown()) {
+            PoolSnapshot snapshot = pictures.current().snapshot();
+            Map<String, Double> rates = new HashMap<>();
+            snapshot.workers().forEach(worker -> rates.put(worker.name(), PoolPicture.shown(worker.hashrate())));
+            rates.put(SampledHistory.POOL, PoolPicture.shown(snapshot.hashrate()));
+            sampled.sample(now, rates);
+        }
+        if (Math.abs(now - savedMillis) >= SAVE_MILLIS) {
+            savedMillis = now;
+            sampled.save();
+        }
+    }
+
+    public SeriesView ofPool(ChartRange range) {
+        return Objects.requireNonNull(ofPool.get(range)).get();
+    }
+
+    private SeriesView readPool(ChartRange range) {
+        long now = clock.epochMillis();
+        return pool.query()
+                .map(store -> stored(null, store::work, range, range.start(now)))
+                .orElseGet(() -> sampled.series(null, List.of(SampledHistory.POOL), range, now));
+    }
+
+    public SeriesView ofAccount(CoinViews coin, String account, ChartRange range) {
+        long now = clock.epochMillis();
+        PoolQuery store = coin.query().orElse(null);
+        if (store == null) {
+            List<String> workers = coin.picture().miner(account).workers().stream()
+                    .map(WorkerSnapshot::name)
+                    .toList();
+            return sampled.series(account, workers, range, now);
+        }
+        // No account is older than the pool, whose cached chart saves a young pool most of the queries.
+        long from = range != ChartRange.ALL
+                ? range.start(now)
+                : ofPool(range).items().stream()
+                        .mapToLong(SeriesView.Point::at)
+                        .findFirst()
+                        .orElse(ChartRange.DAY.start(now));
+        return stored(account, (begin, end) -> store.work(account, begin, end), range, from);
+    }
+
+    public SeriesView ofWorker(WorkerView worker, ChartRange range) {
+        return sampled.series(worker.account(), List.of(worker.name()), range, clock.epochMillis());
+    }
+
+    private SeriesView stored(
+            @Nullable String account, BiFunction<Long, Long, List<StoredWork>> query, ChartRange asked, long from) {
+        long now = clock.epochMillis();
+        List<StoredWork> work = new ArrayList<>();
+        // Whole days at a time, so that no query splits one of the store's hourly buckets.
+        long step = TimeUnit.DAYS.toMillis(30);
+        for (long begin = from; begin <= now; begin += step) {
+            work.addAll(
+                    query.apply(begin, Math.min(begin + step, StoredWork.bucketOf(now) + StoredWork.BUCKET_MILLIS)));
+        }
+        long first = work.isEmpty() ? now : work.get(0).bucketMillis();
+        long length = (asked == ChartRange.ALL ? ChartRange.covering(now - first) : asked).bucketMillis();
+        Map<Long, List<StoredWork>> buckets = work.stream()
+                .collect(Collectors.groupingBy(
+                        one -> one.bucketMillis() / length * length, TreeMap::new, Collectors.toList()));
+        List<SeriesView.Point> points = new ArrayList<>();
+        buckets.forEach((at, parts) -> {
+            double hashes = parts.stream()
+                    .mapToDouble(one -> one.work().toBigInteger().doubleValue())
+                    .sum();
+            long elapsed = Math.max(Math.min(now, at + length) - Math.max(at, first), HistoryViews.MIN_BUCKET_MILLIS);
+            points.add(new SeriesView.Point(
+                    at,
+                    hashes * 1_000 / elapsed,
+                    parts.stream().mapToLong(StoredWork::shares).sum()));
+        });
+        return new SeriesView(account, length, points);
+    }
+}

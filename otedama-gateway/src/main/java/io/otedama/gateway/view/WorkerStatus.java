@@ -1,0 +1,89 @@
+package io.otedama.gateway.view;
+
+import io.otedama.WorkerSnapshot;
+import io.otedama.metrics.RejectReason;
+import io.otedama.metrics.WorkerActivity;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Whether a worker is earning, and if not, why. Declared in display order: those that need attention come first. */
+public enum WorkerStatus {
+    /** Connected, but its shares are being rejected. */
+    REJECTED,
+    /** Not connected. */
+    OFFLINE,
+    /** Connected, but without an accepted share for ten minutes. */
+    IDLE,
+    /** Logged in recently, and has not had a share accepted yet. */
+    STARTING,
+    /** Connected and submitting valid shares. */
+    ONLINE,
+    /** Offline for over a week, and presumably taken out of service. */
+    RETIRED;
+
+    /** Vardiff aims at a share every few seconds, so this long without one is not bad luck. */
+    private static final Duration IDLE_AFTER = Duration.ofMinutes(10);
+
+    private static final Duration RETIRED_AFTER = Duration.ofDays(7);
+
+    /** A healthy worker can have a few stale shares in a row around a new block. */
+    private static final int REJECTED_IN_A_ROW = 5;
+
+    public static WorkerStatus of(WorkerSnapshot worker, long nowMillis) {
+        long quiet = nowMillis - quietSince(worker);
+        if (!worker.connected()) {
+            return quiet < RETIRED_AFTER.toMillis() ? OFFLINE : RETIRED;
+        }
+        boolean neverAccepted = worker.acceptedShares() == 0;
+        boolean idle = quiet >= IDLE_AFTER.toMillis();
+        long rejected =
+                neverAccepted ? worker.rejectedShares() : worker.activity().rejectedInARow();
+        if (rejected >= REJECTED_IN_A_ROW || (rejected > 0 && (neverAccepted || idle))) {
+            return REJECTED;
+        }
+        if (idle) {
+            return IDLE;
+        }
+        return neverAccepted ? STARTING : ONLINE;
+    }
+
+    /** Returns the time of the last accepted share or, if there was none, of the first login. */
+    static long quietSince(WorkerSnapshot worker) {
+        return worker.lastShareMillis() > 0
+                ? worker.lastShareMillis()
+                : worker.activity().firstLoginMillis();
+    }
+
+    /** Returns its place in the display order. */
+    @SuppressWarnings("EnumOrdinal") // only a cursor carries it, and that is short-lived
+    int rank() {
+        return ordinal();
+    }
+
+    boolean needsAttention() {
+        return this == REJECTED || this == OFFLINE || this == IDLE;
+    }
+
+    /** Returns the likely cause and what the miner can do, or null if the status says it all. */
+    @Nullable
+    String reason(WorkerActivity activity) {
+        return switch (this) {
+            case REJECTED -> rejection(Objects.requireNonNullElse(activity.lastRejection(), RejectReason.OTHER));
+            case IDLE ->
+                "Connected, but not submitting shares. Check that it is hashing and that its difficulty is not too high.";
+            default -> null;
+        };
+    }
+
+    private static String rejection(RejectReason reason) {
+        return switch (reason) {
+            case STALE -> "Its shares are stale. Check the network connection, then restart the miner.";
+            case DUPLICATE -> "It submits duplicate shares. Restart the miner or update its firmware.";
+            case LOW_DIFFICULTY ->
+                "Its shares are below the difficulty. Check the algorithm, and reduce any overclock.";
+            case MALFORMED -> "Its shares have an invalid time, version or extranonce. Update its firmware.";
+            case OTHER -> "The pool is rejecting its shares. The miner's log shows the error.";
+        };
+    }
+}

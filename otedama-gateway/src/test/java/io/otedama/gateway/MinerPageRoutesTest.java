@@ -1,0 +1,167 @@
+package io.otedama.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.otedama.WorkerSnapshot;
+import io.otedama.gateway.http.PublicAccess;
+import io.otedama.gateway.view.Explorer;
+import io.otedama.gateway.view.PoolCard;
+import io.otedama.gateway.view.PoolSite;
+import io.otedama.metrics.BestShares;
+import io.otedama.metrics.HashrateSnapshot;
+import io.otedama.metrics.RejectReason;
+import io.otedama.metrics.WorkerActivity;
+import io.otedama.metrics.WorkerStatistics;
+import io.otedama.payout.PayoutTerms;
+import io.otedama.spi.MinerAuthenticator;
+import io.otedama.testkit.InMemoryQueryStore;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The figures behind the miner's page, the leaderboard and public-pool's routes. */
+class MinerPageRoutesTest {
+    private static final long NOW = System.currentTimeMillis();
+    private static final long REWARD = 5_000_000_000L;
+
+    private static JsonNode get(GatewayRig rig, String path) {
+        HttpResponse<String> response = rig.get(path);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return GatewayRig.json(response);
+    }
+
+    /** Builds a connected worker from its events: {@code a} is an accepted share, {@code r} a rejected one. */
+    private static WorkerSnapshot worker(String name, String agent, Duration ago, String shares) {
+        WorkerStatistics statistics = new WorkerStatistics();
+        statistics.loggedIn(agent, NOW - ago.toMillis());
+        for (char share : shares.toCharArray()) {
+            if (share == 'a') {
+                statistics.accepted(NOW - ago.toMillis(), 0, 1);
+            } else {
+                statistics.rejected(RejectReason.LOW_DIFFICULTY);
+            }
+        }
+        WorkerActivity activity = statistics.activity();
+        return new WorkerSnapshot(
+                name.hashCode(),
+                name,
+                MinerAuthenticator.accountOf(name),
+                true,
+                null,
+                null,
+                statistics.acceptedShares(),
+                statistics.rejectedShares(),
+                statistics.lastShareMillis(),
+                new HashrateSnapshot(1, 1, 1, 1),
+                BestShares.NONE.with(1e9 * shares.length(), NOW),
+                activity);
+    }
+
+    @Test
+    void workersThatEarnNothingComeFirstWithTheReason() {
+        try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
+            rig.source.more = List.of(
+                    worker("c.fine", "", Duration.ZERO, "arrrr"),
+                    worker("c.recovered", "", Duration.ZERO, "rrrrrrrarr"),
+                    worker("c.never", "", Duration.ZERO, "r"),
+                    worker("c.broke", "", Duration.ZERO, "aarrrrr"),
+                    worker("c.new", "", Duration.ZERO, ""),
+                    worker("c.mute", "", Duration.ofMinutes(11), ""));
+            JsonNode rows = get(rig, "/api/v1/miners/c/workers?sort=status");
+            assertThat(rows.findValuesAsText("name"))
+                    .containsExactly("c.broke", "c.never", "c.mute", "c.new", "c.fine", "c.recovered");
+            assertThat(rows.findValuesAsText("status"))
+                    .containsExactly("REJECTED", "REJECTED", "IDLE", "STARTING", "ONLINE", "ONLINE");
+            JsonNode silent = get(rig, "/api/v1/miners/c").get("silent");
+            assertThat(silent.findValuesAsText("name")).containsExactly("c.broke", "c.never", "c.mute");
+            assertThat(silent.at("/0/reason").asText()).contains("difficulty");
+        }
+    }
+
+    @Test
+    void namesThatAreDotsAreReachable() {
+        try (GatewayRig rig = GatewayRig.open(PublicAccess.MINERS)) {
+            rig.source.more = List.of(worker(".", "", Duration.ZERO, "a"), worker("..", "", Duration.ZERO, "a"));
+            for (String name : List.of(".", "..")) {
+                String segment = GatewayRig.encode(name.replace('.', '\uff0e'));
+                assertThat(get(rig, "/api/v1/workers/" + segment).get("name").asText())
+                        .isEqualTo(name);
+                assertThat(get(rig, "/api/v1/miners/" + segment).get("account").asText())
+                        .isEqualTo(name);
+            }
+        }
+    }
+
+    @Test
+    void rankingsGroupDevicesHideNamesAndCanBeTurnedOff() {
+        List<WorkerSnapshot> workers = List.of(
+                worker("c.1", "bitaxe/BM1370/v2.4.1", Duration.ZERO, "aaa"),
+                worker("d.1", "Bitaxe/BM1366", Duration.ZERO, "a"),
+                worker("d.2", "Antminer S19 Pro/Fri Oct 15 2021", Duration.ZERO, "aa"),
+                worker("d.3", "cpuminer-opt-23.15", Duration.ZERO, "a"));
+        try (GatewayRig rig = GatewayRig.open(PublicAccess.POOL)) {
+            rig.source.more = workers;
+            assertThat(get(rig, "/api/v1/devices").findValuesAsText("name"))
+                    .containsOnly("bitaxe", "Antminer S19 Pro", "cpuminer-opt", "Unknown");
+            JsonNode best = get(rig, "/api/v1/leaderboard").at("/items/0");
+            assertThat(best.get("difficulty").asDouble()).isEqualTo(3e9);
+            assertThat(best.get("account").isNull()).isTrue();
+            assertThat(get(rig, "/api/info")
+                            .at("/highScores/1/bestDifficultyUserAgent")
+                            .asText())
+                    .isEqualTo("Antminer S19 Pro");
+            assertThat(get(rig, "/api/pool").findValuesAsText("minerAddress")).containsOnly("");
+            assertThat(get(rig, "/api/network").get("blocks").asInt())
+                    .isEqualTo(get(rig, "/api/v1/pool").get("height").asInt() - 1);
+        }
+        PoolSite off = new PoolSite(
+                "Mine", null, false, false, false, Map.of("btc", Explorer.at("https://example.org/")), true);
+        try (GatewayRig rig =
+                GatewayRig.open(builder -> builder.card(PoolCard.of("rig").withSite(off)))) {
+            rig.source.more = workers;
+            assertThat(rig.get("/api/v1/devices").statusCode()).isEqualTo(404);
+            assertThat(rig.get("/api/v1/leaderboard").statusCode()).isEqualTo(404);
+            JsonNode info = get(rig, "/api/info");
+            assertThat(info.get("userAgents")).isEmpty();
+            assertThat(info.get("highScores")).isEmpty();
+            assertThat(info.at("/blockData/0/minerAddress").asText()).isEqualTo(RigPool.ALICE);
+            JsonNode pool = get(rig, "/api/v1/pool");
+            assertThat(pool.get("name").asText()).isEqualTo("Mine");
+            assertThat(pool.at("/coins/0/explorer/transaction").asText()).isEqualTo("https://example.org/tx/{id}");
+            assertThat(pool.at("/coins/0/decimals").asInt()).isEqualTo(8);
+        }
+    }
+
+    @Test
+    void theForecastIsWhatTheWindowWouldPay() {
+        RigPool pool = new RigPool(
+                false,
+                builder ->
+                        builder.store(new InMemoryQueryStore()).payout(PayoutTerms.parse("pplns:window=100,fee=100")));
+        try (GatewayRig rig = GatewayRig.over(pool)) {
+            pool.mineMature(RigPool.ALICE_RIG);
+            String miner = "/api/v1/miners/" + RigPool.ALICE;
+            await().until(() -> get(rig, miner + "/credits").at("/items/0/owed").asLong() > 0);
+            JsonNode next = get(rig, miner).get("nextBlock");
+            assertThat(next.get("percent").asDouble()).isEqualTo(100);
+            assertThat(next.get("windowFilledPercent").asDouble()).isLessThan(50);
+            // No share has arrived since, so the next block would be shared like the last one.
+            assertThat(next.get("amount").asLong())
+                    .isCloseTo(get(rig, miner + "/credits").at("/items/0/owed").asLong(), withinPercentage(0.01))
+                    .isLessThan(REWARD / 2);
+            assertThat(get(rig, "/api/v1/blocks/" + pool.mature + "/credits")
+                            .get("explanation")
+                            .asText())
+                    .contains("reserve", "0.5 BTC");
+            assertThat(get(rig, miner + "/hashrate?range=all").findValuesAsText("shares"))
+                    .containsExactly("1");
+        } finally {
+            pool.pool.close();
+        }
+    }
+}
