@@ -47,6 +47,7 @@
     <agrona.version>1.23.1</agrona.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <chronicle.map.version>2026.1</chronicle.map.version>
+    <chronicle.core.version>2026.3</chronicle.core.version>
     <disruptor.version>4.0.0</disruptor.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <httpclient5.version>5.6.5</httpclient5.version>
@@ -262,6 +263,23 @@
         <groupId>org.agrona</groupId>
         <artifactId>agrona</artifactId>
         <version>${agrona.version}</version>
+      </dependency>
+      <!-- the parts of Chronicle Map ask for different versions of these two -->
+      <dependency>
+        <groupId>net.openhft</groupId>
+        <artifactId>chronicle-core</artifactId>
+        <version>${chronicle.core.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>net.openhft</groupId>
+            <artifactId>chronicle-analytics</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>net.openhft</groupId>
+        <artifactId>chronicle-bytes</artifactId>
+        <version>${chronicle.core.version}</version>
       </dependency>
       <dependency>
         <groupId>net.openhft</groupId>
@@ -490,6 +508,14 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${jar.plugin.version}</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <!-- Implementation-Version: the image and embedded pools read their version from it -->
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

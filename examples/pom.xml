@@ -46,7 +46,7 @@
       <groupId>net.logstash.logback</groupId>
       <artifactId>logstash-logback-encoder</artifactId>
     </dependency>
-    <!-- for pools on several machines: beside the runnable jar, not in it -->
+    <!-- for high availability: next to the runnable jar, not in it -->
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
@@ -58,6 +58,11 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
+    </dependency>
+    <!-- for sessionStore: chronicle; also next to the runnable jar -->
+    <dependency>
+      <groupId>net.openhft</groupId>
+      <artifactId>chronicle-map</artifactId>
     </dependency>
     <dependency>
       <groupId>io.otedama</groupId>
@@ -106,6 +111,7 @@
                   <includes>
                     <include>otedama-pool.jar</include>
                     <include>otedama-replica/*</include>
+                    <include>otedama-chronicle/*</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -130,6 +136,19 @@
               <outputDirectory>${project.build.directory}/otedama-replica</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>chronicle</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includeGroupIds>net.openhft,com.github.jnr,org.ow2.asm,com.squareup,net.java.dev.jna</includeGroupIds>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${project.build.directory}/otedama-chronicle</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -148,6 +167,11 @@
               <artifactSet>
                 <excludes>
                   <exclude>org.apache.ratis:*</exclude>
+                  <exclude>net.openhft:*</exclude>
+                  <exclude>com.github.jnr:*</exclude>
+                  <exclude>org.ow2.asm:*</exclude>
+                  <exclude>com.squareup:*</exclude>
+                  <exclude>net.java.dev.jna:*</exclude>
                 </excludes>
               </artifactSet>
               <filters>
@@ -175,10 +199,10 @@
                   <mainClass>io.otedama.pool.PoolMain</mainClass>
                   <manifestEntries>
                     <Add-Opens>java.base/java.nio java.base/sun.nio.ch</Add-Opens>
-                    <!-- by which the module with vectors is loaded, if the Java in use has it -->
+                    <!-- lets the pool load the vector module and open packages for Chronicle Map when it needs them -->
                     <Add-Exports>java.base/jdk.internal.module</Add-Exports>
-                    <!-- 20 MB that only pools on several machines need -->
-                    <Class-Path>otedama-replica/ratis-client.jar otedama-replica/ratis-common.jar otedama-replica/ratis-grpc.jar otedama-replica/ratis-metrics-api.jar otedama-replica/ratis-metrics-default.jar otedama-replica/ratis-proto.jar otedama-replica/ratis-server.jar otedama-replica/ratis-server-api.jar otedama-replica/ratis-thirdparty-misc.jar</Class-Path>
+                    <!-- optional libraries: Ratis for high availability, Chronicle Map for sessionStore: chronicle -->
+                    <Class-Path>otedama-replica/ratis-client.jar otedama-replica/ratis-common.jar otedama-replica/ratis-grpc.jar otedama-replica/ratis-metrics-api.jar otedama-replica/ratis-metrics-default.jar otedama-replica/ratis-proto.jar otedama-replica/ratis-server.jar otedama-replica/ratis-server-api.jar otedama-replica/ratis-thirdparty-misc.jar otedama-chronicle/affinity.jar otedama-chronicle/asm.jar otedama-chronicle/chronicle-algorithms.jar otedama-chronicle/chronicle-bytes.jar otedama-chronicle/chronicle-core.jar otedama-chronicle/chronicle-map.jar otedama-chronicle/chronicle-threads.jar otedama-chronicle/chronicle-values.jar otedama-chronicle/chronicle-wire.jar otedama-chronicle/compiler.jar otedama-chronicle/javapoet.jar otedama-chronicle/jffi.jar otedama-chronicle/jffi-native.jar otedama-chronicle/jna.jar otedama-chronicle/jna-platform.jar otedama-chronicle/jnr-a64asm.jar otedama-chronicle/jnr-constants.jar otedama-chronicle/jnr-ffi.jar otedama-chronicle/jnr-x86asm.jar otedama-chronicle/posix.jar</Class-Path>
                     <Launcher-Agent-Class>io.otedama.pool.PluginFolder</Launcher-Agent-Class>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Implementation-Version>${project.version}</Implementation-Version>
@@ -308,6 +332,14 @@
                   </mapper>
                 </data>
                 <data>
+                  <src>${project.build.directory}/otedama-chronicle</src>
+                  <type>directory</type>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/opt/otedama/otedama-chronicle</prefix>
+                  </mapper>
+                </data>
+                <data>
                   <src>${project.basedir}/packaging/debian/otedama-pool</src>
                   <type>file</type>
                   <dst>/usr/bin/otedama-pool</dst>
@@ -397,6 +429,7 @@
                       <includes>
                         <include>otedama-pool.jar</include>
                         <include>otedama-replica/*</include>
+                        <include>otedama-chronicle/*</include>
                       </includes>
                     </resource>
                   </resources>

@@ -27,7 +27,7 @@ services:
         - -c
         - exec 3<>/dev/tcp/127.0.0.1/8080 && printf 'GET /health/ready HTTP/1.0\r\n\r\n' >&3 && read -r _ status _ <&3 && test $$status = 200
     stop_grace_period: 60s
-    restart: on-failure
+    restart: unless-stopped
     depends_on: [node]
 
   node:
@@ -39,7 +39,7 @@ services:
       -rpcuser=otedama -rpcpassword=${RPC_PASSWORD}
     volumes: ["node:/data"]
     stop_grace_period: 10m
-    restart: on-failure
+    restart: unless-stopped
 
   prometheus:
     image: prom/prometheus
@@ -47,11 +47,13 @@ services:
       - source: scrape
         target: /etc/prometheus/prometheus.yml
     volumes: ["../monitoring/alerts.yaml:/etc/prometheus/alerts.yaml:ro", "prometheus:/prometheus"]
+    restart: unless-stopped
 
   grafana:
     image: grafana/grafana
     ports: ["127.0.0.1:3000:3000"]
     volumes: ["grafana:/var/lib/grafana"]
+    restart: unless-stopped
 
 configs:
   scrape:

@@ -5,7 +5,7 @@
 nodes:
   - url: http://127.0.0.1:8332
     user: otedama
-    password:
+    password: ${OTEDAMA_RPC_PASSWORD}
 address:
 listen: 0.0.0.0:3333
 data: /var/lib/otedama

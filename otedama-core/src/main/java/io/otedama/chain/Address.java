@@ -314,10 +314,17 @@ public final class Address {
             }
         }
 
-        /** Names the best known: many chains have taken over Bitcoin's form. */
+        /** Many chains share Bitcoin's version bytes, so this names the networks of the pool's own coin if any fits. */
         private AddressException foreign(List<Network> others) {
-            return refusal(
-                    "is of " + others.stream().limit(2).map(Network::name).collect(Collectors.joining(" or ")));
+            List<Network> sameCoin = others.stream()
+                    .filter(other -> coin(other).equals(coin(network)))
+                    .toList();
+            List<Network> likely = sameCoin.isEmpty() ? others.stream().limit(2).toList() : sameCoin;
+            return refusal("is of " + likely.stream().map(Network::name).collect(Collectors.joining(" or ")));
+        }
+
+        private static String coin(Network of) {
+            return of.name().replaceFirst("-(?:regtest|signet|testnet\\d*)$", "");
         }
 
         private AddressException refusal(String what) {

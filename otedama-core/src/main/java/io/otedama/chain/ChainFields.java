@@ -9,15 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one described chain, and what is wrong with them. For one thread.
- *
- * @param problems takes what is wrong, and what to do about it
+ * Validates the values of one chain in a chain file and turns them into a {@link Network}. Not thread-safe.
  */
-record ChainFields(Map<String, String> values, BiConsumer<String, String> problems) {
+final class ChainFields {
     static final String NAME = "name";
 
     /** In the order in which they are explained. */
@@ -64,6 +62,22 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
     /** Of a template; a dot leads into an object. */
     private static final String FIELD = "[A-Za-z0-9_.]{1,60}";
 
+    private final Map<String, String> values;
+    private final ProblemSink problems;
+
+    /**
+     * @param problems receives each invalid or missing value
+     */
+    ChainFields(Map<String, String> values, ProblemSink problems) {
+        this.values = values;
+        this.problems = problems;
+    }
+
+    /** Receives an error with the key that it concerns, so that the caller can cite that key's line. */
+    interface ProblemSink {
+        void add(String key, String problem, String remedy);
+    }
+
     /** The chain, null when a value is missing or makes no sense, which has been said then. */
     @Nullable
     Network network(List<Network> known) {
@@ -76,7 +90,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
         int keyHash = addressByte("pubkeyAddress", value("pubkeyAddress"));
         for (String needed : List.of("algorithm", "scriptAddress")) {
             if (list(needed).isEmpty()) {
-                problems.accept(needed + " is missing", "Every chain needs one");
+                problems.add(needed, needed + " is missing", "Every chain needs one");
             }
         }
         String bech32 = optional("bech32", "[a-z]{1,20}", "Write the prefix without the 1 behind it");
@@ -138,7 +152,8 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
                 String[] fields = text.split(" ", -1);
                 payees.add(new CoinbaseDemands.Payees(fields[0], fields[1], fields[2], fields.length > 3));
             } else {
-                problems.accept(
+                problems.add(
+                        "payees",
                         "payees has '" + text + "'",
                         "Write a field of getblocktemplate, and in it those of script and amount: masternode script"
                                 + " amount");
@@ -177,7 +192,8 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
         if (twins.stream()
                 .filter(twin -> twin.isRegtest() == regtest)
                 .anyMatch(twin -> hasAddressesOf(twin, bech32, cashaddr))) {
-            problems.accept(
+            problems.add(
+                    "genesis",
                     "another chain has the same genesis, and nothing tells them apart",
                     "Add block: with height and hash of a block that only this chain has");
         }
@@ -187,7 +203,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
     private List<String> words(String key, String pattern, String remedy) {
         List<String> words = list(key);
         if (!words.stream().allMatch(word -> word.matches(pattern))) {
-            problems.accept(key + " is " + words, remedy);
+            problems.add(key, key + " is " + words, remedy);
         }
         return words;
     }
@@ -217,7 +233,8 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
             int height = parts[0].matches("[0-9]{1,9}") ? Integer.parseInt(parts[0]) : 0;
             LocalDate day = day(parts[0]);
             if (version == null || (day == null && height == 0)) {
-                problems.accept(
+                problems.add(
+                        "coming",
                         "coming has '" + text + "'",
                         "Write a height or a day, and a version: 2027-05-15 Bitcoin ABC:0.35.0");
             } else {
@@ -308,7 +325,8 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
         try {
             return Hash256.ofDisplay(text);
         } catch (IllegalArgumentException e) {
-            problems.accept(
+            problems.add(
+                    key,
                     text.isEmpty() ? key + " has no hash" : key + " is '" + text + "'",
                     "Write the 64 hex digits that getblockhash answers");
             return null;
@@ -325,7 +343,7 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
     }
 
     private void wrong(String key, String text, String remedy) {
-        problems.accept(text.isEmpty() ? key + " is missing" : key + " is '" + text + "'", remedy);
+        problems.add(key, text.isEmpty() ? key + " is missing" : key + " is '" + text + "'", remedy);
     }
 
     private String optional(String key, String pattern, String remedy) {
@@ -339,7 +357,9 @@ record ChainFields(Map<String, String> values, BiConsumer<String, String> proble
 
     private List<String> list(String key) {
         String text = value(key);
-        return text.isEmpty() ? List.of() : List.of(text.split("\\s*,\\s*", -1));
+        return text.isEmpty()
+                ? List.of()
+                : Stream.of(text.split(",", -1)).map(String::strip).toList();
     }
 
     /** Empty when it is left out, or {@code -}. */

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads descriptions of chains; {@link Chains} says what they look like. For one thread. */
+/** Parses a chain file; {@link Chains} documents the format. Not thread-safe. */
 final class ChainFile {
     private static final List<String> COINS = List.of(
             "bitcoin",
@@ -38,6 +38,8 @@ final class ChainFile {
 
     /** What holds for one chain alone. */
     private static final Set<String> OWN = Set.of(ChainFields.NAME, "genesis", "block", "daemon", "coming", "leftBy");
+
+    private static final int MAX_CHAINS = 1_000;
 
     private static final Pattern COMMENT = Pattern.compile("#.*");
 
@@ -81,13 +83,24 @@ final class ChainFile {
      */
     List<Network> read(String text) {
         Map<String, String> values = new HashMap<>();
-        Set<String> told = new HashSet<>(); // of the present chain
+        Map<String, Integer> lines = new HashMap<>(); // where each value was set; a chain inherits from the one before
+        Set<String> told = new HashSet<>(); // the keys of the current chain
         int begin = 0;
         int number = 0;
         for (String line : UNSEEN.matcher(text).replaceAll("").lines().toList()) {
             number++;
             String stripped = cleaned(line);
+            if (problems.size() >= SavedText.MAX_PROBLEMS) {
+                throw new ConfigurationException(problems);
+            }
             if (stripped.isEmpty()) {
+                continue;
+            }
+            if (stripped.length() > SavedText.MAX_LINE_CHARS) {
+                problem(
+                        number,
+                        "has " + stripped.length() + " characters",
+                        "Use at most " + SavedText.MAX_LINE_CHARS + " per line");
                 continue;
             }
             int colon = stripped.indexOf(':');
@@ -97,8 +110,9 @@ final class ChainFile {
                 continue;
             }
             if (key.equals(ChainFields.NAME)) {
-                finish(begin, values);
+                finish(begin, values, lines);
                 values.keySet().removeAll(OWN);
+                lines.keySet().removeAll(OWN);
                 told.clear();
                 begin = number;
             } else if (begin == 0) {
@@ -108,12 +122,13 @@ final class ChainFile {
             if (!told.add(key)) {
                 problem(number, key + " stands there twice", "Keep one, or begin a further chain with name:");
             }
+            lines.put(key, number);
             values.put(key, value(key, stripped.substring(colon + 1).strip()));
         }
         if (begin == 0) {
             problem(1, "describes no chain", "Begin with name: and the name of the chain");
         }
-        finish(begin, values);
+        finish(begin, values, lines);
         if (!problems.isEmpty()) {
             throw new ConfigurationException(problems);
         }
@@ -130,12 +145,18 @@ final class ChainFile {
         return key.equals("versionMask") || key.equals("forbiddenParentBits") ? text.toLowerCase(Locale.ROOT) : text;
     }
 
-    private void finish(int line, Map<String, String> values) {
+    private void finish(int line, Map<String, String> values, Map<String, Integer> lines) {
         if (line == 0) {
             return;
         }
+        if (read.size() >= MAX_CHAINS) {
+            problem(line, "is chain number " + (read.size() + 1), "Describe at most " + MAX_CHAINS + " in one file");
+            throw new ConfigurationException(problems);
+        }
         int before = problems.size();
-        Network network = new ChainFields(values, (problem, remedy) -> problem(line, problem, remedy)).network(known);
+        Network network = new ChainFields(
+                        values, (key, problem, remedy) -> problem(lines.getOrDefault(key, line), problem, remedy))
+                .network(known);
         if (network == null || problems.size() > before) {
             return;
         }

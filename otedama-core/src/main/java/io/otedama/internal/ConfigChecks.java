@@ -37,6 +37,15 @@ public final class ConfigChecks {
         return require(value >= least && value <= most, key, "is " + value, "Use " + least + " to " + most);
     }
 
+    /**
+     * Limits the size of a list.
+     *
+     * @param elements what the list holds, in the plural
+     */
+    public ConfigChecks maxSize(String key, int size, int most, String elements) {
+        return require(size <= most, key, "lists " + size + " " + elements, "List at most " + most);
+    }
+
     public ConfigChecks atLeast(String key, long value, long least) {
         return require(value >= least, key, "is " + value, "Use at least " + least);
     }

@@ -87,9 +87,9 @@ public record GuardConfig(
         checks.range("maxSubnets", maxSubnets, 1, MAX_ENTRIES);
         checks.range("maxWorkers", maxWorkers, 1, MAX_ENTRIES);
         checks.range("maxBans", maxBans, 1, MAX_ENTRIES);
-        checks.range("exempt", exempt.size(), 0, MAX_NETWORKS);
-        checks.range("allow", allow.size(), 0, MAX_NETWORKS);
-        checks.range("deny", deny.size(), 0, MAX_NETWORKS);
+        checks.maxSize("exempt", exempt.size(), MAX_NETWORKS, "networks");
+        checks.maxSize("allow", allow.size(), MAX_NETWORKS, "networks");
+        checks.maxSize("deny", deny.size(), MAX_NETWORKS, "networks");
         checks.throwIfAny();
     }
 

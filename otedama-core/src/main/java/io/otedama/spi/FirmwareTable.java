@@ -110,8 +110,7 @@ public final class FirmwareTable {
 
     FirmwareTable behind(Path file, String algorithm, @Nullable Difficulty floor) {
         try {
-            List<String> lines =
-                    SavedText.decode(Files.readAllBytes(file)).lines().toList();
+            List<String> lines = SavedText.read(file).lines().toList();
             return new FirmwareTable(new FirmwareReader(file.toString(), algorithm, floor).read(lines), this);
         } catch (IOException e) {
             throw new ConfigurationException(
@@ -177,6 +176,9 @@ public final class FirmwareTable {
             List<Firmware> rows = new ArrayList<>();
             List<ConfigProblem> problems = new ArrayList<>();
             for (String written : lines) {
+                if (problems.size() >= SavedText.MAX_PROBLEMS) {
+                    break;
+                }
                 line++;
                 String separated =
                         written.indexOf('|') < 0 ? TABS.matcher(written.strip()).replaceAll("|") : written;
@@ -199,6 +201,11 @@ public final class FirmwareTable {
         }
 
         private Firmware row(String text) {
+            if (text.length() > SavedText.MAX_LINE_CHARS) {
+                throw wrong(
+                        "has " + text.length() + " characters",
+                        "Use at most " + SavedText.MAX_LINE_CHARS + " per line");
+            }
             String[] cells = text.split("\\|", COLUMNS);
             if (cells.length < COLUMNS) {
                 throw wrong(

@@ -184,6 +184,25 @@ class ChainsTest {
     }
 
     @Test
+    void anInvalidValueCitesItsOwnLineAndAMissingOneTheLineOfTheName() {
+        String text = OWN.replace("0x32", "lots").replace("scriptAddress: 5\n", "") + "maturity: soon\n";
+        assertThatThrownBy(() -> read(text))
+                .isInstanceOfSatisfying(
+                        ConfigurationException.class,
+                        e -> assertThat(e.problems())
+                                .extracting(problem -> problem.key())
+                                .containsExactlyInAnyOrder("own.txt:1", "own.txt:5", "own.txt:6"));
+    }
+
+    @Test
+    void anAddressOfAnotherNetworkOfTheSameCoinNamesThatNetwork() {
+        Network dogecoin = Network.named("dogecoin").orElseThrow();
+        assertThatThrownBy(() -> Address.ofSetting("address", "mipcBbFg9gMiCh81Kj8tqqdgoZub1ZJRfn", dogecoin))
+                .hasMessageContaining("dogecoin-regtest")
+                .hasMessageNotContaining("bitcoin");
+    }
+
+    @Test
     void commentsAndMarksOfEditorsSayNothing() {
         String noted =
                 "\ufeff" + OWN.replace("scrypt", "scrypt   # as Litecoin").replace("\n", "\r\n");

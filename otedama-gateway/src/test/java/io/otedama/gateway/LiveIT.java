@@ -268,7 +268,15 @@ class LiveIT {
         try (GatewayRig rig = GatewayRig.open(builder -> builder.clock(clock))) {
             try (Listener listener = new Listener(rig)) {
                 listener.say("{\"subscribe\":[\"" + "x".repeat(5_000) + "\"]}");
-                await().until(listener.closed::isDone);
+                assertThat(listener.closed.orTimeout(60, TimeUnit.SECONDS).join())
+                        .isEqualTo(1009);
+            }
+            try (Listener listener = new Listener(rig)) {
+                listener.socket.sendText("x".repeat(3_000), false).join();
+                listener.socket.sendText("x".repeat(3_000), true).join();
+                assertThat(listener.closed.orTimeout(60, TimeUnit.SECONDS).join())
+                        .as("a message in two frames")
+                        .isEqualTo(1009);
             }
             try (Listener listener = new Listener(rig)) {
                 for (int i = 0; i < 40 && !listener.closed.isDone(); i++) {

@@ -86,7 +86,7 @@ public final class CoreNodeBuilder {
      */
     public CoreNodeBuilder chains(Path file) {
         try {
-            Chains.add(file.toString(), SavedText.decode(Files.readAllBytes(file)));
+            Chains.add(file.toString(), SavedText.read(file));
         } catch (IOException e) {
             throw new ConfigurationException(
                     file.toString(),

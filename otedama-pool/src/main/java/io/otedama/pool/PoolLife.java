@@ -3,6 +3,7 @@ package io.otedama.pool;
 import io.otedama.PoolSnapshot;
 import io.otedama.PoolState;
 import io.otedama.chain.Amount;
+import io.otedama.chain.Network;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.pool.check.EarlierDataCheck;
@@ -16,6 +17,7 @@ import io.otedama.pool.run.PoolMember;
 import io.otedama.pool.run.PoolRun;
 import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.settings.PoolSettings;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ public final class PoolLife {
     private final PoolOptions options;
     private final CommandOutput output;
     private final StopSignal stop;
+    private boolean isNewLedger;
     private volatile @Nullable PoolRun current;
     private volatile @Nullable PoolMember member;
 
@@ -43,7 +46,7 @@ public final class PoolLife {
         this.stop = stop;
         LOG.info("nodes {}, rewards to {}", settings.nodes(), settings.address());
         if (settings.replica() == null || settings.data() == null) {
-            EarlierDataCheck.warnWithoutBooks(settings);
+            isNewLedger = EarlierDataCheck.startsNewLedger(settings);
             current = new PoolRun(PoolAssembly.of(settings), output, stop);
         }
     }
@@ -103,6 +106,11 @@ public final class PoolLife {
                         new MembersWatch(options.file(), () -> options.load().federation())) {
             if (run.start()) {
                 begun.run();
+                if (isNewLedger) {
+                    EarlierDataCheck.logNewLedger(
+                            Objects.requireNonNull(settings.data()),
+                            Network.named(run.pool().snapshot().network()).orElse(null));
+                }
                 members.start(run.federation(), settings.federation());
                 new StartReport(settings, options::written).tell(run);
                 run.ending().join();

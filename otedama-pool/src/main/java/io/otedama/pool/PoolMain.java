@@ -1,5 +1,6 @@
 package io.otedama.pool;
 
+import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.internal.Directories;
@@ -33,6 +34,7 @@ import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.pool.input.WrittenNumber;
 import io.otedama.pool.replica.ReplicaCommands;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +42,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -149,7 +152,24 @@ public final class PoolMain extends CommandGroup {
 
     /** Runs one command to its end and returns the exit code. */
     public int execute(String... args) {
-        return commandLine(args.length == 0 ? "" : args[0]).execute(PaidAmounts.keepLists(args));
+        String[] words = PaidAmounts.keepLists(args);
+        try {
+            Stream.of(words).forEach(PoolMain::limitArgumentFile);
+        } catch (ConfigurationException e) {
+            return explain(e);
+        }
+        return commandLine(args.length == 0 ? "" : args[0]).execute(words);
+    }
+
+    /** picocli replaces {@code @FILE} with the words in that file, and would read it whatever its size. */
+    private static void limitArgumentFile(String word) {
+        if (word.startsWith("@") && new File(word.substring(1)).isFile()) {
+            try {
+                var unused = SavedText.bytes(Path.of(word.substring(1)));
+            } catch (IOException e) {
+                return; // picocli takes an unreadable file as a literal argument
+            }
+        }
     }
 
     /** The command that is named first, with its options; every command when it is none. */

@@ -7,6 +7,7 @@ import io.otedama.chain.Network;
 import io.otedama.error.ConfigProblem;
 import io.otedama.payment.PaymentPolicy;
 import io.otedama.pool.check.StartCheck;
+import io.otedama.pool.check.ZmqCheck;
 import io.otedama.pool.input.ListenAddress;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.run.GatewayRun;
@@ -76,6 +77,7 @@ public final class StartReport {
     void findTroubles(@Nullable Network network) {
         try {
             new StartCheck(settings, problems, hints).ofLaterWork(network, List.of());
+            ZmqCheck.check(settings, problems);
         } catch (RuntimeException e) {
             LOG.warn("what may go wrong later could not be looked for", e);
         }

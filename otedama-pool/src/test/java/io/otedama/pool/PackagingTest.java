@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.otedama.pool.console.CommandOutput;
 import io.otedama.pool.console.ExitCode;
 import io.otedama.pool.console.StopSignal;
+import io.otedama.pool.input.EnvironmentText;
+import io.otedama.pool.settings.PoolOptions;
 import io.otedama.pool.testkit.PoolProcess;
 import io.otedama.pool.testkit.SettingsProbe;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
 
 /** What the files for operators say of the pool is true. */
 class PackagingTest {
@@ -97,6 +101,36 @@ class PackagingTest {
                         "litecoind " + oldestSafe + " or newer",
                         "-rpcallowip=172.16.0.0/12",
                         "-rpcallowip=192.168.0.0/16");
+    }
+
+    /** The pool exits with 0 on SIGTERM, so {@code on-failure} would leave it down after a reboot. */
+    @Test
+    void everyComposeServiceComesBackAfterAReboot() throws IOException {
+        Map<String, Map<String, Map<String, Object>>> compose =
+                new Yaml().load(Files.readString(FILES.resolve("compose.yaml")));
+
+        assertThat(compose.get("services").values())
+                .isNotEmpty()
+                .allSatisfy(service -> assertThat(service).containsEntry("restart", "unless-stopped"));
+    }
+
+    @Test
+    void theDebianSettingsNeedOnlyAnAddressAndTheSecret(@TempDir Path directory) throws IOException {
+        String shipped = Files.readString(FILES.resolve("debian/pool.yaml"));
+        Path file = Files.writeString(
+                directory.resolve("pool.yaml"),
+                shipped.replace("\naddress:", "\naddress: bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080"));
+        EnvironmentText secrets = new EnvironmentText(Map.of("OTEDAMA_RPC_PASSWORD", "secret")::get);
+
+        assertThat(PoolOptions.ofFile(file).load(secrets).nodes()).hasSize(1);
+    }
+
+    @Test
+    void aContainerWithoutSettingsIsToldWhichVariablesToSet() throws Exception {
+        try (PoolProcess run = PoolProcess.start(PoolMain.class, Map.of("OTEDAMA_LISTEN", "127.0.0.1:0"), "run")) {
+            assertThat(run.awaitExit()).isEqualTo(ExitCode.CONFIGURATION);
+            assertThat(run.err()).contains("OTEDAMA_NODES", "OTEDAMA_ADDRESS");
+        }
     }
 
     /** Stands in for the pool: says its number, and ends the one before it when it is the second. */

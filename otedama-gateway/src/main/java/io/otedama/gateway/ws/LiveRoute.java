@@ -3,7 +3,6 @@ package io.otedama.gateway.ws;
 import io.otedama.gateway.http.ApiRequest;
 import io.otedama.gateway.http.ApiTerms;
 import io.otedama.gateway.http.ConnectionWatch;
-import io.otedama.gateway.http.HttpLimits;
 import io.otedama.gateway.http.ProblemException;
 import io.otedama.gateway.http.ProblemType;
 import io.otedama.gateway.http.ReplyWriter;
@@ -110,8 +109,8 @@ public record LiveRoute(
         socket.drainHandler(room -> client.onRoom());
         socket.binaryMessageHandler(bytes -> client.close(LiveHub.POLICY, "text only"));
         socket.textMessageHandler(text -> {
-            if (text.length() > HttpLimits.MAX_LIVE_BYTES || !bucket.tryTake(1, clock.nanoTime())) {
-                client.close(LiveHub.POLICY, "too many or too long messages");
+            if (!bucket.tryTake(1, clock.nanoTime())) {
+                client.close(LiveHub.POLICY, "too many messages");
                 return;
             }
             socket.pause();

@@ -45,8 +45,11 @@ final class VertxSocket implements LiveSocket {
         if (reader == null) {
             throw new IllegalStateException("the connection is gone");
         }
-        channel.pipeline().addBefore(reader.name(), FrameGuard.class.getName(), new FrameGuard(clock));
-        return new VertxSocket(socket, channel);
+        VertxSocket guarded = new VertxSocket(socket, channel);
+        channel.pipeline()
+                .addBefore(reader.name(), FrameGuard.class.getName(), new FrameGuard(clock))
+                .addBefore(reader.name(), MessageSizeGuard.class.getName(), new MessageSizeGuard(guarded));
+        return guarded;
     }
 
     @Override

@@ -22,6 +22,11 @@ final class EndpointParser {
     private static final String KEY = "node";
     private static final String FORM = "Write it as http://user:password@host:port";
     private static final String FORBIDDEN_IN_PATH = "\"#<>?[\\]^`{|}";
+    private static final Pattern SCHEME = Pattern.compile("(?i)^https?://");
+
+    /** Another protocol, or a mistyped {@code http://}, which must not be taken for a user name. */
+    private static final Pattern OTHER_SCHEME = Pattern.compile("[^:/@]*+:?//|https?:?/");
+
     private static final Pattern SLASHES = Pattern.compile("^/+");
 
     /** A percent sign that encodes nothing. */
@@ -31,7 +36,7 @@ final class EndpointParser {
 
     static NodeEndpoint withPassword(String url) {
         String scheme = scheme(url);
-        String rest = url.strip().substring(scheme.length() + 3);
+        String rest = withoutScheme(url);
         int at = endOfLogin(rest);
         if (at < 0) {
             throw problem("the URL has no user and password", FORM + " or give the node's cookie file");
@@ -62,22 +67,27 @@ final class EndpointParser {
 
     static NodeEndpoint withCookie(String url, Path cookieFile) {
         String scheme = scheme(url);
-        String rest = url.strip().substring(scheme.length() + 3);
+        String rest = withoutScheme(url);
         if (rest.indexOf('@') >= 0) {
             throw problem("the URL has a user although a cookie file is given", "Give one of the two");
         }
         return at(scheme, rest, new CookieFile(cookieFile));
     }
 
+    /** A URL without a scheme means HTTP, as in ckpool's configuration. */
     private static String scheme(String url) {
         String lower = url.strip().toLowerCase(Locale.ROOT);
-        if (lower.startsWith("http://")) {
-            return "http";
-        }
         if (lower.startsWith("https://")) {
             return "https";
         }
-        throw problem("the URL starts with neither http:// nor https://", FORM);
+        if (!lower.startsWith("http://") && OTHER_SCHEME.matcher(lower).lookingAt()) {
+            throw problem("the URL starts with neither http:// nor https://", FORM);
+        }
+        return "http";
+    }
+
+    private static String withoutScheme(String url) {
+        return SCHEME.matcher(url.strip()).replaceFirst("");
     }
 
     private static NodeEndpoint at(String scheme, String hostPortPath, Credentials credentials) {

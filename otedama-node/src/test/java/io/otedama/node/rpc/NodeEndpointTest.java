@@ -66,7 +66,8 @@ class NodeEndpointTest {
     @ParameterizedTest
     @CsvSource({
         "ftp://u:hunter2@h:1, neither http",
-        "u:hunter2@h:1, neither http",
+        "http:/u:hunter2@h:1, neither http",
+        "http//u:hunter2@h:1, neither http",
         "http://h:1, no user and password",
         "http://hunter2@h:1, both a user and a password",
         "http://:hunter2@h:1, both a user and a password",
@@ -112,5 +113,13 @@ class NodeEndpointTest {
         assertThat(URI.create(endpoint.path()).getPath()).isNotNull();
         assertThat(endpoint.path()).isEqualTo(path);
         assertThat(endpoint.walletName()).isEqualTo(wallet);
+    }
+
+    @Test
+    void aUrlWithoutASchemeMeansHttp() {
+        assertThat(NodeEndpoint.parse("u:p@127.0.0.1:8332"))
+                .hasToString(NodeEndpoint.parse("http://u:p@127.0.0.1:8332").toString());
+        assertThat(NodeEndpoint.cookie("localhost:8332", Path.of(".cookie")).name())
+                .isEqualTo("localhost:8332");
     }
 }

@@ -60,6 +60,8 @@ public final class CheckCommand extends PoolCommand implements ReadingCommand {
             List<NodeReport> reports = ask(settings.nodes(), settings.algorithmName());
             NodeReport.addFailures(reports, problems, hints);
             Network network = start.ofChain(reports);
+            ZmqCheck.check(settings, problems);
+
             callMembers(settings.federation(), network);
             books.check(network).ifPresent(change -> output().contract("check: payout: " + change));
             Stream.concat(hints.list().stream(), taken.list().stream()).forEach(hint -> output().tell(hint.toString()));

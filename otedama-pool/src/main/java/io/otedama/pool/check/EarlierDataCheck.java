@@ -1,9 +1,13 @@
 package io.otedama.pool.check;
 
+import io.otedama.OfflineCoin;
+import io.otedama.chain.Network;
 import io.otedama.error.JournalException;
+import io.otedama.error.PoolException;
 import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.storage.journal.JournalReader;
+import io.otedama.storage.snapshot.FileLedgerStore;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -11,6 +15,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,31 +31,47 @@ public final class EarlierDataCheck {
 
     private EarlierDataCheck() {}
 
-    /** Whether miners are to be paid and there are no books yet. */
-    static boolean beginsBooks(PoolSettings settings) {
+    /** Whether the pool owes miners a payout and its data directory has no ledger yet. */
+    public static boolean startsNewLedger(PoolSettings settings) {
         return settings.payout() != null && settings.data() != null && !areIn(settings.data());
     }
 
-    /** Warns when the pool {@link #beginsBooks}. */
-    public static void warnWithoutBooks(PoolSettings settings) {
-        Path data = settings.data();
-        if (data == null || !beginsBooks(settings)) {
-            return;
-        }
-        LOG.warn("this pool begins new books, in which nobody is owed anything: {}", data.toAbsolutePath());
-        List<Path> others = here(data);
-        if (!others.isEmpty()) {
-            LOG.warn("books that it may have had before are in {}: if so, stop it and name that one as data", others);
-        } else if (!data.isAbsolute()) {
+    /** Logs that the pool started a new ledger, with a warning if an existing ledger of the same chain lies nearby. */
+    public static void logNewLedger(Path data, @Nullable Network chain) {
+        List<Path> others = nearby(data, chain);
+        if (others.isEmpty()) {
+            LOG.info("Started a new, empty ledger in {}", data.toAbsolutePath());
+        } else {
             LOG.warn(
-                    "if it has paid miners before, its books are in {} below the directory that it was started in then:"
-                            + " stop it, and name that one as data",
-                    data);
+                    "Started a new, empty ledger in {}, but a ledger of the same chain exists in {}. If that is this"
+                            + " pool's, stop the pool and set data to it; otherwise its balances are never paid",
+                    data.toAbsolutePath(),
+                    others);
         }
     }
 
-    static List<Path> here(Path data) {
-        return of(data, Path.of("").toAbsolutePath(), Path.of(System.getProperty("user.home", "")));
+    /**
+     * Returns the nearby data directories that may be this pool's.
+     *
+     * @param chain null if unknown; then a ledger of any chain counts
+     */
+    static List<Path> nearby(Path data, @Nullable Network chain) {
+        return of(data, Path.of("").toAbsolutePath(), Path.of(System.getProperty("user.home", ""))).stream()
+                .filter(other -> chain == null || mayBeOf(other, chain))
+                .limit(MOST)
+                .toList();
+    }
+
+    private static boolean mayBeOf(Path data, Network chain) {
+        try (JournalReader journal = JournalReader.open(DataDirectory.JOURNAL.in(data))) {
+            return OfflineCoin.OWN
+                    .network(journal, FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(data)))
+                    .filter(its -> its.id().equals(chain.id()))
+                    .isPresent();
+        } catch (PoolException | IllegalArgumentException e) {
+            LOG.debug("Cannot determine the chain of the journal in {}: {}", data, e.toString());
+            return true;
+        }
     }
 
     /**
@@ -70,7 +91,7 @@ public final class EarlierDataCheck {
             addBelow(home, data, found);
             found.remove(standing.resolve(data).normalize());
         }
-        return found.stream().limit(MOST).toList();
+        return List.copyOf(found);
     }
 
     private static void addBelow(Path directory, Path data, Set<Path> found) {

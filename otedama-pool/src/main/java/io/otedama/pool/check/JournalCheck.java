@@ -47,7 +47,7 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
         if (data == null) {
             return Optional.empty();
         }
-        hintAtOthers(data);
+        hintAtOthers(data, network);
         if (!hasSegments(DataDirectory.JOURNAL.in(data))) {
             return Optional.empty();
         }
@@ -76,8 +76,9 @@ record JournalCheck(PoolSettings settings, Problems problems, Problems hints) {
         return Optional.empty();
     }
 
-    private void hintAtOthers(Path data) {
-        List<Path> others = EarlierDataCheck.beginsBooks(settings) ? EarlierDataCheck.here(data) : List.of();
+    private void hintAtOthers(Path data, @Nullable Network network) {
+        List<Path> others =
+                EarlierDataCheck.startsNewLedger(settings) ? EarlierDataCheck.nearby(data, network) : List.of();
         if (!others.isEmpty()) {
             hints.add(
                     DATA,

@@ -22,6 +22,7 @@ import io.otedama.pool.run.PoolAssembly;
 import io.otedama.pool.settings.MergedSettings;
 import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.pool.store.SessionStores;
 import io.otedama.pow.ProofOfWorks;
 import io.otedama.spi.MergedWork;
 import io.otedama.storage.jdbc.SqliteStore;
@@ -86,6 +87,11 @@ public record StartCheck(PoolSettings settings, Problems problems, Problems hint
     void ofMachine(Problems taken) {
         new FilesCheck(settings, System.getProperty("user.name"), problems, hints).check();
         new ListenCheck(settings).tryPorts(problems, taken);
+        try {
+            SessionStores.requireAvailable(settings.sessionStore());
+        } catch (ConfigurationException e) {
+            problems.addAll(e, key -> key);
+        }
         problems.attempt(PoolSettings::key, () -> PoolAssembly.stratum(settings).build());
     }
 

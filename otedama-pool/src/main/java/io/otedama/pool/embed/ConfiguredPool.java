@@ -3,6 +3,7 @@ package io.otedama.pool.embed;
 import io.otedama.Pool;
 import io.otedama.PoolHealth;
 import io.otedama.PoolState;
+import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.event.PoolListener;
@@ -19,7 +20,6 @@ import io.otedama.spi.MinerAuthenticator;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,7 +76,7 @@ public final class ConfiguredPool implements AutoCloseable {
         }
         Properties settings = new Properties();
         try {
-            settings.load(new ByteArrayInputStream(Files.readAllBytes(file)));
+            settings.load(new ByteArrayInputStream(SavedText.bytes(file)));
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigurationException(
                     file.toString(),

@@ -1,9 +1,9 @@
 package io.otedama.pool.input;
 
 import io.otedama.chain.SavedText;
+import io.otedama.error.ConfigurationException;
 import io.otedama.error.NearestKey;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -81,7 +81,7 @@ public final class EnvironmentSettings {
     }
 
     /** The variable for a key. Of a list of sections the first one has variables, for lists mostly have one. */
-    static String name(String key) {
+    public static String name(String key) {
         return PREFIX + key.toUpperCase(Locale.ROOT).replace("[0].", "_").replace('.', '_');
     }
 
@@ -99,8 +99,8 @@ public final class EnvironmentSettings {
         return replaced.contains(key.replaceFirst("[.\\[].*", ""));
     }
 
-    /** Whether the key, or one below it, is there. */
-    boolean has(String key) {
+    /** Whether a variable sets this key or a key below it. */
+    public boolean has(String key) {
         String name = spelled(key);
         return !isReplaced(key) && variables.keySet().stream().anyMatch(one -> (one + "_").startsWith(name + "_"));
     }
@@ -125,7 +125,10 @@ public final class EnvironmentSettings {
         }
         if (file != null) {
             try {
-                value = SavedText.decode(Files.readAllBytes(Path.of(file))).replaceFirst("[\r\n]+$", "");
+                value = EnvironmentText.withoutLineEnd(SavedText.read(Path.of(file)));
+            } catch (ConfigurationException e) {
+                e.problems().forEach(p -> problems.add(name + FILE, file + " " + p.problem(), p.remedy()));
+                return null;
             } catch (IOException | RuntimeException e) {
                 problems.add(name + FILE, file + " cannot be read", "Name a file that has the value, as UTF-8");
                 return null;

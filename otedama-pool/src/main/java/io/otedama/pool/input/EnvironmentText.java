@@ -19,7 +19,7 @@ public final class EnvironmentText {
     private static final Pattern BARE_IN_PATH = Pattern.compile("\\$([A-Za-z_][A-Za-z0-9_]*)");
 
     /** Of a variable that was read from a file with ends of lines, perhaps those of Windows. */
-    private static final Pattern LINE_END = Pattern.compile("[\r\n]+$");
+    private static final Pattern LINE_END = Pattern.compile("(?<![\r\n])[\r\n]++$");
 
     /** What Java has lost before anybody could read it: with {@code LC_ALL=C} arguments and variables keep their ASCII letters only. */
     private static final char LOST = '\ufffd';
@@ -54,6 +54,10 @@ public final class EnvironmentText {
     /** Names of the variables that were used and stand in quotes, which count: Docker, for one, leaves those of its files in place. */
     public Set<String> quoted() {
         return quoted;
+    }
+
+    static String withoutLineEnd(String value) {
+        return LINE_END.matcher(value).replaceAll("");
     }
 
     static boolean hasLostLetters(String text) {
@@ -132,7 +136,7 @@ public final class EnvironmentText {
                     LOST_REMEDY);
             return null;
         }
-        String line = LINE_END.matcher(value).replaceAll("");
+        String line = withoutLineEnd(value);
         if (isQuoted(line)) {
             quoted.add(name);
         }

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class FlatSettings {
+    /** The limit that YAML has for a key. It also bounds the nesting depth. */
+    private static final int MAX_KEY_CHARS = 1_024;
+
+    private static final int SHOWN_KEY_CHARS = 40;
     private static final Pattern PART = Pattern.compile("\\[[^]]*]|[^.\\[]+");
 
     /** Longer digits in brackets are a key, such as an address. */
@@ -60,7 +64,12 @@ public final class FlatSettings {
     }
 
     private static void add(Map<String, Object> root, String key, @Nullable Object value, Problems problems) {
-        if (value instanceof Map<?, ?> section) {
+        if (key.length() > MAX_KEY_CHARS) {
+            problems.add(
+                    key.substring(0, SHOWN_KEY_CHARS) + "…",
+                    "is a key of " + key.length() + " characters",
+                    "Use at most " + MAX_KEY_CHARS);
+        } else if (value instanceof Map<?, ?> section) {
             section.forEach((name, inner) -> add(root, key + "." + name, inner, problems));
         } else if (value instanceof Collection<?> list && !list.isEmpty()) {
             int index = 0;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects every mistake in the settings, each once, so that a user repairs them all at once. One thread. */
@@ -38,7 +39,7 @@ public final class Problems {
 
     /** Takes over another's mistakes, but for keys that have one already: a value that could not be read is not missing as well. */
     public void addFurther(List<ConfigProblem> others) {
-        List<String> told = found.stream().map(ConfigProblem::key).toList();
+        Set<String> told = found.stream().map(ConfigProblem::key).collect(Collectors.toSet());
         others.stream()
                 .filter(p -> !told.contains(written(p.key())))
                 .forEach(p -> add(p.key(), p.problem(), p.remedy()));

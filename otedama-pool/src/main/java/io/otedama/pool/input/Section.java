@@ -40,7 +40,7 @@ public final class Section {
 
     private static final Pattern UNSEEN = Pattern.compile("[\\p{Z}\\p{C}&&[^ ]]");
     private static final Pattern ODD_BLANK = Pattern.compile("[\\h&&[^ \t]]");
-    private static final Pattern EDGES = Pattern.compile("^[\\p{Z}\\p{C}]+|[\\p{Z}\\p{C}]+$");
+    private static final Pattern EDGES = Pattern.compile("^[\\p{Z}\\p{C}]+|(?<![\\p{Z}\\p{C}])[\\p{Z}\\p{C}]++$");
 
     /** What people write as sections although it is one text. */
     private static final Map<String, String> EXAMPLES = Map.of(
@@ -49,6 +49,12 @@ public final class Section {
             "listen", "0.0.0.0:3333",
             "sv2", "0.0.0.0:3336",
             "http", "127.0.0.1:8080");
+
+    /** The longest value. It bounds the work of every parser that a value is handed to. */
+    private static final int MAX_VALUE_CHARS = 8_192;
+
+    /** The most entries in a list of sections, such as {@code notify}. Some keys have a lower limit. */
+    private static final int MAX_SECTIONS = 1_000;
 
     private static final long EXAMPLE_UNITS = 1_000_000;
 
@@ -187,6 +193,9 @@ public final class Section {
             return null;
         }
         String text = value.toString();
+        if (isTooLong(key, text)) {
+            return null;
+        }
         if (EnvironmentText.hasLostLetters(text)) {
             problems.add(key, "has letters that are lost in this locale", EnvironmentText.LOST_REMEDY);
             return null;
@@ -201,6 +210,13 @@ public final class Section {
         return value instanceof EnvironmentSettings.Text line && !line.refers()
                 ? text
                 : environment.expand(key, text, problems);
+    }
+
+    private boolean isTooLong(String key, String text) {
+        if (text.length() > MAX_VALUE_CHARS) {
+            problems.add(key, "has " + text.length() + " characters", "Use at most " + MAX_VALUE_CHARS);
+        }
+        return text.length() > MAX_VALUE_CHARS;
     }
 
     /** A file or directory as people type it. */
@@ -247,7 +263,8 @@ public final class Section {
                 texts.add(EnvironmentText.unquoted(one.toString().strip()));
             }
         }
-        return ODD_BLANK.matcher(String.join(",", texts)).replaceAll(" ");
+        String all = String.join(",", texts);
+        return isTooLong(key(name), all) ? "" : ODD_BLANK.matcher(all).replaceAll(" ");
     }
 
     /** As {@link #exact}, of a piece of what stands under that name. */
@@ -416,6 +433,10 @@ public final class Section {
     public List<?> elements(String name, String needed) {
         sections.add(name);
         List<?> written = elements(name);
+        if (written.size() > MAX_SECTIONS) {
+            wrong(name, "lists " + written.size() + " entries", "List at most " + MAX_SECTIONS);
+            return List.of();
+        }
         return written.isEmpty() && element(name, 0, Map.of()).has(needed) ? List.of(Map.of()) : written;
     }
 

@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,15 +37,14 @@ import org.yaml.snakeyaml.scanner.ScannerException;
  * {@code 010}, {@code 1e5} and {@code off} are no numbers and no truths before somebody asks for such.
  */
 public final class YamlFile {
-    /** A settings file is a few kilobytes. */
-    public static final int MAX_BYTES = 1 << 20;
+    public static final int MAX_BYTES = SavedText.MAX_BYTES;
 
     private static final Logger LOG = LoggerFactory.getLogger(YamlFile.class);
     private static final int MAX_DEPTH = 10;
 
     /** From the beginning of a line to its value. */
     private static final Pattern BEFORE_VALUE =
-            Pattern.compile("(?m)^[\\h\u200b\ufeff]*(-[\\h]+)*([A-Za-z0-9]+:[\\h]+)?");
+            Pattern.compile("(?m)^[\\h\u200b\ufeff]*+(?:-\\h++)*+(?:[A-Za-z0-9]++:\\h++)?");
 
     /** What YAML does not take: some kinds of blanks before the end of a line, and the fences of a text that was copied from a chat. */
     private static final Pattern LINE_REST = Pattern.compile("(?m)(?<!\\h)\\h++$|^```[a-z]*$");
@@ -53,12 +54,14 @@ public final class YamlFile {
 
     private static final Pattern ZERO_WIDTH = Pattern.compile("[\u200b\ufeff]");
 
-    /** A letter that could not be decoded, before any comment. */
-    private static final Pattern LOST = Pattern.compile("(?m)^(?:(?!(?:^|\\h)#).)*?\ufffd");
+    private static final Pattern COMMENT = Pattern.compile("(?:^|\\h)#");
 
-    /** A secret without quotes, under its key or in a URL, with a comment behind it that looks like its rest. */
-    private static final Pattern CUT_SECRET = Pattern.compile(
-            "(?im)^[^#\n]*?(?:(?:password|passphrase|secret):\\h++(?!['\"]|\\$\\{)[^#\n]+\\h#\\S|:\\h++\\w+://[^#@\n]+\\h#\\S*@)");
+    /** A secret key, and the start of its unquoted value. */
+    private static final Pattern UNQUOTED_SECRET =
+            Pattern.compile("(?i)(?:password|passphrase|secret):\\h++(?!['\"]|\\$\\{)\\S");
+
+    private static final Pattern UNQUOTED_URL = Pattern.compile(":\\h++\\w++://\\S");
+    private static final Pattern REST_OF_LOGIN = Pattern.compile("#\\S*@");
 
     /** Of a token that the scanner gave up: a text that stands where a key belongs, with all its quotes. */
     private static final Pattern NO_KEY = Pattern.compile("[^*&!|>%\"']|\"[^\"\\\\]*\"|'[^']*'(?!')");
@@ -68,7 +71,7 @@ public final class YamlFile {
 
     private static final Pattern OPEN_QUOTE = Pattern.compile("\"[^\"]*|'[^']*");
 
-    private static final Pattern ALIAS = Pattern.compile("(?m)^(?:[^#\n]*[\\h,\\[])?\\*\\S");
+    private static final Pattern ALIAS = Pattern.compile("(?m)^(?:[^#\\v]*[\\h,\\[])?\\*\\S");
 
     private static final String SECRET_SIGNS =
             "A text that begins with one of the signs !&*%@`|>{[ goes in 'single quotes'";
@@ -82,15 +85,43 @@ public final class YamlFile {
     public static Map<?, ?> read(Path file) {
         String text = text(file);
         ForeignSettings.refuse(file, text);
-        CUT_SECRET
-                .matcher(text)
-                .results()
-                .forEach(cut -> LOG.warn(
-                        "{}, line {}: ' #' begins a comment. If that belongs to the password, put the whole text in"
+        lineNumbers(text, YamlFile::cutsSecret)
+                .limit(SavedText.MAX_PROBLEMS)
+                .forEach(line -> LOG.warn(
+                        "{}, line {}: ' #' begins a comment. If it is part of the password, put the whole value in"
                                 + " 'single quotes'",
                         file,
-                        text.substring(0, cut.end()).lines().count()));
+                        line));
         return read(file, text);
+    }
+
+    /** Returns the numbers of the lines that fit, counted from 1. */
+    private static IntStream lineNumbers(String text, Predicate<String> condition) {
+        List<String> lines = text.lines().toList();
+        return IntStream.rangeClosed(1, lines.size()).filter(number -> condition.test(lines.get(number - 1)));
+    }
+
+    /** Whether an unquoted secret, under its key or in a URL, is followed by a comment that looks like the rest of it. */
+    private static boolean cutsSecret(String line) {
+        int hash = line.indexOf('#');
+        if (hash < 1
+                || hash == line.length() - 1
+                || !Character.isWhitespace(line.charAt(hash - 1))
+                || Character.isWhitespace(line.charAt(hash + 1))) {
+            return false;
+        }
+        String head = line.substring(0, hash);
+        return UNQUOTED_SECRET.matcher(head).find()
+                || (UNQUOTED_URL
+                                .matcher(head.substring(head.lastIndexOf('@') + 1))
+                                .find()
+                        && REST_OF_LOGIN.matcher(line.substring(hash)).lookingAt());
+    }
+
+    /** Whether a line has bytes that could not be decoded, other than in its comment. */
+    private static boolean isUndecodable(String line) {
+        int lost = line.indexOf('\ufffd');
+        return lost >= 0 && !COMMENT.matcher(line.substring(0, lost)).find();
     }
 
     /**
@@ -190,17 +221,14 @@ public final class YamlFile {
             if (Files.isDirectory(file)) {
                 throw problem(file, "is a directory", "Name the settings file in it");
             }
-            if (Files.size(file) > MAX_BYTES) {
-                throw problem(file, "is larger than " + MAX_BYTES + " bytes", "Name a settings file");
-            }
-            String text = SavedText.decode(Files.readAllBytes(file));
+            String text = SavedText.read(file);
             if (text.indexOf('\0') >= 0) {
                 throw problem(file, "is not UTF-8 text", "Save it as UTF-8");
             }
-            Matcher lost = LOST.matcher(text);
-            if (lost.find()) {
-                long line = text.substring(0, lost.end()).lines().count();
-                throw problem(file, "has letters in line " + line + " that are not UTF-8", "Save it as UTF-8");
+            OptionalInt lost = lineNumbers(text, YamlFile::isUndecodable).findFirst();
+            if (lost.isPresent()) {
+                throw problem(
+                        file, "has letters in line " + lost.getAsInt() + " that are not UTF-8", "Save it as UTF-8");
             }
             String lines = LINE_REST.matcher(text).replaceAll("");
             return BEFORE_VALUE.matcher(lines).replaceAll(head -> plain(head.group()));
@@ -214,6 +242,9 @@ public final class YamlFile {
     }
 
     private static String plain(String head) {
+        if (head.chars().allMatch(c -> c >= ' ' && c <= '~')) {
+            return head;
+        }
         return ODD_BLANK
                 .matcher(ZERO_WIDTH.matcher(head).replaceAll(""))
                 .replaceAll(" ")
@@ -236,7 +267,8 @@ public final class YamlFile {
 
     /** Without quotes, blanks around a text are none of it, whatever kind they are. */
     private static final class AsWritten extends SafeConstructor {
-        private static final Pattern EDGES = Pattern.compile("^[\\h\u200b\ufeff]+|[\\h\u200b\ufeff]+$");
+        private static final Pattern EDGES =
+                Pattern.compile("^[\\h\u200b\ufeff]+|(?<![\\h\u200b\ufeff])[\\h\u200b\ufeff]++$");
         private static final String CURLY = "\u201c\u201d\u201e\u2018\u2019\u201a";
 
         AsWritten(LoaderOptions options) {
@@ -262,58 +294,6 @@ public final class YamlFile {
 
         CurlyQuotes(ScalarNode at) {
             super(null, null, "it has curly quotes; write \" or '", at.getStartMark());
-        }
-    }
-
-    /** Knows the settings files of other programs by keys that only they have. Read as YAML they are wrong somewhere, which helps nobody. */
-    private static final class ForeignSettings {
-        /**
-         * @param sign what only such a file has, outside comments
-         * @param name of the file, for people
-         */
-        private record Program(Pattern sign, String name, String remedy) {}
-
-        private static final String WRITE = "Write a pool.yaml (docs/settings.md)";
-
-        private static final List<Program> PROGRAMS = List.of(
-                new Program(
-                        keys("btcd|btcaddress"),
-                        "a ckpool.conf",
-                        "See docs/operating.md#coming-from-ckpool: it says what becomes of each key"),
-                new Program(
-                        keys("rewardRecipients|paymentProcessing|clusterName"), "a file of Miningcore or NOMP", WRITE),
-                new Program(keys("rpcurl|coinbase_tag_primary"), "a file of DATUM Gateway", WRITE),
-                new Program(table("bitcoinrpc"), "a file of Hydrapool or P2Poolv2", WRITE),
-                new Program(lines("BITCOIN_RPC_(?:URL|USER|PASSWORD|PORT)"), "the .env file of public-pool", WRITE),
-                new Program(
-                        lines("rpcuser|rpcpassword|rpcauth|rpcport|rpcallowip|server"),
-                        "the file of a coin daemon",
-                        "It stays with the daemon. " + WRITE),
-                new Program(table("[A-Za-z][\\w.-]*"), "a file of another program, in TOML or INI", WRITE));
-
-        private ForeignSettings() {}
-
-        private static Pattern keys(String names) {
-            return Pattern.compile("(?m)^[^#\n]*\"(?:" + names + ")\"\\s*:");
-        }
-
-        private static Pattern table(String names) {
-            return Pattern.compile("(?m)^\\[(?:" + names + ")]$");
-        }
-
-        private static Pattern lines(String names) {
-            return Pattern.compile("(?m)^\\s*(?:" + names + ")\\s*=");
-        }
-
-        /**
-         * @throws io.otedama.error.ConfigurationException when the text is that of another program
-         */
-        static void refuse(Path file, String text) {
-            for (Program program : PROGRAMS) {
-                if (program.sign().matcher(text).find()) {
-                    throw YamlFile.problem(file, "is " + program.name(), program.remedy());
-                }
-            }
         }
     }
 }

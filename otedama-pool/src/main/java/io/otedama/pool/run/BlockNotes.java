@@ -4,12 +4,12 @@ import io.otedama.Pool;
 import io.otedama.PoolCoin;
 import io.otedama.block.BlockClaim;
 import io.otedama.error.PoolException;
+import io.otedama.internal.BoundedFile;
 import io.otedama.internal.Directories;
 import io.otedama.merged.AuxPowRules;
 import io.otedama.pool.settings.DataDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,7 +65,7 @@ public final class BlockNotes {
     /** One that cannot be read hides no other. */
     private static void add(List<String> notes, Path file, Function<byte[], String> note) {
         try {
-            notes.add(note.apply(Files.readAllBytes(file)));
+            notes.add(note.apply(BoundedFile.read(file, BoundedFile.MIB)));
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("{} is gone, or the next pool here names it", file, e);
         }

@@ -4,6 +4,9 @@ import io.otedama.error.ConfigurationException;
 import io.otedama.error.PoolException;
 import io.otedama.gateway.Gateway;
 import io.otedama.gateway.GatewayBuilder;
+import io.otedama.gateway.http.ApiTerms;
+import io.otedama.gateway.http.HttpLimits;
+import io.otedama.gateway.http.RequestLimit;
 import io.otedama.gateway.metrics.PrometheusExposition;
 import io.otedama.gateway.view.PoolCard;
 import io.otedama.gateway.view.PoolSource;
@@ -15,8 +18,11 @@ import io.otedama.pool.settings.DataDirectory;
 import io.otedama.pool.settings.HttpPort;
 import io.otedama.pool.settings.OpenPort;
 import io.otedama.pool.settings.PoolSettings;
+import io.otedama.security.GuardConfig;
+import io.otedama.security.RateLimit;
 import io.otedama.spi.ComponentHealth;
 import io.otedama.spi.MetricsSink;
+import io.otedama.spi.PoolClock;
 import io.otedama.stratum.StratumServer;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -44,6 +50,7 @@ public final class GatewayRun implements AutoCloseable {
     private final @Nullable HttpPort port;
     private final @Nullable Path data;
     private final @Nullable PayoutTerms payout;
+    private final GuardConfig guard;
     private final long startedAt = System.currentTimeMillis();
     private final PrometheusExposition exposition =
             new PrometheusExposition(PoolCard.of("").version());
@@ -58,15 +65,20 @@ public final class GatewayRun implements AutoCloseable {
     private boolean closed;
 
     GatewayRun(PoolSettings settings) {
-        this(settings.http(), settings.data(), settings.payout());
+        this(
+                settings.http(),
+                settings.data(),
+                settings.payout(),
+                settings.engine().guard());
     }
 
     /** Of a pool that runs elsewhere. */
     public GatewayRun(HttpPort port) {
-        this(port, null, null);
+        this(port, null, null, GuardConfig.defaults());
     }
 
-    private GatewayRun(@Nullable HttpPort port, @Nullable Path data, @Nullable PayoutTerms payout) {
+    private GatewayRun(@Nullable HttpPort port, @Nullable Path data, @Nullable PayoutTerms payout, GuardConfig guard) {
+        this.guard = guard;
         this.port = port;
         this.data = data;
         this.payout = payout;
@@ -121,6 +133,7 @@ public final class GatewayRun implements AutoCloseable {
                 .proxies(wanted.proxies())
                 .metrics(exposition::scrape)
                 .access(wanted.access())
+                .requestLimit(requestLimit())
                 .oneTimeKey(key -> handOver(key, output));
         if (data != null) {
             builder.dataDirectory(data);
@@ -131,6 +144,20 @@ public final class GatewayRun implements AutoCloseable {
         Gateway made = builder.build();
         made.start();
         return made;
+    }
+
+    /** The gateway's own limit per address follows {@code guard.exempt} and {@code guard.address.requests}. */
+    private RequestLimit requestLimit() {
+        RateLimit rate = guard.address().requests();
+        RequestLimit perAddress = ApiTerms.perAddress(
+                HttpLimits.DEFAULT.withRate(clamped(rate.perSecond()), clamped(rate.burst())), PoolClock.system());
+        return address -> guard.exempt().stream().anyMatch(network -> network.contains(address.getAddress()))
+                ? 0
+                : perAddress.waitNs(address);
+    }
+
+    private static int clamped(long rate) {
+        return (int) Math.min(rate, Integer.MAX_VALUE);
     }
 
     /** An application has no terminal, and its log is read by many. */

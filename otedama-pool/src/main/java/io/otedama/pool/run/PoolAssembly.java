@@ -15,6 +15,7 @@ import io.otedama.pool.settings.PayingWallet;
 import io.otedama.pool.settings.PoolSettings;
 import io.otedama.pool.settings.ShareDifficulty;
 import io.otedama.pool.store.CoinStore;
+import io.otedama.pool.store.SessionStores;
 import io.otedama.security.AddressRange;
 import io.otedama.security.RepeatLog;
 import io.otedama.session.PoissonVardiff;
@@ -23,7 +24,6 @@ import io.otedama.spi.ShareJournal;
 import io.otedama.storage.guard.FileGuardStore;
 import io.otedama.storage.journal.FileJournal;
 import io.otedama.storage.replica.ReplicatedJournal;
-import io.otedama.storage.session.FileSessionStore;
 import io.otedama.storage.snapshot.FileLedgerStore;
 import io.otedama.stratum.StratumConfig;
 import io.otedama.stratum.StratumServer;
@@ -76,6 +76,7 @@ public record PoolAssembly(
      * @param shared with the other machines, for as long as this one leads them; null: the pool opens a journal of its own
      */
     static PoolAssembly of(PoolSettings settings, @Nullable ReplicatedJournal shared) {
+        SessionStores.requireAvailable(settings.sessionStore());
         WorkFetchErrors errors = new WorkFetchErrors();
         OpenPlugins plugins = new OpenPlugins(settings);
         ShareJournal journal = shared;
@@ -203,7 +204,7 @@ public record PoolAssembly(
         if (settings.data() != null) {
             builder.dataDirectory(settings.data())
                     .guardStore(FileGuardStore.open(DataDirectory.GUARD.in(settings.data())))
-                    .sessionStore(FileSessionStore.open(DataDirectory.SESSIONS.in(settings.data())))
+                    .sessionStore(SessionStores.open(settings.sessionStore(), settings.data()))
                     .ledgerStore(FileLedgerStore.open(DataDirectory.SNAPSHOTS.in(settings.data())))
                     .store(CoinStore.ofPool(settings.data(), settings.store()).open());
         }

@@ -19,6 +19,9 @@ public enum DataDirectory {
     GUARD("guard"),
     /** Difficulty and counts of each worker: run, demo. */
     SESSIONS("sessions.dat"),
+
+    /** Replaces {@link #SESSIONS} with {@code sessionStore: chronicle}. */
+    SESSIONS_MAP("sessions.map"),
     /** News that have not been delivered: run. */
     NEWS("notify.json"),
     /** Copy of the journal for queries; {@code store-CHAIN.db} is that of a coin that is mined along. */

@@ -18,7 +18,7 @@ final class FileWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(PoolOptions.class);
     private static final Pattern OF_SECRETS = Pattern.compile("(?i)(?:password|passphrase|secret)[^.]*$");
     private static final Pattern IN_URL =
-            Pattern.compile("://[^/@:]*:(?!\\$\\{[^}]*}@)[^/]+@|(?:password|passphrase|secret)=(?!['\"]?\\$\\{)");
+            Pattern.compile("://[^/@:]*:(?!\\$\\{\\w*}@)[^/]+@|(?:password|passphrase|secret)=(?!['\"]?\\$\\{)");
 
     private FileWarnings() {}
 

@@ -114,14 +114,8 @@ public final class NodeReader {
 
     private static String withLogin(String url, String user, String password) {
         int scheme = url.indexOf("://");
-        return scheme < 0
-                ? url
-                : url.substring(0, scheme + 3)
-                        + escape(user)
-                        + ':'
-                        + escape(password)
-                        + '@'
-                        + url.substring(scheme + 3);
+        int host = scheme < 0 ? 0 : scheme + "://".length();
+        return url.substring(0, host) + escape(user) + ':' + escape(password) + '@' + url.substring(host);
     }
 
     private static String escape(String text) {
@@ -130,7 +124,9 @@ public final class NodeReader {
 
     /** Also checks what concerns all nodes together. */
     static List<String> zmq(Section root, List<NodeEndpoint> nodes) {
-        List<String> zmq = root.texts("zmq");
+        List<String> zmq = root.texts("zmq").stream()
+                .map(address -> address.contains("://") ? address : "tcp://" + address)
+                .toList();
         try {
             builder(nodes, zmq).build().close();
         } catch (ConfigurationException e) {
@@ -164,9 +160,14 @@ public final class NodeReader {
 
     private static boolean isDated(Path file) {
         try {
-            return DATED.matcher(SavedText.decode(Files.readAllBytes(file))).find();
-        } catch (IOException e) {
-            LOG.warn("{} cannot be read, and is left aside: {}", file, e.toString());
+            return DATED.matcher(SavedText.read(file)).find();
+        } catch (IOException | ConfigurationException e) {
+            LOG.warn(
+                    "{} cannot be read, and is left aside: {}",
+                    file,
+                    e instanceof ConfigurationException large
+                            ? large.problems().get(0).problem()
+                            : e.toString());
             return false;
         }
     }

@@ -219,7 +219,15 @@ public final class PoolOptions extends SharedOptions {
                 && !options().containsKey(root)) {
             return key;
         }
+        if (isConfiguredByVariables() && !root.equals("cookie")) {
+            return EnvironmentSettings.name(root) + key.substring(root.length());
+        }
         return super.written(!root.equals("tls") ? key : key.equals("tls.key") ? "tlsKey" : "tlsCertificate");
+    }
+
+    /** A container has neither a file nor options, so a missing key is named by the variable that would set it. */
+    private boolean isConfiguredByVariables() {
+        return options().isEmpty() && keys().stream().anyMatch(variables()::has);
     }
 
     @Override

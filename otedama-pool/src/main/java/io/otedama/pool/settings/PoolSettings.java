@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param data directory for the journal and raw blocks; null: the journal is in memory, and no blocks are kept
  * @param durability of the journal in {@code data}
  * @param journal what it keeps
+ * @param sessionStore where per-worker state is kept across restarts
  * @param store copy of the journal for questions; null: a file in {@code data}
  * @param wallet pays what is owed, null: nobody does
  * @param merged coins that are mined along
@@ -59,6 +60,7 @@ public record PoolSettings(
         @Nullable Path data,
         Durability durability,
         JournalSettings journal,
+        SessionStoreType sessionStore,
         @Nullable StoreServer store,
 
         @Nullable PayingWallet wallet,
@@ -109,12 +111,15 @@ public record PoolSettings(
         return problems(null, false);
     }
 
-    private List<ConfigProblem> problems(@Nullable Network chain, boolean wallets) {
-        List<PoolConfig.Merged> coins = merged.stream()
+    private List<PoolConfig.Merged> mergedCoins(boolean wallets) {
+        return merged.stream()
                 .map(coin -> new PoolConfig.Merged(
                         coin.key(), coin.chain(), coin.address(), wallets && coin.wallet() != null))
                 .toList();
-        return engine.problems(chain, wallets && wallet != null, coins).stream()
+    }
+
+    private List<ConfigProblem> problems(@Nullable Network chain, boolean wallets) {
+        return engine.problems(chain, wallets && wallet != null, mergedCoins(wallets)).stream()
                 .map(p -> new ConfigProblem(key(p.key()), p.problem(), p.remedy()))
                 .toList();
     }

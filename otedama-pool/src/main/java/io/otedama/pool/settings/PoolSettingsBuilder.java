@@ -30,6 +30,7 @@ public final class PoolSettingsBuilder {
     private @Nullable Path data;
     private Durability durability = Durability.EVERY_BATCH;
     private JournalSettings journal = JournalSettings.DEFAULT;
+    private SessionStoreType sessionStore = SessionStoreType.FILE;
     private @Nullable StoreServer store;
     private @Nullable PayingWallet wallet;
     private List<MergedSettings> merged = List.of();
@@ -55,6 +56,7 @@ public final class PoolSettingsBuilder {
         data = from.data();
         durability = from.durability();
         journal = from.journal();
+        sessionStore = from.sessionStore();
         store = from.store();
         wallet = from.wallet();
         merged = from.merged();
@@ -126,6 +128,11 @@ public final class PoolSettingsBuilder {
         return this;
     }
 
+    public PoolSettingsBuilder sessionStore(SessionStoreType sessionStore) {
+        this.sessionStore = sessionStore;
+        return this;
+    }
+
     public PoolSettingsBuilder store(@Nullable StoreServer store) {
         this.store = store;
         return this;
@@ -185,6 +192,7 @@ public final class PoolSettingsBuilder {
                 data,
                 durability,
                 journal,
+                sessionStore,
                 store,
                 wallet,
                 merged,

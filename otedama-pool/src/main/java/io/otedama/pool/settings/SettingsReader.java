@@ -113,16 +113,26 @@ public final class SettingsReader {
 
     /** Top-level keys that need no reader of their own: the type of each component defines its syntax. */
     private record PlainKeys(
-            Durability durability, JournalSettings journal, boolean emptyBlocks, StratumLimits limits) {}
+            Durability durability,
+            JournalSettings journal,
+            SessionStoreType sessionStore,
+            boolean emptyBlocks,
+            StratumLimits limits) {}
 
     private void readPlainKeys(PoolSettingsBuilder builder) {
         PoolSettings defaults = PoolSettings.defaults();
         PlainKeys keys = root.part(
-                new PlainKeys(defaults.durability(), defaults.journal(), defaults.emptyBlocks(), defaults.limits()),
+                new PlainKeys(
+                        defaults.durability(),
+                        defaults.journal(),
+                        defaults.sessionStore(),
+                        defaults.emptyBlocks(),
+                        defaults.limits()),
                 Map.of(),
                 Set.of());
         builder.durability(keys.durability())
                 .journal(keys.journal())
+                .sessionStore(keys.sessionStore())
                 .emptyBlocks(keys.emptyBlocks())
                 .limits(keys.limits());
     }
@@ -130,7 +140,8 @@ public final class SettingsReader {
     private void readPortsAndStorage(PoolSettingsBuilder builder) {
         Path data = !root.has("data") && root.has("payout") ? unnamed : root.path("data");
         if (data == null && !root.has("data")) {
-            root.refuseWithout("a journal on disk", "Name its directory with data", "durability", "journal");
+            root.refuseWithout(
+                    "a journal on disk", "Name its directory with data", "durability", "journal", "sessionStore");
         }
         ShareDifficulty difficulty = ShareDifficulty.read(root);
         InetSocketAddress listen = root.has("listen")

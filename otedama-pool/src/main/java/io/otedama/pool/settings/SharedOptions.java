@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -113,6 +114,11 @@ public class SharedOptions {
             }
         });
         return given;
+    }
+
+    /** The keys that have an option. */
+    Set<String> keys() {
+        return fields().keySet();
     }
 
     private @Nullable Object value(Field field) {

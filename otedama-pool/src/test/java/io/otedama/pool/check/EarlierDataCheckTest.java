@@ -2,8 +2,10 @@ package io.otedama.pool.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.otedama.chain.Hash256;
+import io.otedama.PoolConfig;
+import io.otedama.chain.Network;
 import io.otedama.internal.Directories;
+import io.otedama.payout.PayoutTerms;
 import io.otedama.pool.input.EnvironmentText;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.Section;
@@ -46,7 +48,7 @@ class EarlierDataCheckTest {
         try (FileJournal journal = FileJournal.open(directory, JournalConfig.defaults())) {
             if (hasRecord) {
                 ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
-                journal.append(new BootRecord().encode(bytes, 1, 1, Hash256.ZERO, "pool"));
+                journal.append(new BootRecord().encode(bytes, 1, 1, Network.BITCOIN_REGTEST.id(), "pool"));
                 journal.flush();
             }
         }
@@ -82,7 +84,30 @@ class EarlierDataCheckTest {
                     .read();
             assertThat(new JournalCheck(settings, problems, hints).check(null)).isEmpty();
             assertThat(problems.list()).isEmpty();
-            assertThat(hints.list()).singleElement().asString().contains("has no books yet", other.toString());
+            assertThat(hints.list()).singleElement().asString().contains(other.toString());
+        } finally {
+            Directories.delete(own);
+            Directories.delete(other);
+        }
+    }
+
+    @Test
+    void theLedgerOfAnotherChainIsNotSuggested() throws IOException {
+        Path own = Files.createTempDirectory(Path.of("target"), "ledger");
+        Path other = Path.of("target").resolve(own);
+        try {
+            journal(other, true);
+            PoolSettings settings = PoolSettings.builder()
+                    .engine(PoolConfig.defaults().withPayout(PayoutTerms.parse("pplns")))
+                    .data(own.resolve(DATA))
+                    .build();
+            Problems hints = new Problems(key -> key);
+            JournalCheck check = new JournalCheck(settings, hints, hints);
+
+            assertThat(check.check(Network.LITECOIN_REGTEST)).isEmpty();
+            assertThat(hints.list()).isEmpty();
+            assertThat(check.check(Network.BITCOIN_REGTEST)).isEmpty();
+            assertThat(hints.list()).singleElement().asString().contains(other.toString());
         } finally {
             Directories.delete(own);
             Directories.delete(other);

@@ -30,6 +30,9 @@ import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -316,6 +319,27 @@ class ConfiguredPoolIT {
             ConfiguredPool pool = ConfiguredPool.from(Path.of(args[0])).build();
             pool.start();
             System.out.println(pool.stratumAddress().getPort());
+        }
+    }
+
+    @Test
+    void aDashboardOnAnExemptNetworkIsNotRateLimited() throws Exception {
+        try (ConfiguredPool pool =
+                ConfiguredPool.from(settings(Map.of("http", "127.0.0.1:0"))).build()) {
+            pool.start();
+            HttpClient client = HttpClient.newHttpClient();
+            HttpRequest request = HttpRequest.newBuilder(
+                            URI.create(pool.httpUrl().orElseThrow() + "users/nobody"))
+                    .build();
+            for (int batch = 0; batch < 12; batch++) { // as ckstats requests its users
+                List<CompletableFuture<HttpResponse<Void>>> responses = Stream.generate(
+                                () -> client.sendAsync(request, HttpResponse.BodyHandlers.discarding()))
+                        .limit(50)
+                        .toList();
+                assertThat(responses)
+                        .extracting(response -> response.join().statusCode())
+                        .containsOnly(404);
+            }
         }
     }
 }

@@ -27,9 +27,11 @@ import org.slf4j.LoggerFactory;
  * Workers outside the heap, in a Chronicle Map: every save is in the mapped file at once and survives a killed process
  * without a sync. Nothing forces it to the disk: a power loss may cost any of it. Thread-safe.
  *
- * <p>Optional: add {@code net.openhft:chronicle-map}, run on a JDK, and give it {@code --add-opens} for {@code
- * java.base/java.lang}, {@code java.base/java.lang.reflect} and {@code java.base/sun.nio.ch} and {@code --add-exports
- * jdk.compiler/com.sun.tools.javac.file}, each {@code =ALL-UNNAMED}. Opening takes seconds: the map compiles classes for itself.
+ * <p>Optional: add {@code net.openhft:chronicle-map} and run on a JDK with these flags, each followed by {@code
+ * =ALL-UNNAMED}: {@code --add-opens} for {@code java.base/java.lang}, {@code java.base/java.lang.reflect} and {@code
+ * java.base/sun.nio.ch}; {@code --add-exports} for {@code jdk.compiler/com.sun.tools.javac.file} and {@code
+ * java.base/jdk.internal.ref}. Without the last one the store works, but Chronicle Map logs a warning. Opening takes
+ * seconds because the map compiles classes.
  */
 public final class ChronicleSessionStore implements SessionStore {
     private static final int AVERAGE_NAME_BYTES = 48;

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.otedama.chain.Amount;
 import io.otedama.chain.SavedText;
 import io.otedama.error.ConfigurationException;
+import io.otedama.internal.BoundedFile;
 import io.otedama.payment.PayoutPlan.Skipped.Reason;
 import io.otedama.pool.input.Problems;
 import io.otedama.pool.input.TypedPath;
 import io.otedama.security.RepeatLog;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PaidAmounts {
     private static final String LIST = "@";
+
+    /** Enough for about 300,000 miners in a list, or 100,000 in the JSON of a plan. */
+    private static final int MAX_LIST_BYTES = 16 * BoundedFile.MIB;
+
     private static final Pattern PAYEE = Pattern.compile("([^\\s=,;]+)\\s*[=,;\\s]\\s*([0-9.]+)");
     private static final String FORM =
             "Save it as text with a line ADDRESS=AMOUNT for each miner, in coins, such as 0.5";
@@ -85,13 +89,24 @@ public final class PaidAmounts {
     private void readList(String named) {
         List<String> text;
         try {
-            text = lines(SavedText.decode(Files.readAllBytes(TypedPath.parse(named.substring(LIST.length())))));
+            text = lines(SavedText.decode(
+                    BoundedFile.read(TypedPath.parse(named.substring(LIST.length())), MAX_LIST_BYTES)));
+        } catch (BoundedFile.TooLargeException e) {
+            problems.add(named, e.problem(), "Check that this is the right file, or split the list");
+            return;
         } catch (IOException | ConfigurationException e) {
             problems.add(
                     named,
                     "is no list that can be read",
                     "Name an existing file behind the @, with a list or a whole plan");
             return;
+        }
+        for (int i = 0; i < text.size(); i++) {
+            if (text.get(i).length() > SavedText.MAX_LINE_CHARS) {
+                problems.add(
+                        named, "line " + (i + 1) + " has more than " + SavedText.MAX_LINE_CHARS + " characters", FORM);
+                return;
+            }
         }
         int before = paid.size();
         List<Unclear> wrong = take(new PaymentTable().read(text));

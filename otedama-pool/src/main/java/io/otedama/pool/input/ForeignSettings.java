@@ -1,0 +1,56 @@
+package io.otedama.pool.input;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Knows the settings files of other programs by keys that only they have. Read as YAML they are wrong somewhere, which helps nobody. */
+final class ForeignSettings {
+    /**
+     * @param sign what only such a file has, outside comments
+     * @param name of the file, for people
+     */
+    private record Program(Pattern sign, String name, String remedy) {}
+
+    private static final String WRITE = "Write a pool.yaml (docs/settings.md)";
+
+    private static final List<Program> PROGRAMS = List.of(
+            new Program(
+                    keys("btcd|btcaddress"),
+                    "a ckpool.conf",
+                    "See docs/operating.md#coming-from-ckpool: it says what becomes of each key"),
+            new Program(keys("rewardRecipients|paymentProcessing|clusterName"), "a file of Miningcore or NOMP", WRITE),
+            new Program(keys("rpcurl|coinbase_tag_primary"), "a file of DATUM Gateway", WRITE),
+            new Program(table("bitcoinrpc"), "a file of Hydrapool or P2Poolv2", WRITE),
+            new Program(lines("BITCOIN_RPC_(?:URL|USER|PASSWORD|PORT)"), "the .env file of public-pool", WRITE),
+            new Program(
+                    lines("rpcuser|rpcpassword|rpcauth|rpcport|rpcallowip|server"),
+                    "the file of a coin daemon",
+                    "It stays with the daemon. " + WRITE),
+            new Program(table("[A-Za-z][\\w.-]*"), "a file of another program, in TOML or INI", WRITE));
+
+    private ForeignSettings() {}
+
+    private static Pattern keys(String names) {
+        return Pattern.compile("(?m)^[^#\\v]*\"(?:" + names + ")\"\\s*:");
+    }
+
+    private static Pattern table(String names) {
+        return Pattern.compile("(?m)^\\[(?:" + names + ")]$");
+    }
+
+    private static Pattern lines(String names) {
+        return Pattern.compile("(?m)^\\h*+(?:" + names + ")\\h*+=");
+    }
+
+    /**
+     * @throws io.otedama.error.ConfigurationException when the text is that of another program
+     */
+    static void refuse(Path file, String text) {
+        for (Program program : PROGRAMS) {
+            if (program.sign().matcher(text).find()) {
+                throw YamlFile.problem(file, "is " + program.name(), program.remedy());
+            }
+        }
+    }
+}
